@@ -57,7 +57,17 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The top-level command line, with its commands, help and shell completion. Invalid arguments give exit code 1. <p>Some commands use another product's syntax: {@code proxy} HAProxy's, {@code vrrp} keepalived's, {@code mon} Mon's, {@code simulate} crm_simulate's, and {@code resource} and similar commands pcs's. picocli cannot parse these ({@code -db} is one option), so their arguments are split off first, and picocli knows these commands only for help and completion. Commands are defined programmatically because reading annotations would take a tenth of the startup time. */
+/**
+ * The top-level command line, with its commands, help and shell completion. Invalid arguments give
+ * exit code 1.
+ *
+ * <p>Some commands use another product's syntax: {@code proxy} HAProxy's, {@code vrrp}
+ * keepalived's, {@code mon} Mon's, {@code simulate} crm_simulate's, and {@code resource} and
+ * similar commands pcs's. picocli cannot parse these ({@code -db} is one option), so their
+ * arguments are split off first, and picocli knows these commands only for help and completion.
+ * Commands are defined programmatically because reading annotations would take a tenth of the
+ * startup time.
+ */
 final class CommandLineProgram {
     private static final int OK = 0;
     private static final int FAILED = 1;
@@ -75,7 +85,11 @@ final class CommandLineProgram {
     private final PrintStream out;
     private final PrintStream err;
 
-    /** @param foreign the commands with their own syntax; each takes the remaining arguments and returns the exit code @param daemon runs {@code aplomb daemon} on a state directory, or on the default one if the string is empty */
+    /**
+     * @param foreign the commands with their own syntax; each takes the remaining arguments and
+     *     returns the exit code @param daemon runs {@code aplomb daemon} on a state directory, or
+     *     on the default one if the string is empty
+     */
     CommandLineProgram(
             Map<String, ToIntFunction<List<String>>> foreign,
             ToIntFunction<String> daemon,
@@ -109,7 +123,10 @@ final class CommandLineProgram {
                 .execute(Arrays.copyOf(arguments, cut + 1));
     }
 
-    /** Returns the index of a command with its own syntax, or -1 if the first command is another one or there is none. */
+    /**
+     * Returns the index of a command with its own syntax, or -1 if the first command is another one
+     * or there is none.
+     */
     private int foreignCommandIndex(String... arguments) {
         for (int i = 0; i < arguments.length; i++) {
             if (arguments[i].equals(LOG_FORMAT)) {
@@ -219,11 +236,7 @@ final class CommandLineProgram {
                         "SUDO_USER",
                         environment.getOrDefault("USER", System.getProperty("user.name", "")));
         return new ConfigurationCommand(
-                        new AplombPlatform(environment).configurations(),
-                        user,
-                        System.in,
-                        out,
-                        err)
+                        new AplombPlatform(environment).configurations(), user, System.in, out, err)
                 .run(command);
     }
 
@@ -319,7 +332,7 @@ final class CommandLineProgram {
                     foreignSpec(
                             name,
                             "The service monitor: takes the command line, the configuration and"
- + " the scripts of Mon.",
+                                    + " the scripts of Mon.",
                             MonUsage.optionNames());
             case MONCMD -> foreignSpec(name, MoncmdRun.ABOUT, List.of("--state"));
             case SIMULATE -> foreignSpec(name, SimulateUsage.ABOUT, SimulateUsage.optionNames());
@@ -344,7 +357,7 @@ final class CommandLineProgram {
                         STATE,
                         "DIR",
                         "Directory for persistent state (default: $APLOMB_STATE, else"
- + " /var/lib/aplomb/cluster)."));
+                                + " /var/lib/aplomb/cluster)."));
         return command;
     }
 
@@ -383,7 +396,8 @@ final class CommandLineProgram {
     /** Returns the events recorded by all cluster nodes, if a node runs on this machine. */
     private Optional<String> clusterEvents() {
         return Files.exists(StateDirectory.of(System.getenv()).socket())
-                ? runPcs("cluster", "events").map(lines -> new String(lines, StandardCharsets.UTF_8))
+                ? runPcs("cluster", "events")
+                        .map(lines -> new String(lines, StandardCharsets.UTF_8))
                 : Optional.empty();
     }
 
@@ -392,7 +406,10 @@ final class CommandLineProgram {
         return runPcs("cluster", "cib");
     }
 
-    /** Runs a pcs command against the live cluster and returns its output. On failure, prints the error and returns empty. */
+    /**
+     * Runs a pcs command against the live cluster and returns its output. On failure, prints the
+     * error and returns empty.
+     */
     private Optional<byte[]> runPcs(String... arguments) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream into = new PrintStream(output, false, StandardCharsets.UTF_8);

@@ -29,7 +29,10 @@ final class Engine {
         return Optional.of(new HaproxyProgram(ProgramVersion.number()));
     }
 
-    /** Runs {@code aplomb daemon} on a state directory, or on the default one if the string is empty. */
+    /**
+     * Runs {@code aplomb daemon} on a state directory, or on the default one if the string is
+     * empty.
+     */
     static int daemon(Map<String, String> environment, PrintStream err, String directory) {
         StateDirectory state =
                 directory.isEmpty() ? StateDirectory.of(environment) : StateDirectory.at(directory);

@@ -84,9 +84,12 @@ public final class Main {
         commands.put(
                 CommandLineProgram.SIMULATE,
                 arguments ->
-                        new SimulateRun(environment, System.in, out, err, Instant::now).run(arguments));
+                        new SimulateRun(environment, System.in, out, err, Instant::now)
+                                .run(arguments));
         for (String program : ClusterUsage.programs()) {
-            commands.put(program, arguments -> clusterRun(environment, out, err).run(program, arguments));
+            commands.put(
+                    program,
+                    arguments -> clusterRun(environment, out, err).run(program, arguments));
         }
         for (String subcommand : ClusterUsage.pcsSubcommands()) {
             commands.put(

@@ -31,7 +31,10 @@ public final class Console implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
 
-    /** Security headers: same-origin resources only, no inline scripts, no framing. Inline style attributes are allowed because plots and bar widths need them. */
+    /**
+     * Security headers: same-origin resources only, no inline scripts, no framing. Inline style
+     * attributes are allowed because plots and bar widths need them.
+     */
     private static final Map<String, String> SECURITY_HEADERS =
             Map.of(
                     "Content-Security-Policy",
@@ -82,7 +85,9 @@ public final class Console implements Closeable {
         Thread.ofVirtual().name("console-names").start(this::acceptLocalHostNames);
     }
 
-    /** Accepts the machine's own host names in requests. May block for a long time if DNS is down. */
+    /**
+     * Accepts the machine's own host names in requests. May block for a long time if DNS is down.
+     */
     private void acceptLocalHostNames() {
         try {
             InetAddress self = InetAddress.getLocalHost();
@@ -103,12 +108,18 @@ public final class Console implements Closeable {
         return server.address();
     }
 
-    /** Returns the file that holds the initial administrator token; empty if tokens already existed. */
+    /**
+     * Returns the file that holds the initial administrator token; empty if tokens already existed.
+     */
     public Optional<Path> firstToken() {
         return firstToken;
     }
 
-    /** Returns the URL fragment of a link that logs the administrator in once, within ten minutes. Browsers do not send fragments, so servers do not log them. @return empty if there is no administrator */
+    /**
+     * Returns the URL fragment of a link that logs the administrator in once, within ten minutes.
+     * Browsers do not send fragments, so servers do not log them. @return empty if there is no
+     * administrator
+     */
     public Optional<String> invitation() throws IOException {
         return sessions.invite().map(code -> "#log-in=" + code);
     }

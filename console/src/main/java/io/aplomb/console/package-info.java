@@ -1,4 +1,7 @@
-/** The web console for observing and operating the platform. It serves an API, live events and web pages, and reaches the platform through {@link io.aplomb.console.backend.Platform}. */
+/**
+ * The web console for observing and operating the platform. It serves an API, live events and web
+ * pages, and reaches the platform through {@link io.aplomb.console.backend.Platform}.
+ */
 @NullMarked
 package io.aplomb.console;
 

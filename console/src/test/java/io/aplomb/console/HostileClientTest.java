@@ -32,7 +32,10 @@ class HostileClientTest {
         console.close();
     }
 
-    /** Returns the response's head and body, and checks that the connection is closed where required. */
+    /**
+     * Returns the response's head and body, and checks that the connection is closed where
+     * required.
+     */
     private static String answer(String request) {
         try (Wire wire = ScriptedClient.connect(console.port())) {
             return wire.send(request).readMessage();

@@ -39,7 +39,8 @@ public final class RunningConsole implements Closeable {
             texts.put(role, tokens.add(role.label(), role).orElseThrow());
         }
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        ConsoleSettings settings = new ConsoleSettings(address, Optional.empty(), directory, List.of());
+        ConsoleSettings settings =
+                new ConsoleSettings(address, Optional.empty(), directory, List.of());
         this.console = Console.start(settings, platform);
     }
 

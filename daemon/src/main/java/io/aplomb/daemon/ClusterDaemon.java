@@ -23,9 +23,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
-/** The cluster daemon of one state directory, which owns the node, the admin socket and the enrolment server. */
+/**
+ * The cluster daemon of one state directory, which owns the node, the admin socket and the
+ * enrolment server.
+ */
 public final class ClusterDaemon implements AutoCloseable {
-    /** Time allowed for resources to stop or move on shutdown. After that, they are stopped locally. */
+    /**
+     * Time allowed for resources to stop or move on shutdown. After that, they are stopped locally.
+     */
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(150);
 
     private final NodeLifecycle lifecycle;
@@ -64,7 +69,8 @@ public final class ClusterDaemon implements AutoCloseable {
         this.platform = new NodeRpcRouter(settings, lifecycle, others, services, clock);
         // Started first, so that other machines can reach this one by the time the admin socket
         // exists.
-        this.enrolment = enrolment(settings, tokens, new RemoteRequestHandler(machine, machines, platform));
+        this.enrolment =
+                enrolment(settings, tokens, new RemoteRequestHandler(machine, machines, platform));
         try {
             this.server = AdminServer.open(state.socket(), this::execute);
         } catch (IOException refused) {
@@ -81,13 +87,17 @@ public final class ClusterDaemon implements AutoCloseable {
         } catch (BindException taken) {
             throw new IOException(
                     ("cannot listen on port %d for other machines: %s; if pcsd is using"
- + " it, stop pcsd")
+                                    + " it, stop pcsd")
                             .formatted(settings.listen().getPort(), taken.getMessage()),
                     taken);
         }
     }
 
-    /** Opens the sockets and starts the node if it is enabled. @param services serves local and remote console requests about this machine @throws IOException if another daemon is running on the directory or the directory is unusable; the message is suitable for the operator */
+    /**
+     * Opens the sockets and starts the node if it is enabled. @param services serves local and
+     * remote console requests about this machine @throws IOException if another daemon is running
+     * on the directory or the directory is unusable; the message is suitable for the operator
+     */
     public static ClusterDaemon start(
             DaemonSettings settings,
             ClusterNodeFactory nodes,

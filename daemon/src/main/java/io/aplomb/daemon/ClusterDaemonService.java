@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Control socket service of the cluster daemon. It only reports that the daemon is running; everything else uses the cluster commands. */
+/**
+ * Control socket service of the cluster daemon. It only reports that the daemon is running;
+ * everything else uses the cluster commands.
+ */
 final class ClusterDaemonService implements ManagedService {
 
     @Override
@@ -31,6 +34,6 @@ final class ClusterDaemonService implements ManagedService {
         return new ActionOutcome(
                 false,
                 "the cluster has no configuration file; use aplomb resource, aplomb"
- + " property, ...");
+                        + " property, ...");
     }
 }

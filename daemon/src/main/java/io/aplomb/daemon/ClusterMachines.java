@@ -40,7 +40,10 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Executes the commands that set up a cluster, add and remove machines, and start and stop local and remote nodes. */
+/**
+ * Executes the commands that set up a cluster, add and remove machines, and start and stop local
+ * and remote nodes.
+ */
 final class ClusterMachines implements MachineOperations {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMachines.class);
 
@@ -93,7 +96,8 @@ final class ClusterMachines implements MachineOperations {
             case ClusterRequest.Setup setup -> setup(setup, call);
             case ClusterRequest.Nodes nodes -> nodes(nodes, call);
             case ClusterRequest.AddNode add -> add(add, call);
-            case ClusterRequest.AddWitness add -> admit(add.host(), Member.Kind.WITNESS, true, call);
+            case ClusterRequest.AddWitness add ->
+                    admit(add.host(), Member.Kind.WITNESS, true, call);
             case ClusterRequest.RemoveNodes remove -> {
                 for (String node : remove.nodes()) {
                     remove(node, remove.skipOffline(), call);
@@ -101,11 +105,13 @@ final class ClusterMachines implements MachineOperations {
             }
             case ClusterRequest.RemoveWitness remove -> remove(witness(remove.name()), true, call);
             case ClusterRequest.ClearNode clear -> remove(clear.node(), true, call);
-            case ClusterRequest.AddLink add -> changeAddresses(now -> Networks.added(now, add.addresses()));
+            case ClusterRequest.AddLink add ->
+                    changeAddresses(now -> Networks.added(now, add.addresses()));
             case ClusterRequest.RemoveLinks remove ->
                     changeAddresses(now -> Networks.removed(now, remove.links()));
             case ClusterRequest.UpdateLink update ->
-                    changeAddresses(now -> Networks.updated(now, update.link(), update.addresses()));
+                    changeAddresses(
+                            now -> Networks.updated(now, update.link(), update.addresses()));
             default ->
                     throw CommandFailure.because(
                             "this version of the daemon does not support "
@@ -119,12 +125,14 @@ final class ClusterMachines implements MachineOperations {
     }
 
     /** Changes the addresses of the existing nodes. All nodes apply the change at once. */
-    private void changeAddresses(MembershipUpdate change) throws CommandFailure, InterruptedException {
+    private void changeAddresses(MembershipUpdate change)
+            throws CommandFailure, InterruptedException {
         Membership now = running().state().membership();
         LiveCluster.submit(running(), new Command.ChangeMembership(now, change.of(now)));
     }
 
-    private void authenticate(ClusterRequest.Authenticate auth, ToolCall call) throws CommandFailure {
+    private void authenticate(ClusterRequest.Authenticate auth, ToolCall call)
+            throws CommandFailure {
         Optional<String> specified =
                 auth.password().isEmpty() ? Optional.empty() : Optional.of(auth.password());
         if (!auth.tokenFile().isEmpty()) {
@@ -183,7 +191,10 @@ final class ClusterMachines implements MachineOperations {
         }
     }
 
-    /** Distributes the fingerprints that this machine knows to all members, so that any of them can manage the cluster if this one fails. */
+    /**
+     * Distributes the fingerprints that this machine knows to all members, so that any of them can
+     * manage the cluster if this one fails.
+     */
     private void introduce(Membership membership) throws CommandFailure {
         Map<String, String> known = new HashMap<>(others.fingerprints());
         known.keySet().retainAll(membership.members().stream().map(Member::name).toList());
@@ -193,7 +204,10 @@ final class ClusterMachines implements MachineOperations {
                 try {
                     send(member, introduction);
                 } catch (CommandFailure failures) {
-                    LOG.warn("cannot send the known hosts to {}: {}", member.name(), failures.lines());
+                    LOG.warn(
+                            "cannot send the known hosts to {}: {}",
+                            member.name(),
+                            failures.lines());
                 }
             }
         }
@@ -236,8 +250,12 @@ final class ClusterMachines implements MachineOperations {
                 LINK_PORT + 1);
     }
 
-    /** Ensures that a machine is not in a cluster. With {@code force}, its existing cluster configuration is destroyed. */
-    private void ensureUnconfigured(ClusterRequest.Host host, boolean force, ToolCall call) throws CommandFailure {
+    /**
+     * Ensures that a machine is not in a cluster. With {@code force}, its existing cluster
+     * configuration is destroyed.
+     */
+    private void ensureUnconfigured(ClusterRequest.Host host, boolean force, ToolCall call)
+            throws CommandFailure {
         boolean here = host.name().equals(machine.name());
         if (!here) {
             others.authenticate(host.name(), host.addresses(), Optional.empty(), call);
@@ -374,9 +392,11 @@ final class ClusterMachines implements MachineOperations {
                         "Cluster Stopped",
                         call);
             }
-            case ENABLE -> sendToEach(chosen, new EnrolRequest.Enable(true), "", "Cluster Enabled", call);
+            case ENABLE ->
+                    sendToEach(chosen, new EnrolRequest.Enable(true), "", "Cluster Enabled", call);
             case DISABLE ->
-                    sendToEach(chosen, new EnrolRequest.Enable(false), "", "Cluster Disabled", call);
+                    sendToEach(
+                            chosen, new EnrolRequest.Enable(false), "", "Cluster Disabled", call);
             case DESTROY ->
                     sendToEach(
                             chosen.reversed(),
@@ -406,8 +426,12 @@ final class ClusterMachines implements MachineOperations {
         return chosen;
     }
 
-    /** Requires {@code --force} if stopping the nodes would cost the others their quorum, as pcs does. */
-    private void checkQuorumLoss(ClusterRequest.Nodes request, List<Member> chosen) throws CommandFailure {
+    /**
+     * Requires {@code --force} if stopping the nodes would cost the others their quorum, as pcs
+     * does.
+     */
+    private void checkQuorumLoss(ClusterRequest.Nodes request, List<Member> chosen)
+            throws CommandFailure {
         Optional<ClusterNode> running = lifecycle.node();
         if (running.isEmpty() || request.force() || request.scope().all()) {
             return;
@@ -449,14 +473,16 @@ final class ClusterMachines implements MachineOperations {
 
     private void startAll(List<Member> members, Optional<Long> waitSeconds, ToolCall call)
             throws CommandFailure, InterruptedException {
-        sendToEach(members, new EnrolRequest.Start(), "Starting Cluster...", "Cluster Started", call);
+        sendToEach(
+                members, new EnrolRequest.Start(), "Starting Cluster...", "Cluster Started", call);
         if (waitSeconds.isPresent() && lifecycle.node().isPresent()) {
             ClusterWait.untilIdle(lifecycle.node().get(), waitSeconds.get());
         }
     }
 
     private ClusterNode running() throws CommandFailure {
-        return lifecycle.node()
+        return lifecycle
+                .node()
                 .orElseThrow(
                         () ->
                                 CommandFailure.because(
@@ -517,7 +543,10 @@ final class ClusterMachines implements MachineOperations {
         return member;
     }
 
-    /** Admits a machine. Admissions are serialized, so that each extends the membership that the previous one produced. */
+    /**
+     * Admits a machine. Admissions are serialized, so that each extends the membership that the
+     * previous one produced.
+     */
     private Member admit(EnrolChannel channel, Function<Membership, Member> wanted)
             throws CommandFailure, InterruptedException {
         admitting.lockInterruptibly();
@@ -554,7 +583,7 @@ final class ClusterMachines implements MachineOperations {
             if (membership.find(join.node()).isPresent()) {
                 return Optional.of(
                         ("node '%1$s' is already a member of this cluster; if it was"
- + " reinstalled, first run: aplomb cluster node remove %1$s")
+                                        + " reinstalled, first run: aplomb cluster node remove %1$s")
                                 .formatted(join.node()));
             }
             if (join.addresses().size() != networks) {
@@ -637,8 +666,7 @@ final class ClusterMachines implements MachineOperations {
                                                         + "' does not appear to exist in the"
                                                         + " configuration"));
         if (name.equals(machine.name())) {
-            throw CommandFailure.because(
-                    "a node cannot remove itself: run this on another node");
+            throw CommandFailure.because("a node cannot remove itself: run this on another node");
         }
         Map<String, CommandFailure> failures = new LinkedHashMap<>();
         try {

@@ -15,15 +15,16 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Entry point of {@code aplomb daemon}, which runs in the foreground until it is signalled to stop. */
+/**
+ * Entry point of {@code aplomb daemon}, which runs in the foreground until it is signalled to stop.
+ */
 public final class DaemonRun {
     /** The subcommand name. */
     public static final String NAME = "daemon";
 
     /** One-line description. */
     public static final String ABOUT =
-            "Runs the cluster daemon on this machine; replaces pcsd, Corosync and"
- + " Pacemaker.";
+            "Runs the cluster daemon on this machine; replaces pcsd, Corosync and" + " Pacemaker.";
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
@@ -35,7 +36,10 @@ public final class DaemonRun {
     private final PrintStream err;
     private final String version;
 
-    /** Creates the command. @param version the program version @param services serves console requests about this machine */
+    /**
+     * Creates the command. @param version the program version @param services serves console
+     * requests about this machine
+     */
     public DaemonRun(
             String version,
             Map<String, String> environment,
@@ -53,7 +57,10 @@ public final class DaemonRun {
         this.err = err;
     }
 
-    /** Runs until SIGINT or SIGTERM. @param state the directory of the daemon's persistent state @return 0, or 1 if the daemon could not start */
+    /**
+     * Runs until SIGINT or SIGTERM. @param state the directory of the daemon's persistent
+     * state @return 0, or 1 if the daemon could not start
+     */
     public int run(StateDirectory state) {
         ProcessSignals requests = signals.get();
         SystemdNotifier systemd = new SystemdNotifier(environment);

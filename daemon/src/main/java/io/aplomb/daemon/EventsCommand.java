@@ -16,7 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The command {@code cluster events}, which prints the events recorded by the processes of all nodes, one JSON object per line. Unreachable nodes only cause a warning, because the other nodes usually recorded enough about an incident. */
+/**
+ * The command {@code cluster events}, which prints the events recorded by the processes of all
+ * nodes, one JSON object per line. Unreachable nodes only cause a warning, because the other nodes
+ * usually recorded enough about an incident.
+ */
 final class EventsCommand implements Tool {
 
     /** The request that fetches the events of another node. */
@@ -26,7 +30,8 @@ final class EventsCommand implements Tool {
     private final RemoteMachineClient others;
     private final NodeLifecycle lifecycle;
 
-    EventsCommand(Map<String, String> environment, RemoteMachineClient others, NodeLifecycle lifecycle) {
+    EventsCommand(
+            Map<String, String> environment, RemoteMachineClient others, NodeLifecycle lifecycle) {
         this.environment = environment;
         this.others = others;
         this.lifecycle = lifecycle;

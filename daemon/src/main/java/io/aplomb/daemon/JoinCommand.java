@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The command {@code cluster join MEMBER [addr=ADDRESS]... [-p TOKEN] [--enable]}, with which this machine asks a member to admit it as a node. */
+/**
+ * The command {@code cluster join MEMBER [addr=ADDRESS]... [-p TOKEN] [--enable]}, with which this
+ * machine asks a member to admit it as a node.
+ */
 final class JoinCommand implements Tool {
     private static final String ADDRESS = "addr=";
 
@@ -88,8 +91,6 @@ final class JoinCommand implements Tool {
             throw CommandFailure.because(
                     member + " did not complete the admission of this machine; see its log");
         }
-        call.print(
-                "%s: joined the cluster '%s'%n"
-                        .formatted(machine.name(), now.cluster()));
+        call.print("%s: joined the cluster '%s'%n".formatted(machine.name(), now.cluster()));
     }
 }

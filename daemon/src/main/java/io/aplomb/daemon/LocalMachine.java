@@ -32,12 +32,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Executes requests from a local operator or a trusted machine to configure, start, stop or destroy this machine's node. Thread-safe; requests run one at a time. */
+/**
+ * Executes requests from a local operator or a trusted machine to configure, start, stop or destroy
+ * this machine's node. Thread-safe; requests run one at a time.
+ */
 final class LocalMachine implements EnrolHandler {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(90);
 
-    /** Entries of the state directory that belong to the machine and survive the removal of the cluster. */
+    /**
+     * Entries of the state directory that belong to the machine and survive the removal of the
+     * cluster.
+     */
     private static final Set<String> PRESERVED_ENTRIES =
             Set.of(
                     "admin.sock",
@@ -154,7 +160,8 @@ final class LocalMachine implements EnrolHandler {
     }
 
     /** Configures this machine as a node, after deleting the state of any previous cluster. */
-    synchronized void configure(ClusterIdentity identity, Membership membership) throws IOException {
+    synchronized void configure(ClusterIdentity identity, Membership membership)
+            throws IOException {
         deleteClusterState();
         identity.save(state.path());
         new NodeFiles(state.path()).write(membership);
@@ -185,8 +192,8 @@ final class LocalMachine implements EnrolHandler {
                         tree,
                         new SimpleFileVisitor<>() {
                             @Override
-                            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-                                    throws IOException {
+                            public FileVisitResult visitFile(
+                                    Path file, BasicFileAttributes attributes) throws IOException {
                                 Files.delete(file);
                                 return FileVisitResult.CONTINUE;
                             }

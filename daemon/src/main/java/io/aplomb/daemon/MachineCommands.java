@@ -29,7 +29,10 @@ final class MachineCommands {
     private final Tool join;
     private final Tool events;
 
-    /** Creates the commands. @param join the implementation of {@code cluster join} @param events the implementation of {@code cluster events} */
+    /**
+     * Creates the commands. @param join the implementation of {@code cluster join} @param events
+     * the implementation of {@code cluster events}
+     */
     MachineCommands(
             StateDirectory state,
             NodeLifecycle lifecycle,
@@ -64,8 +67,8 @@ final class MachineCommands {
         call.warn(
                 List.of(
                         "This token admits one machine and expires in an hour. On that"
- + " machine, run aplomb host auth NAME -p TOKEN or, to join the cluster"
- + " of this one, aplomb cluster join NAME -p TOKEN"));
+                                + " machine, run aplomb host auth NAME -p TOKEN or, to join the cluster"
+                                + " of this one, aplomb cluster join NAME -p TOKEN"));
         return 0;
     }
 
@@ -74,7 +77,8 @@ final class MachineCommands {
         Arguments arguments = Arguments.of(call.arguments(), Set.of("--force"), Set.of());
         if (lifecycle.node().isPresent()) {
             throw CommandFailure.because(
-                    "the node is running on this machine", "  stop it first: aplomb cluster stop --force");
+                    "the node is running on this machine",
+                    "  stop it first: aplomb cluster stop --force");
         }
         try {
             Membership known =
@@ -103,9 +107,9 @@ final class MachineCommands {
                                                 ", ",
                                                 survivors.stream().map(Member::name).toList())),
                         "  Make sure that every other node is off and stays off: changes that"
- + " only they have are lost, and their resources could run twice.",
+                                + " only they have are lost, and their resources could run twice.",
                         "  If several nodes survive, run this on the one that was a member"
- + " most recently: its state becomes the state of the cluster.",
+                                + " most recently: its state becomes the state of the cluster.",
                         "  Then repeat the command with --force.");
             }
             Membership reduced =
@@ -115,7 +119,7 @@ final class MachineCommands {
                     "Recovered; start it here: aplomb cluster start\n"
                             + (survivors.size() > 1
                                     ? "Then start the other surviving nodes; they reinitialize and regain"
- + " their vote.\n"
+                                            + " their vote.\n"
                                     : ""));
             return 0;
         } catch (IOException failed) {

@@ -6,8 +6,13 @@ import io.aplomb.api.platform.MachineStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Immutable status that a machine reports to the others. @param links its node's links to the other nodes @param cluster the cluster as its node sees it, or null if no node is running or it was not requested */
-record MachineReport(MachineStatus machine, List<LinkStatus> links, @Nullable ClusterOverview cluster) {
+/**
+ * Immutable status that a machine reports to the others. @param links its node's links to the other
+ * nodes @param cluster the cluster as its node sees it, or null if no node is running or it was not
+ * requested
+ */
+record MachineReport(
+        MachineStatus machine, List<LinkStatus> links, @Nullable ClusterOverview cluster) {
     /** Makes an immutable copy of the links. */
     MachineReport {
         links = List.copyOf(links);

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Adds, removes and updates the networks between the nodes. The first network cannot be changed, because the store uses it and its addresses are part of each voter's identity. */
+/**
+ * Adds, removes and updates the networks between the nodes. The first network cannot be changed,
+ * because the store uses it and its addresses are part of each voter's identity.
+ */
 final class Networks {
     private static final int MAX_NETWORKS = 8;
 
@@ -24,7 +27,9 @@ final class Networks {
 
     private Networks() {}
 
-    /** Returns the membership with an additional network, in which every node must have an address. */
+    /**
+     * Returns the membership with an additional network, in which every node must have an address.
+     */
     static Membership added(Membership membership, Map<String, String> addresses)
             throws CommandFailure {
         requireMembers(membership, addresses);
@@ -40,7 +45,8 @@ final class Networks {
                             .formatted(String.join(", ", without)));
         }
         if (count(membership) >= MAX_NETWORKS) {
-            throw CommandFailure.because("the maximum of %d networks has been reached".formatted(MAX_NETWORKS));
+            throw CommandFailure.because(
+                    "the maximum of %d networks has been reached".formatted(MAX_NETWORKS));
         }
         List<Member> members = new ArrayList<>();
         for (Member member : membership.members()) {
@@ -101,12 +107,13 @@ final class Networks {
         }
     }
 
-    private static void requireChangeableLink(Membership membership, int link) throws CommandFailure {
+    private static void requireChangeableLink(Membership membership, int link)
+            throws CommandFailure {
         if (link == 0) {
             throw CommandFailure.because(
                     "network 0 carries the replicated store and cannot be changed",
                     "  to replace it, remove and add each node again: aplomb cluster node"
- + " remove NAME, then aplomb cluster node add NAME addr=ADDRESS...");
+                            + " remove NAME, then aplomb cluster node add NAME addr=ADDRESS...");
         }
         if (link >= count(membership)) {
             throw CommandFailure.because(
@@ -124,7 +131,10 @@ final class Networks {
         return addresses;
     }
 
-    /** Returns the membership after checking that its nodes can reach each other. A machine's own name often resolves to a loopback address ({@code 127.0.1.1 name} in {@code /etc/hosts}). */
+    /**
+     * Returns the membership after checking that its nodes can reach each other. A machine's own
+     * name often resolves to a loopback address ({@code 127.0.1.1 name} in {@code /etc/hosts}).
+     */
     static Membership reachable(Membership membership) throws CommandFailure {
         Optional<String> refusal = membership.validationError();
         if (refusal.isPresent()) {
@@ -179,8 +189,7 @@ final class Networks {
         for (Member member : members) {
             for (String address : member.addresses()) {
                 if (!seen.add(address + ' ' + member.linkPort())) {
-                    throw CommandFailure.because(
-                            "the address %s is used twice".formatted(address));
+                    throw CommandFailure.because("the address %s is used twice".formatted(address));
                 }
             }
         }

@@ -35,7 +35,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Routes console requests through this daemon to all machines: requests for the platform snapshot, and those that {@link MachineServices} serves. A machine that this one does not know is reached through one that does. Thread-safe. */
+/**
+ * Routes console requests through this daemon to all machines: requests for the platform snapshot,
+ * and those that {@link MachineServices} serves. A machine that this one does not know is reached
+ * through one that does. Thread-safe.
+ */
 final class NodeRpcRouter implements AutoCloseable {
 
     /** The program name on the admin socket that selects this router. */
@@ -47,7 +51,10 @@ final class NodeRpcRouter implements AutoCloseable {
     /** Request to run a pcs command on behalf of a user, on a node that has the configuration. */
     private static final String RUN_PCS = "deed";
 
-    /** Request between machines for a status report. With {@link #SNAPSHOT}, it includes the cluster. */
+    /**
+     * Request between machines for a status report. With {@link #SNAPSHOT}, it includes the
+     * cluster.
+     */
     private static final String STATUS = "stand";
 
     /** Request between machines to forward a request to a third machine. */
@@ -88,7 +95,10 @@ final class NodeRpcRouter implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Serves a console request: {@code picture}, {@code ask MACHINE ARGUMENT...} or {@code deed AUTHOR ARGUMENT...}. */
+    /**
+     * Serves a console request: {@code picture}, {@code ask MACHINE ARGUMENT...} or {@code deed
+     * AUTHOR ARGUMENT...}.
+     */
     int execute(Caller caller) {
         List<String> arguments = caller.request().arguments();
         try {
@@ -97,7 +107,10 @@ final class NodeRpcRouter implements AutoCloseable {
                     .print(
                             switch (requested) {
                                 case SNAPSHOT -> PlatformJson.write(snapshot());
-                                case FORWARD -> forward(arguments.get(2), arguments.subList(3, arguments.size()));
+                                case FORWARD ->
+                                        forward(
+                                                arguments.get(2),
+                                                arguments.subList(3, arguments.size()));
                                 case RUN_PCS -> runPcs(arguments.subList(1, arguments.size()));
                                 default -> throw new IOException("unknown request: " + requested);
                             });
@@ -108,7 +121,10 @@ final class NodeRpcRouter implements AutoCloseable {
         }
     }
 
-    /** Forwards a request. An action invalidates the cached snapshot, because the next action may refer to something that this one added. */
+    /**
+     * Forwards a request. An action invalidates the cached snapshot, because the next action may
+     * refer to something that this one added.
+     */
     private String forward(String name, List<String> request) throws IOException {
         String response = send(name, request);
         if (request.indexOf(MachineServices.ACT) == 0) {
@@ -146,7 +162,10 @@ final class NodeRpcRouter implements AutoCloseable {
         };
     }
 
-    /** Runs a pcs command. A witness has no configuration to change, so it forwards the command to a full node. */
+    /**
+     * Runs a pcs command. A witness has no configuration to change, so it forwards the command to a
+     * full node.
+     */
     private String runPcs(List<String> arguments) throws IOException {
         if (!isWitness(membership())) {
             return runPcsLocally(arguments);
@@ -177,7 +196,8 @@ final class NodeRpcRouter implements AutoCloseable {
     private String runPcsLocally(List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("pcs"));
         command.addAll(arguments.subList(2, arguments.size()));
-        return PlatformJson.write(BufferingCaller.ask(socket, command, Map.of("USER", arguments.get(1))));
+        return PlatformJson.write(
+                BufferingCaller.ask(socket, command, Map.of("USER", arguments.get(1))));
     }
 
     private MachineReport localReport(boolean withCluster) throws IOException {
@@ -216,7 +236,8 @@ final class NodeRpcRouter implements AutoCloseable {
                 .filter(name -> !name.equals(self))
                 .sorted()
                 .forEach(name -> reports.add(remoteStatus(name).status()));
-        PlatformSnapshot fresh = PlatformSnapshots.of(clock.millis(), self, membership.orElse(null), reports);
+        PlatformSnapshot fresh =
+                PlatformSnapshots.of(clock.millis(), self, membership.orElse(null), reports);
         snapshot = fresh;
         snapshotNs = System.nanoTime();
         return fresh;
@@ -285,7 +306,9 @@ final class NodeRpcRouter implements AutoCloseable {
             return dispatch(request);
         }
         try {
-            return others.names().contains(name) ? sendDirectly(name, request) : relayed(name, request);
+            return others.names().contains(name)
+                    ? sendDirectly(name, request)
+                    : relayed(name, request);
         } catch (CommandFailure unreadable) {
             throw new IOException(unreadable.getMessage(), unreadable);
         }
@@ -307,14 +330,17 @@ final class NodeRpcRouter implements AutoCloseable {
         }
     }
 
-    /** Sends a request through another member. Machines that were set up from one machine may know only that one. */
+    /**
+     * Sends a request through another member. Machines that were set up from one machine may know
+     * only that one.
+     */
     private String relayed(String name, List<String> request) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(RELAY, name));
         arguments.addAll(request);
         IOException failure =
                 new IOException(
                         ("%s is not known to this machine or to any reachable one: run aplomb"
- + " host auth %s")
+                                        + " host auth %s")
                                 .formatted(name, name));
         for (Member member : membership().map(Membership::members).orElse(List.of())) {
             String via = member.name();

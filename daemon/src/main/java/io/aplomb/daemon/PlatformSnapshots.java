@@ -19,7 +19,11 @@ final class PlatformSnapshots {
 
     private PlatformSnapshots() {}
 
-    /** Builds the snapshot. The cluster status is that of this machine or, if its node is not running or is a witness, that of the first other machine that has one. @param membership null if this machine is not in a cluster @param reports the reports, with this machine's first */
+    /**
+     * Builds the snapshot. The cluster status is that of this machine or, if its node is not
+     * running or is a witness, that of the first other machine that has one. @param membership null
+     * if this machine is not in a cluster @param reports the reports, with this machine's first
+     */
     static PlatformSnapshot of(
             long atMs, String self, @Nullable Membership membership, List<MachineReport> reports) {
         return new PlatformSnapshot(
@@ -44,7 +48,10 @@ final class PlatformSnapshots {
                                         "the node on %s is not running: start it".formatted(self)));
     }
 
-    /** Returns whether a report is from a witness, which has no configuration and so cannot describe the resources. */
+    /**
+     * Returns whether a report is from a witness, which has no configuration and so cannot describe
+     * the resources.
+     */
     private static boolean isWitness(MachineReport report, Membership membership) {
         return membership
                 .find(report.machine().name())

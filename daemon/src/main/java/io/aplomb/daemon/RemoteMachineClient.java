@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Client for other machines: maintains the known hosts, authenticates new ones and sends requests. */
+/**
+ * Client for other machines: maintains the known hosts, authenticates new ones and sends requests.
+ */
 final class RemoteMachineClient {
     /** Request timeout. It allows a stopping node to move its resources first. */
     private static final Duration TIMEOUT = Duration.ofSeconds(100);
@@ -34,8 +36,12 @@ final class RemoteMachineClient {
         this.known = new KnownHosts(state);
     }
 
-    /** Authenticates a host, unless it is already known and no token is given. @param explicitToken a token; if none is given or configured, the user is prompted */
-    void authenticate(String host, List<String> addresses, Optional<String> explicitToken, ToolCall call)
+    /**
+     * Authenticates a host, unless it is already known and no token is given. @param explicitToken
+     * a token; if none is given or configured, the user is prompted
+     */
+    void authenticate(
+            String host, List<String> addresses, Optional<String> explicitToken, ToolCall call)
             throws CommandFailure {
         try {
             if (explicitToken.isEmpty() && known.fingerprint(host).isPresent()) {
@@ -138,21 +144,24 @@ final class RemoteMachineClient {
         return client;
     }
 
-    static InetSocketAddress socketAddress(String host, List<String> addresses) throws UnknownHostException {
+    static InetSocketAddress socketAddress(String host, List<String> addresses)
+            throws UnknownHostException {
         String address = addresses.isEmpty() ? host : addresses.getFirst();
         return new InetSocketAddress(InetAddress.getByName(address), EnrolClient.PORT);
     }
 
     static CommandFailure failure(String host, IOException failed) {
         return switch (failed) {
-            case EnrolException enrolFailure -> CommandFailure.because(String.valueOf(enrolFailure.getMessage()));
+            case EnrolException enrolFailure ->
+                    CommandFailure.because(String.valueOf(enrolFailure.getMessage()));
             case UnknownHostException _ ->
                     CommandFailure.because(
                             "the name '%s' cannot be resolved".formatted(host),
                             "  specify its address: %s addr=ADDRESS".formatted(host));
             case java.net.ConnectException _ ->
                     CommandFailure.because(
-                            "%s: no daemon is listening there: %s".formatted(host, failed.getMessage()),
+                            "%s: no daemon is listening there: %s"
+                                    .formatted(host, failed.getMessage()),
                             "  start it there: systemctl start aplomb-cluster, or: aplomb daemon");
             default -> CommandFailure.because("%s: %s".formatted(host, failed.getMessage()));
         };

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Cached status of another machine. It is refreshed on a separate thread over a persistent connection, one request at a time, so that a hung machine ties up no more than that. Thread-safe. */
+/**
+ * Cached status of another machine. It is refreshed on a separate thread over a persistent
+ * connection, one request at a time, so that a hung machine ties up no more than that. Thread-safe.
+ */
 final class RemoteMachineStatus implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
@@ -24,7 +27,10 @@ final class RemoteMachineStatus implements AutoCloseable {
     /** Maximum age of a cached status. The console polls once per second. */
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** A machine whose last response is older than this counts as unreachable. It exceeds the request timeout. */
+    /**
+     * A machine whose last response is older than this counts as unreachable. It exceeds the
+     * request timeout.
+     */
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final String name;
@@ -51,7 +57,12 @@ final class RemoteMachineStatus implements AutoCloseable {
         this.last = MachineReport.unknown(name);
     }
 
-    /** Refreshes the status, unless a refresh is in progress or has just finished. @param request the request that returns a {@link MachineReport} @return a future that completes when the refresh succeeds or fails, or immediately if the machine did not respond last time, so that callers do not wait for it */
+    /**
+     * Refreshes the status, unless a refresh is in progress or has just finished. @param request
+     * the request that returns a {@link MachineReport} @return a future that completes when the
+     * refresh succeeds or fails, or immediately if the machine did not respond last time, so that
+     * callers do not wait for it
+     */
     synchronized CompletableFuture<Void> refresh(List<String> request) {
         CompletableFuture<Void> result = inFlight;
         if (result == null) {

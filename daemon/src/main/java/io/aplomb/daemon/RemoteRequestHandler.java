@@ -10,7 +10,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Dispatches requests from other machines: operations on this machine, forwarded console calls and requests to join its cluster. */
+/**
+ * Dispatches requests from other machines: operations on this machine, forwarded console calls and
+ * requests to join its cluster.
+ */
 final class RemoteRequestHandler implements EnrolHandler {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 

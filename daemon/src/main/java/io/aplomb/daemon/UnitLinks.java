@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/** Detects whether systemd starts the daemon at boot, from the symbolic link that {@code systemctl enable} creates. */
+/**
+ * Detects whether systemd starts the daemon at boot, from the symbolic link that {@code systemctl
+ * enable} creates.
+ */
 final class UnitLinks {
     /** The directory that contains the links. */
     static final Path SYSTEM = Path.of("/etc/systemd/system");
@@ -15,7 +18,9 @@ final class UnitLinks {
 
     private UnitLinks() {}
 
-    /** Returns whether the daemon's unit is enabled. @param units {@link #SYSTEM}, except in tests */
+    /**
+     * Returns whether the daemon's unit is enabled. @param units {@link #SYSTEM}, except in tests
+     */
     static boolean isEnabled(Path units) {
         try (DirectoryStream<Path> wants = Files.newDirectoryStream(units, "*.wants")) {
             for (Path directory : wants) {

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the cluster commands end to end, from the command line through a daemon with a fake node. */
+/**
+ * Tests the cluster commands end to end, from the command line through a daemon with a fake node.
+ */
 @Timeout(60)
 class ClusterCommandsTest {
     private final FakeNode node = new FakeNode();

@@ -24,7 +24,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** Fake node that commits every command immediately. It uses the real state machine; the test controls everything else. */
+/**
+ * Fake node that commits every command immediately. It uses the real state machine; the test
+ * controls everything else.
+ */
 public final class FakeNode implements ClusterNode {
     private final List<Consumer<NodeEvent>> listeners = new CopyOnWriteArrayList<>();
     private final List<Command> submitted = new ArrayList<>();

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Diagnoses machines. Each machine examines itself and returns a {@link Report} in the requested language; the requester compares the reports. */
+/**
+ * Diagnoses machines. Each machine examines itself and returns a {@link Report} in the requested
+ * language; the requester compares the reports.
+ */
 public final class Doctor {
     private static final Gson GSON = new Gson();
 
@@ -27,7 +30,9 @@ public final class Doctor {
     private final DoctorMessages messages;
     private final boolean french;
 
-    /** @param gatherer collects the facts of this machine */
+    /**
+     * @param gatherer collects the facts of this machine
+     */
     public Doctor(FactGatherer gatherer, boolean french) {
         this.gatherer = gatherer;
         this.messages = new DoctorMessages(french);
@@ -42,7 +47,10 @@ public final class Doctor {
         /** Returns the name of the machine. */
         String machine();
 
-        /** The machine returned its report. @param report a line from {@link Doctor#report} @param receivedMs the local time of arrival */
+        /**
+         * The machine returned its report. @param report a line from {@link Doctor#report} @param
+         * receivedMs the local time of arrival
+         */
         record Examined(String machine, String report, long askedMs, long receivedMs)
                 implements MachineResponse {}
 
@@ -67,7 +75,10 @@ public final class Doctor {
         return new Report(facts.card(), findings);
     }
 
-    /** Returns the findings for this machine, followed by those for the others. @param cib the CIB of the local cluster; empty if there is none */
+    /**
+     * Returns the findings for this machine, followed by those for the others. @param cib the CIB
+     * of the local cluster; empty if there is none
+     */
     List<Finding> platform(Optional<Element> cib, List<MachineResponse> others) {
         Report local = examine(cib);
         List<Finding> all = new ArrayList<>(orHealthy(local.card().machine(), local.findings()));
@@ -77,7 +88,10 @@ public final class Doctor {
         return all;
     }
 
-    /** Returns the findings for the given responses, comparing every machine with the first that returned a report. */
+    /**
+     * Returns the findings for the given responses, comparing every machine with the first that
+     * returned a report.
+     */
     List<Finding> platform(List<MachineResponse> responses) {
         Optional<NodeSummary> first =
                 responses.stream()
@@ -114,7 +128,10 @@ public final class Doctor {
                 machine, all.stream().sorted(Comparator.comparingInt(Doctor::rank)).toList());
     }
 
-    /** Parses the report in a response; empty if there is none, or it comes from an incompatible version. */
+    /**
+     * Parses the report in a response; empty if there is none, or it comes from an incompatible
+     * version.
+     */
     private static Optional<Report> report(MachineResponse response) {
         try {
             return response instanceof MachineResponse.Examined examined

@@ -33,7 +33,9 @@ public final class DoctorCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /** @param remedy implements {@code --fix} */
+    /**
+     * @param remedy implements {@code --fix}
+     */
     public DoctorCommand(
             Map<String, String> environment,
             LocalDiagnostics doctor,
@@ -55,15 +57,15 @@ public final class DoctorCommand {
         command.usageMessage()
                 .description(
                         "Reports problems that could take the service down, and how to fix"
- + " them, for this machine and its cluster or for the given"
- + " configuration files. The exit code is 1 if there is an error.");
+                                + " them, for this machine and its cluster or for the given"
+                                + " configuration files. The exit code is 1 if there is an error.");
         command.addOption(CliOptions.flag(JSON, "Print JSON."));
         command.addOption(
                 CliOptions.flag(
                         FIX,
                         "First shows which settings of this machine 'aplomb system apply'"
- + " would correct, asks for confirmation, and applies them. 'aplomb"
- + " system undo' reverts them."));
+                                + " would correct, asks for confirmation, and applies them. 'aplomb"
+                                + " system undo' reverts them."));
         command.addOption(CliOptions.flag(YES, "With --fix: do not ask for confirmation."));
         command.addOption(MessageLanguage.option());
         command.addPositional(
@@ -75,7 +77,7 @@ public final class DoctorCommand {
                         .paramLabel("FILE")
                         .description(
                                 "Check only these files: haproxy.cfg, keepalived.conf, a cluster's"
- + " XML, a script of pcs commands. Pass those of all machines together.")
+                                        + " XML, a script of pcs commands. Pass those of all machines together.")
                         .build());
         return command;
     }

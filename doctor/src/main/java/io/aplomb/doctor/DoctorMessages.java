@@ -23,7 +23,8 @@ final class DoctorMessages {
         String file = french ? "fr.properties" : "en.properties";
         try (Reader reader =
                 new InputStreamReader(
-                        Objects.requireNonNull(DoctorMessages.class.getResourceAsStream(file), file),
+                        Objects.requireNonNull(
+                                DoctorMessages.class.getResourceAsStream(file), file),
                         StandardCharsets.UTF_8)) {
             texts.load(reader);
         } catch (IOException unreadable) {

@@ -47,7 +47,11 @@ final class DoctorText {
 
     private static void appendParagraph(StringBuilder text, String paragraph) {
         if (!paragraph.isEmpty()) {
-            text.append(INDENT).append(INDENT).append(INDENT).append(indented(paragraph)).append('\n');
+            text.append(INDENT)
+                    .append(INDENT)
+                    .append(INDENT)
+                    .append(indented(paragraph))
+                    .append('\n');
         }
     }
 

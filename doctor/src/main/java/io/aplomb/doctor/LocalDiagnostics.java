@@ -15,7 +15,10 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the doctor on this machine for the console, other machines and the command line. Thread-safe; a run takes several seconds. */
+/**
+ * Runs the doctor on this machine for the console, other machines and the command line.
+ * Thread-safe; a run takes several seconds.
+ */
 public final class LocalDiagnostics {
     /** The name of the RPC service that other machines call. */
     public static final String SERVICE = "doctor";
@@ -28,7 +31,9 @@ public final class LocalDiagnostics {
     private final String machine;
     private final FactGatherer gatherer;
 
-    /** @param machine this machine's name in the cluster @param version the Aplomb version */
+    /**
+     * @param machine this machine's name in the cluster @param version the Aplomb version
+     */
     public LocalDiagnostics(Map<String, String> environment, String machine, String version) {
         this.environment = Map.copyOf(environment);
         this.machine = machine;
@@ -46,7 +51,9 @@ public final class LocalDiagnostics {
                 .report(RunningCluster.cib(environment));
     }
 
-    /** Converts the machines' responses to the JSON array that {@code aplomb doctor --json} prints. */
+    /**
+     * Converts the machines' responses to the JSON array that {@code aplomb doctor --json} prints.
+     */
     public String json(List<Doctor.MachineResponse> responses, boolean french) {
         return json(new Doctor(gatherer, french).platform(responses));
     }
@@ -57,7 +64,8 @@ public final class LocalDiagnostics {
 
     List<Finding> findings(RemoteMachines others, boolean french) {
         return new Doctor(gatherer, french)
-                .platform(RunningCluster.cib(environment), RemoteDiagnostics.collect(others, french));
+                .platform(
+                        RunningCluster.cib(environment), RemoteDiagnostics.collect(others, french));
     }
 
     /** Checks configuration files alone, independently of the machine they are meant for. */

@@ -13,7 +13,10 @@ import java.util.concurrent.TimeoutException;
 
 /** Requests the doctor's report from all other machines in parallel. */
 final class RemoteDiagnostics {
-    /** An examination listens for adverts, resolves names and writes to disk, all of which is slow on an unhealthy machine. */
+    /**
+     * An examination listens for adverts, resolves names and writes to disk, all of which is slow
+     * on an unhealthy machine.
+     */
     private static final long TIMEOUT_S = 30;
 
     private RemoteDiagnostics() {}
@@ -38,11 +41,13 @@ final class RemoteDiagnostics {
         return responses;
     }
 
-    private static MachineResponse await(String name, Future<MachineResponse> pending, long deadlineNs) {
+    private static MachineResponse await(
+            String name, Future<MachineResponse> pending, long deadlineNs) {
         try {
             return pending.get(Math.max(0, deadlineNs - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException late) {
-            return new MachineResponse.Unreachable(name, "no answer within %d s".formatted(TIMEOUT_S));
+            return new MachineResponse.Unreachable(
+                    name, "no answer within %d s".formatted(TIMEOUT_S));
         } catch (ExecutionException failed) {
             return new MachineResponse.Unreachable(name, String.valueOf(failed.getCause()));
         } catch (InterruptedException interrupted) {

@@ -23,6 +23,9 @@ public interface RemoteMachines {
     /** Returns the names of all machines except this one. */
     List<String> names() throws IOException;
 
-    /** Sends a request to a machine and waits for the response. @param request the service name, followed by its arguments @throws IOException with a message for the operator */
+    /**
+     * Sends a request to a machine and waits for the response. @param request the service name,
+     * followed by its arguments @throws IOException with a message for the operator
+     */
     String ask(String machine, List<String> request) throws IOException;
 }

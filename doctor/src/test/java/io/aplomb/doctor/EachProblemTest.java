@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class EachProblemTest {
     @TempDir private Path directory;
 
-    /** Two machines that differ in one respect. @param faulty the findings for the faulty one @param healthy the findings for the healthy one */
+    /**
+     * Two machines that differ in one respect. @param faulty the findings for the faulty one @param
+     * healthy the findings for the healthy one
+     */
     record Case(List<DetectedProblem> faulty, List<DetectedProblem> healthy) {}
 
     private Map<Problem, Case> cases() {

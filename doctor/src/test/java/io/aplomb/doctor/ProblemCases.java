@@ -169,7 +169,8 @@ final class ProblemCases {
                 MachineChecks.surroundings(new HostEnvironment(List.of(), List.of()), List.of()));
     }
 
-    private static List<DetectedProblem> disk(long size, long free, boolean readOnly, double writeMs) {
+    private static List<DetectedProblem> disk(
+            long size, long free, boolean readOnly, double writeMs) {
         return MachineChecks.disks(List.of(new Disk("/var/lib", size, free, readOnly, writeMs)));
     }
 
@@ -188,7 +189,9 @@ final class ProblemCases {
                 Problem.SWAPPED,
                 MachineChecks.memory(
                         new MemoryInfo(GIB, GIB),
-                        List.of(new ProcessInfo(7, "a", Part.DAEMON, List.of(), 9, 9, 99 * MIB, ""))),
+                        List.of(
+                                new ProcessInfo(
+                                        7, "a", Part.DAEMON, List.of(), 9, 9, 99 * MIB, ""))),
                 MachineChecks.memory(new MemoryInfo(GIB, GIB), List.of(vrrp)));
         HostEnvironment quiet = new HostEnvironment(List.of(), List.of());
         add(
@@ -336,7 +339,10 @@ final class ProblemCases {
     private void proxies() {
         List<DetectedProblem> healthy = proxy(PROXY);
         add(Problem.CONFIGURATION, proxy(PROXY.replace("mode http", "mode htp")), healthy);
-        add(Problem.NO_CHECKS, proxy(PROXY.replace("b 10.0.0.2:80 check", "b 10.0.0.2:80")), healthy);
+        add(
+                Problem.NO_CHECKS,
+                proxy(PROXY.replace("b 10.0.0.2:80 check", "b 10.0.0.2:80")),
+                healthy);
         add(Problem.ONE_SERVER, proxy(PROXY.replaceAll(" *server b.*\n", "")), healthy);
         add(
                 Problem.UNVERIFIED_SERVER,
@@ -395,7 +401,10 @@ final class ProblemCases {
                 CLUSTER.replaceAll("pcs stonith.*", "pcs property set stonith-enabled=false");
         String pair = unfenced.replace("a b c", "a b");
         add(Problem.FENCING_OFF, cluster(unfenced), healthy);
-        add(Problem.FENCING_WITHOUT_DEVICE, cluster(CLUSTER.replaceAll("pcs stonith.*", "")), healthy);
+        add(
+                Problem.FENCING_WITHOUT_DEVICE,
+                cluster(CLUSTER.replaceAll("pcs stonith.*", "")),
+                healthy);
         add(Problem.TWO_NODES, cluster(pair), cluster(unfenced));
         add(
                 Problem.SPLIT_BRAIN,
@@ -419,7 +428,8 @@ final class ProblemCases {
 
     private void platform() {
         NodeSummary here = summary("UTC", "1.0", NOW_MS, "10.0.0.9");
-        List<DetectedProblem> healthy = PlatformChecks.compare(here, here, NOW_MS - 4_000, NOW_MS + 2_000);
+        List<DetectedProblem> healthy =
+                PlatformChecks.compare(here, here, NOW_MS - 4_000, NOW_MS + 2_000);
         add(
                 Problem.CLOCK_DIFFERS,
                 PlatformChecks.compare(

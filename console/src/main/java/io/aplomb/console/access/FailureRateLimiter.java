@@ -9,7 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Per-minute counter of refused requests, mainly invalid tokens per client address. Tokens cannot be guessed; the limit keeps programs that retry with an old token from flooding the audit log. A valid token from the same address is still accepted, because all clients behind a tunnel share one address. Thread-safe. */
+/**
+ * Per-minute counter of refused requests, mainly invalid tokens per client address. Tokens cannot
+ * be guessed; the limit keeps programs that retry with an old token from flooding the audit log. A
+ * valid token from the same address is still accepted, because all clients behind a tunnel share
+ * one address. Thread-safe.
+ */
 public final class FailureRateLimiter {
 
     private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
@@ -26,7 +31,9 @@ public final class FailureRateLimiter {
 
     private record Count(long startNs, int failures) {}
 
-    /** @param limit the number of failures allowed per minute */
+    /**
+     * @param limit the number of failures allowed per minute
+     */
     public FailureRateLimiter(Clock clock, int limit) {
         this.clock = clock;
         this.limit = limit;
@@ -37,7 +44,10 @@ public final class FailureRateLimiter {
         return recordFailure(key(from));
     }
 
-    /** Records a failure under a key, such as a user name. Returns false if the limit per minute is exceeded. */
+    /**
+     * Records a failure under a key, such as a user name. Returns false if the limit per minute is
+     * exceeded.
+     */
     public synchronized boolean recordFailure(String key) {
         Count count = counts.get(key);
         long nowNs = clock.monotonicNs();

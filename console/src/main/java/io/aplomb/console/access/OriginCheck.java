@@ -9,7 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** Rejects requests that a page from another site makes a browser send. Thread-safe. <p>DNS rebinding: a page of evil.example can point its own name at this machine and then read responses, so the console accepts only its own host names. CSRF: a page can send state-changing requests without reading the response, so their origin is checked through {@code Sec-Fetch-Site} or {@code Origin}. Non-browser clients send neither header. */
+/**
+ * Rejects requests that a page from another site makes a browser send. Thread-safe.
+ *
+ * <p>DNS rebinding: a page of evil.example can point its own name at this machine and then read
+ * responses, so the console accepts only its own host names. CSRF: a page can send state-changing
+ * requests without reading the response, so their origin is checked through {@code Sec-Fetch-Site}
+ * or {@code Origin}. Non-browser clients send neither header.
+ */
 public final class OriginCheck {
 
     private static final String LOCALHOST = "localhost";
@@ -17,7 +24,9 @@ public final class OriginCheck {
 
     private final Set<String> names = new ConcurrentSkipListSet<>();
 
-    /** @param names host names to accept besides IP addresses and {@code localhost} */
+    /**
+     * @param names host names to accept besides IP addresses and {@code localhost}
+     */
     public OriginCheck(Collection<String> names) {
         names.forEach(this::accept);
         accept(LOCALHOST);
@@ -28,7 +37,10 @@ public final class OriginCheck {
         names.add(name.toLowerCase(Locale.ROOT));
     }
 
-    /** Checks the host and origin of a request. @throws HttpStatusException if either is not acceptable */
+    /**
+     * Checks the host and origin of a request. @throws HttpStatusException if either is not
+     * acceptable
+     */
     public void check(Request request) throws HttpStatusException {
         String authority =
                 request.field("Host")

@@ -39,14 +39,19 @@ public final class PrivateFiles {
         }
     }
 
-    /** Acquires an exclusive file lock, waiting for other processes to release it. @return a channel that releases the lock when closed */
+    /**
+     * Acquires an exclusive file lock, waiting for other processes to release it. @return a channel
+     * that releases the lock when closed
+     */
     public static FileChannel lock(Path file) throws IOException {
         FileChannel channel = FileChannel.open(ensureFile(file), StandardOpenOption.WRITE);
         var _ = channel.lock();
         return channel;
     }
 
-    /** Replaces a file atomically: after a power failure it has either the old or the new content. */
+    /**
+     * Replaces a file atomically: after a power failure it has either the old or the new content.
+     */
     static void write(Path file, String text) throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(next);

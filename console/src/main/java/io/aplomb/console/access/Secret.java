@@ -7,7 +7,10 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** Generates random 256-bit tokens. Storing an unsalted SHA-256 of one is safe: unlike a password, it has too much entropy for a brute-force search. */
+/**
+ * Generates random 256-bit tokens. Storing an unsalted SHA-256 of one is safe: unlike a password,
+ * it has too much entropy for a brute-force search.
+ */
 final class Secret {
 
     private static final int SIZE_BYTES = 32;

@@ -4,7 +4,10 @@ import io.aplomb.console.http.Request;
 import java.util.List;
 import java.util.Optional;
 
-/** The session cookie. Its name includes the requested port, because cookies are not scoped by port and operators often reach several platforms through tunnels on one local address. */
+/**
+ * The session cookie. Its name includes the requested port, because cookies are not scoped by port
+ * and operators often reach several platforms through tunnels on one local address.
+ */
 public final class SessionCookie {
 
     private static final String NAME = "aplomb-session";

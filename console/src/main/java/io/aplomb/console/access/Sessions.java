@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** In-memory browser sessions. A session ends when its token is removed, when the process exits, or after 12 idle hours. Thread-safe. */
+/**
+ * In-memory browser sessions. A session ends when its token is removed, when the process exits, or
+ * after 12 idle hours. Thread-safe.
+ */
 public final class Sessions {
 
     /** Far more than any platform needs; the least recently used session is evicted first. */
@@ -42,7 +45,10 @@ public final class Sessions {
         this.clock = clock;
     }
 
-    /** Returns a one-time code that opens an administrator session within ten minutes. It replaces any earlier code. @return empty if there is no administrator */
+    /**
+     * Returns a one-time code that opens an administrator session within ten minutes. It replaces
+     * any earlier code. @return empty if there is no administrator
+     */
     public synchronized Optional<String> invite() throws IOException {
         Optional<String> administrator = tokens.hashOfAdministrator();
         if (administrator.isEmpty()) {
@@ -51,11 +57,16 @@ public final class Sessions {
         String code = Secret.generate();
         invitation =
                 new Invitation(
-                        Secret.hash(code), administrator.get(), clock.monotonicNs() + INVITATION_TIMEOUT_NS);
+                        Secret.hash(code),
+                        administrator.get(),
+                        clock.monotonicNs() + INVITATION_TIMEOUT_NS);
         return Optional.of(code);
     }
 
-    /** Opens a session for a token or invitation code. @return the session identifier for the cookie; empty if the token is invalid */
+    /**
+     * Opens a session for a token or invitation code. @return the session identifier for the
+     * cookie; empty if the token is invalid
+     */
     public synchronized Optional<String> open(String token) throws IOException {
         String tokenHash = redeemInvitation(Secret.hash(token));
         if (tokens.holderOfHash(tokenHash).isEmpty()) {
@@ -78,7 +89,10 @@ public final class Sessions {
         return Optional.of(identifier);
     }
 
-    /** Consumes the invitation if the hash matches it, and returns its token's hash unless it has expired. Otherwise returns the argument. */
+    /**
+     * Consumes the invitation if the hash matches it, and returns its token's hash unless it has
+     * expired. Otherwise returns the argument.
+     */
     private String redeemInvitation(String hash) {
         Invitation open = invitation;
         if (open == null || !Secret.constantTimeEquals(open.hash(), hash)) {
@@ -88,7 +102,10 @@ public final class Sessions {
         return clock.monotonicNs() - open.untilNs() < 0 ? open.tokenHash() : hash;
     }
 
-    /** Returns the owner of a session and resets its idle time; empty if the session is unknown or has ended. */
+    /**
+     * Returns the owner of a session and resets its idle time; empty if the session is unknown or
+     * has ended.
+     */
     public synchronized Optional<Caller> caller(String identifier) throws IOException {
         String hash = Secret.hash(identifier);
         Session session = sessions.get(hash);

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** File-based store of the console's API tokens, which holds only their hashes. Several processes may modify it concurrently; each sees the others' changes on its next access. Thread-safe. */
+/**
+ * File-based store of the console's API tokens, which holds only their hashes. Several processes
+ * may modify it concurrently; each sees the others' changes on its next access. Thread-safe.
+ */
 public final class TokenStore {
 
     /** The file that receives the initial token; only its owner can read it. */
@@ -44,12 +47,17 @@ public final class TokenStore {
 
     private record Entry(String name, Role role, long madeMs, String hash) {}
 
-    /** @param directory the console's directory; created if missing */
+    /**
+     * @param directory the console's directory; created if missing
+     */
     public TokenStore(Path directory) throws IOException {
         this.directory = PrivateFiles.ensureDirectory(directory);
     }
 
-    /** Creates an administrator token and writes it to a file, unless a token already exists. @return the file; empty if a token already exists */
+    /**
+     * Creates an administrator token and writes it to a file, unless a token already
+     * exists. @return the file; empty if a token already exists
+     */
     public synchronized Optional<Path> createInitialToken() throws IOException {
         if (!tokens().isEmpty()) {
             return Optional.empty();
@@ -68,7 +76,10 @@ public final class TokenStore {
         return NAME.matcher(name).matches();
     }
 
-    /** Creates a token. @return its secret, which cannot be retrieved later; empty if the name is taken */
+    /**
+     * Creates a token. @return its secret, which cannot be retrieved later; empty if the name is
+     * taken
+     */
     public synchronized Optional<String> add(String name, Role role) throws IOException {
         if (!isValidName(name)) {
             throw new IllegalArgumentException("invalid token name: " + name);
@@ -115,7 +126,10 @@ public final class TokenStore {
         return holderOfHash(Secret.hash(text));
     }
 
-    /** Returns the holder of the token with this hash. Compares every entry, so timing does not reveal which one matched. */
+    /**
+     * Returns the holder of the token with this hash. Compares every entry, so timing does not
+     * reveal which one matched.
+     */
     synchronized Optional<Caller> holderOfHash(String hash) throws IOException {
         load();
         Optional<Caller> holder = Optional.empty();
@@ -159,8 +173,7 @@ public final class TokenStore {
             entries = List.of();
             loadedVersion = "";
         } catch (JsonParseException | NullPointerException broken) {
-            throw new IOException(
-                    file + " is corrupt. Delete it to reset all tokens.", broken);
+            throw new IOException(file + " is corrupt. Delete it to reset all tokens.", broken);
         }
     }
 
@@ -171,7 +184,10 @@ public final class TokenStore {
         loadedVersion = version(file);
     }
 
-    /** Returns a version stamp. Every change replaces the file, so inode, modification time and size identify it. */
+    /**
+     * Returns a version stamp. Every change replaces the file, so inode, modification time and size
+     * identify it.
+     */
     private static String version(Path file) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         return attributes.fileKey() + " " + attributes.lastModifiedTime() + " " + attributes.size();

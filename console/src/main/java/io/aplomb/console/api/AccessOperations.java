@@ -57,7 +57,9 @@ final class AccessOperations {
                 Role.VIEWER,
                 "Returns the caller's name and role.",
                 Caller.class,
-                call -> JsonResponses.reply(call.caller().orElseThrow(Authenticator::invalidToken)));
+                call ->
+                        JsonResponses.reply(
+                                call.caller().orElseThrow(Authenticator::invalidToken)));
         table.add(
                 new ApiOperation(
                         Method.DELETE,
@@ -105,7 +107,12 @@ final class AccessOperations {
                 TypeToken.getParameterized(List.class, AuditEntry.class).getType(),
                 call ->
                         JsonResponses.reply(
-                                services.audit().newest(call.number("lines", DEFAULT_AUDIT_ENTRIES, MAX_AUDIT_ENTRIES))));
+                                services.audit()
+                                        .newest(
+                                                call.number(
+                                                        "lines",
+                                                        DEFAULT_AUDIT_ENTRIES,
+                                                        MAX_AUDIT_ENTRIES))));
     }
 
     /** Response body of an operation that has no result. */
@@ -116,13 +123,16 @@ final class AccessOperations {
                 services.sessions()
                         .open(call.body(LogIn.class).token().strip())
                         .orElseThrow(Authenticator::invalidToken);
-        Caller caller = services.sessions().caller(identifier).orElseThrow(Authenticator::invalidToken);
-        return JsonResponses.reply(caller).with("Set-Cookie", SessionCookie.set(call.request(), identifier));
+        Caller caller =
+                services.sessions().caller(identifier).orElseThrow(Authenticator::invalidToken);
+        return JsonResponses.reply(caller)
+                .with("Set-Cookie", SessionCookie.set(call.request(), identifier));
     }
 
     private Reply logOut(ApiCall call) {
         SessionCookie.of(call.request()).ifPresent(services.sessions()::close);
-        return JsonResponses.reply(new Done(true)).with("Set-Cookie", SessionCookie.expire(call.request()));
+        return JsonResponses.reply(new Done(true))
+                .with("Set-Cookie", SessionCookie.expire(call.request()));
     }
 
     private Reply create(ApiCall call) throws IOException, HttpStatusException {

@@ -39,7 +39,10 @@ final class ActionOperations {
     /** A server weight, from 0 to 256. */
     record NewWeight(int weight, Optional<String> machine) {}
 
-    /** A server to add, with the parameters of a {@code server} line, such as {@code check weight 2}. */
+    /**
+     * A server to add, with the parameters of a {@code server} line, such as {@code check weight
+     * 2}.
+     */
     record NewServer(
             String name, String address, Optional<String> parameters, Optional<String> machine) {}
 
@@ -100,7 +103,10 @@ final class ActionOperations {
         }
     }
 
-    /** Registers the operations on servers and backends. Adding or deleting one amounts to a configuration change and requires the admin role. */
+    /**
+     * Registers the operations on servers and backends. Adding or deleting one amounts to a
+     * configuration change and requires the admin role.
+     */
     private void addMembership(RoutingTable table) {
         post(
                 table,
@@ -171,7 +177,8 @@ final class ActionOperations {
         return act(call, new Action.OfNode(call.name("node"), verb));
     }
 
-    private Reply onResource(ApiCall call, ResourceVerb verb) throws IOException, HttpStatusException {
+    private Reply onResource(ApiCall call, ResourceVerb verb)
+            throws IOException, HttpStatusException {
         NameValidator names = names();
         names.resource(call.name("id"));
         Optional<String> toNode =
@@ -216,7 +223,8 @@ final class ActionOperations {
                 .ifPresent(text -> arguments.addAll(List.of(text.strip().split("\\s+"))));
         return act(
                 call,
-                new Action.Membership(wanted.machine(), backend, MembershipVerb.ADD_SERVER, arguments));
+                new Action.Membership(
+                        wanted.machine(), backend, MembershipVerb.ADD_SERVER, arguments));
     }
 
     private Reply deleteServer(ApiCall call) throws IOException, HttpStatusException {
@@ -244,7 +252,8 @@ final class ActionOperations {
                         List.of(wanted.defaults())));
     }
 
-    private Reply onBackend(ApiCall call, MembershipVerb verb) throws IOException, HttpStatusException {
+    private Reply onBackend(ApiCall call, MembershipVerb verb)
+            throws IOException, HttpStatusException {
         Optional<String> machine = call.body(OnMachine.class).machine();
         names().backend(machine, call.name("backend"));
         return act(call, new Action.Membership(machine, call.name("backend"), verb, List.of()));
@@ -255,7 +264,8 @@ final class ActionOperations {
         return act(call, new Action.HandOver(call.name("name")));
     }
 
-    private Reply onMonitor(ApiCall call, MonitorVerb verb) throws IOException, HttpStatusException {
+    private Reply onMonitor(ApiCall call, MonitorVerb verb)
+            throws IOException, HttpStatusException {
         names().monitor(call.name("group"), call.name("service"));
         return act(call, new Action.OfMonitor(call.name("group"), call.name("service"), verb));
     }
@@ -317,7 +327,8 @@ final class ActionOperations {
         return switch (verb) {
             case ENABLE -> "Resumes monitoring of the service.";
             case DISABLE -> "Suspends monitoring and alerts for the service.";
-            case ACKNOWLEDGE -> "Acknowledges the failure, suppressing alerts until the service is up again.";
+            case ACKNOWLEDGE ->
+                    "Acknowledges the failure, suppressing alerts until the service is up again.";
             case TEST -> "Checks the service now.";
         };
     }

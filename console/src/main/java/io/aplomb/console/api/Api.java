@@ -45,7 +45,10 @@ public final class Api {
         return table;
     }
 
-    /** Executes the requested operation. @throws HttpStatusException if the request is invalid or unauthorized, or the platform does not respond */
+    /**
+     * Executes the requested operation. @throws HttpStatusException if the request is invalid or
+     * unauthorized, or the platform does not respond
+     */
     public Reply handle(Request request) throws HttpStatusException {
         List<String> segments = request.segments();
         List<String> relativePath = segments.subList(Math.min(2, segments.size()), segments.size());

@@ -8,7 +8,13 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
 
-/** One API endpoint. @param path the path below the base path, with placeholders in braces: {@code /nodes/{node}/standby} @param role the required role; empty for a public operation @param summary a one-sentence description @param queries the supported query parameters @param body the record type of the request body; empty if there is none @param responseType the type of the response body @param auditMode when the call is written to the audit log */
+/**
+ * One API endpoint. @param path the path below the base path, with placeholders in braces: {@code
+ * /nodes/{node}/standby} @param role the required role; empty for a public operation @param summary
+ * a one-sentence description @param queries the supported query parameters @param body the record
+ * type of the request body; empty if there is none @param responseType the type of the response
+ * body @param auditMode when the call is written to the audit log
+ */
 record ApiOperation(
         Method method,
         String path,
@@ -28,7 +34,10 @@ record ApiOperation(
         DELETE
     }
 
-    /** When a call is written to the audit log. Refusals for an insufficient role are always audited. */
+    /**
+     * When a call is written to the audit log. Refusals for an insufficient role are always
+     * audited.
+     */
     enum AuditMode {
         /** Not audited: the operation changes nothing. */
         NEVER,

@@ -9,7 +9,11 @@ import io.aplomb.console.live.StatusSampler;
 
 /** The dependencies of the API operations. */
 public record ApiServices(
-        Platform platform, StatusSampler live, TokenStore tokens, Sessions sessions, AuditLog audit) {
+        Platform platform,
+        StatusSampler live,
+        TokenStore tokens,
+        Sessions sessions,
+        AuditLog audit) {
 
     Authenticator authenticator() {
         return new Authenticator(tokens, sessions);

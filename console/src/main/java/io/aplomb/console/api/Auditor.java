@@ -27,7 +27,10 @@ final class Auditor {
 
     private static final Logger LOG = LoggerFactory.getLogger(Auditor.class);
 
-    /** Body fields that are not logged: the token is secret, and the text is long and kept in the history. */
+    /**
+     * Body fields that are not logged: the token is secret, and the text is long and kept in the
+     * history.
+     */
     private static final Set<String> UNLOGGED_FIELDS = Set.of("token", "text");
 
     private static final String RETRY_AFTER_S = "60";
@@ -36,7 +39,10 @@ final class Auditor {
     /** Invalid tokens per minute and address that are handled and logged individually. */
     private static final int MAX_INVALID_TOKENS = 10;
 
-    /** Refusals per minute that are logged for one user. Without a limit, a viewer could flood the log until other users' entries are rotated out. */
+    /**
+     * Refusals per minute that are logged for one user. Without a limit, a viewer could flood the
+     * log until other users' entries are rotated out.
+     */
     private static final int MAX_LOGGED_REFUSALS = 100;
 
     private final AuditLog audit;
@@ -60,7 +66,8 @@ final class Auditor {
         };
     }
 
-    private Reply auditAfter(ApiOperation operation, ApiCall call) throws IOException, HttpStatusException {
+    private Reply auditAfter(ApiOperation operation, ApiCall call)
+            throws IOException, HttpStatusException {
         Reply reply;
         try {
             reply = operation.handler().handle(call);
@@ -69,15 +76,20 @@ final class Auditor {
         }
         // The caller of a login is known only afterwards.
         Optional<Caller> caller =
-                operation.responseType() == Caller.class ? parseBody(reply, Caller.class) : call.caller();
+                operation.responseType() == Caller.class
+                        ? parseBody(reply, Caller.class)
+                        : call.caller();
         record(author(call.request(), caller), describe(call), outcome(operation, reply));
         return reply;
     }
 
-    private Reply auditBefore(ApiOperation operation, ApiCall call) throws IOException, HttpStatusException {
+    private Reply auditBefore(ApiOperation operation, ApiCall call)
+            throws IOException, HttpStatusException {
         AuditEntry auditEntry;
         try {
-            auditEntry = audit.begin(author(call.request(), call.caller()), clock.wallMs(), describe(call));
+            auditEntry =
+                    audit.begin(
+                            author(call.request(), call.caller()), clock.wallMs(), describe(call));
         } catch (IOException full) {
             throw new IOException(
                     "The audit log cannot be written, so nothing was done: " + full.getMessage(),
@@ -108,9 +120,15 @@ final class Auditor {
         }
     }
 
-    /** Audits a refusal if it is relevant to security: an invalid token, an insufficient role, or an invalid request for a change. @return the error to send */
+    /**
+     * Audits a refusal if it is relevant to security: an invalid token, an insufficient role, or an
+     * invalid request for a change. @return the error to send
+     */
     HttpStatusException auditRefusal(
-            ApiOperation operation, Request request, Optional<Caller> caller, HttpStatusException refused)
+            ApiOperation operation,
+            Request request,
+            Optional<Caller> caller,
+            HttpStatusException refused)
             throws IOException {
         boolean invalidToken =
                 refused.status() == HttpStatusException.UNAUTHORIZED
@@ -123,8 +141,12 @@ final class Auditor {
                     Map.of("Retry-After", RETRY_AFTER_S));
         }
         boolean auditable =
-                refused.status() == HttpStatusException.FORBIDDEN || operation.auditMode() != AuditMode.NEVER;
-        if (invalidToken || (auditable && caller.isPresent() && refusals.recordFailure(caller.get().name()))) {
+                refused.status() == HttpStatusException.FORBIDDEN
+                        || operation.auditMode() != AuditMode.NEVER;
+        if (invalidToken
+                || (auditable
+                        && caller.isPresent()
+                        && refusals.recordFailure(caller.get().name()))) {
             record(author(request, caller), describe(request), "refused: " + refused.reason());
         }
         return refused;
@@ -133,7 +155,10 @@ final class Auditor {
     /** Audits a cross-site request, subject to the rate limit. */
     void auditCrossSite(Request request, HttpStatusException refused) throws IOException {
         if (invalidTokens.recordFailure(request.from())) {
-            record(author(request, Optional.empty()), describe(request), "refused: " + refused.reason());
+            record(
+                    author(request, Optional.empty()),
+                    describe(request),
+                    "refused: " + refused.reason());
         }
     }
 
@@ -180,7 +205,8 @@ final class Auditor {
     private static <T> Optional<T> parseBody(Reply reply, Class<T> type) {
         return reply instanceof Reply.Buffered whole
                 ? Optional.ofNullable(
-                        JsonResponses.GSON.fromJson(new String(whole.body(), StandardCharsets.UTF_8), type))
+                        JsonResponses.GSON.fromJson(
+                                new String(whole.body(), StandardCharsets.UTF_8), type))
                 : Optional.empty();
     }
 }

@@ -26,7 +26,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Strict parser from a JSON request body to a record: every component must be present with the right type, and unknown members are rejected. Supported component types are strings, integers, roles, lists of strings, and {@link Optional} of these. A missing list is empty. */
+/**
+ * Strict parser from a JSON request body to a record: every component must be present with the
+ * right type, and unknown members are rejected. Supported component types are strings, integers,
+ * roles, lists of strings, and {@link Optional} of these. A missing list is empty.
+ */
 final class BodyReader {
 
     private BodyReader() {}
@@ -120,7 +124,8 @@ final class BodyReader {
         return strings;
     }
 
-    private static String string(String name, @Nullable JsonElement json) throws HttpStatusException {
+    private static String string(String name, @Nullable JsonElement json)
+            throws HttpStatusException {
         if (!(json instanceof JsonPrimitive primitive) || !primitive.isString()) {
             throw typeError(name, "a string");
         }

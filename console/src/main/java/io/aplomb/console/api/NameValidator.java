@@ -17,7 +17,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Validates names against a platform snapshot, and suggests the closest match for an unknown one. */
+/**
+ * Validates names against a platform snapshot, and suggests the closest match for an unknown one.
+ */
 final class NameValidator {
 
     private final PlatformSnapshot snapshot;
@@ -55,7 +57,8 @@ final class NameValidator {
     }
 
     /** Returns the backends of that name on the given machine, or on all machines. */
-    List<BackendStatus> backend(Optional<String> machine, String backend) throws HttpStatusException {
+    List<BackendStatus> backend(Optional<String> machine, String backend)
+            throws HttpStatusException {
         if (machine.isPresent()) {
             machine(machine.get());
         }
@@ -71,7 +74,8 @@ final class NameValidator {
     }
 
     /** Checks that a backend has the server on the given machine, or on any machine. */
-    void server(Optional<String> machine, String backend, String server) throws HttpStatusException {
+    void server(Optional<String> machine, String backend, String server)
+            throws HttpStatusException {
         check(
                 "server in " + backend,
                 server,

@@ -44,8 +44,8 @@ final class OpenApi {
         info.addProperty(
                 DESCRIPTION,
                 "Monitors and controls a platform. Roles: a viewer has read-only"
- + " access, an operator acts on running services, an admin changes"
- + " configurations, fences nodes and manages tokens.");
+                        + " access, an operator acts on running services, an admin changes"
+                        + " configurations, fences nodes and manages tokens.");
         JsonObject server = new JsonObject();
         server.addProperty("url", Api.BASE);
         JsonObject components = new JsonObject();
@@ -139,11 +139,16 @@ final class OpenApi {
         responses.add("200", response("Success.", done));
         if (type == ActionOutcome.class) {
             responses.add(
-                    "409", response("The action was not performed; the body gives the reason.", content(JSON, schemas.of(type))));
+                    "409",
+                    response(
+                            "The action was not performed; the body gives the reason.",
+                            content(JSON, schemas.of(type))));
         }
         responses.add(
                 "default",
-                response("An error, with advice.", content(JSON, schemas.of(JsonResponses.ErrorBody.class))));
+                response(
+                        "An error, with advice.",
+                        content(JSON, schemas.of(JsonResponses.ErrorBody.class))));
         return responses;
     }
 
@@ -185,7 +190,8 @@ final class OpenApi {
         session.addProperty("in", "cookie");
         session.addProperty("name", "aplomb-session");
         session.addProperty(
-                DESCRIPTION, "Set by POST /session. The requested port is appended to the cookie name.");
+                DESCRIPTION,
+                "Set by POST /session. The requested port is appended to the cookie name.");
         JsonObject schemes = new JsonObject();
         schemes.add("token", token);
         schemes.add("session", session);

@@ -70,7 +70,9 @@ final class PlatformOperations {
                 "Returns the measured availability of every monitored service.",
                 List.of(new Query("since", Kind.TIME, "30d", "period up to now")),
                 JsonObject.class,
-                call -> JsonResponses.text(services.platform().availability(call.time("since", MONTH))));
+                call ->
+                        JsonResponses.text(
+                                services.platform().availability(call.time("since", MONTH))));
         table.get(
                 "/findings",
                 Role.VIEWER,
@@ -89,7 +91,8 @@ final class PlatformOperations {
     /** Opens an event stream, which ends when the caller logs out or the token is removed. */
     private Reply events(ApiCall call) {
         return services.live().stream(
-                () -> services.authenticator().isStillAuthenticated(call.request()), call.request().acceptsGzip());
+                () -> services.authenticator().isStillAuthenticated(call.request()),
+                call.request().acceptsGzip());
     }
 
     private Reply log(ApiCall call) throws IOException, HttpStatusException {

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Generates JSON Schema 2020-12, as used by OpenAPI 3.1, for the API's request and response types. Not thread-safe. */
+/**
+ * Generates JSON Schema 2020-12, as used by OpenAPI 3.1, for the API's request and response types.
+ * Not thread-safe.
+ */
 final class Schemas {
 
     private static final String REFERENCE = "#/components/schemas/";

@@ -1,4 +1,7 @@
-/** The REST API. One table of operations drives routing, parsing, authorization and the OpenAPI description. */
+/**
+ * The REST API. One table of operations drives routing, parsing, authorization and the OpenAPI
+ * description.
+ */
 @NullMarked
 package io.aplomb.console.api;
 

@@ -19,7 +19,11 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Audit log with one JSON object per line, synced to disk before the audited action starts. {@code audit.log} is the current file; when full, it is rotated to {@code audit.log.1}, and so on. The console and its command line may write concurrently. Thread-safe. */
+/**
+ * Audit log with one JSON object per line, synced to disk before the audited action starts. {@code
+ * audit.log} is the current file; when full, it is rotated to {@code audit.log.1}, and so on. The
+ * console and its command line may write concurrently. Thread-safe.
+ */
 public final class AuditLog {
 
     private static final String FILE = "audit.log";
@@ -38,7 +42,10 @@ public final class AuditLog {
     private final int fileBytes;
     private final Gson gson = new GsonBuilder().disableHtmlEscaping().create();
 
-    /** Random per process, so that entries written by two processes in the same millisecond are unlikely to share an ID. */
+    /**
+     * Random per process, so that entries written by two processes in the same millisecond are
+     * unlikely to share an ID.
+     */
     private final int idOffset = ThreadLocalRandom.current().nextInt(IDS_PER_MS);
 
     private long lastId;
@@ -72,7 +79,10 @@ public final class AuditLog {
         return end;
     }
 
-    /** Records that an action is about to start. The caller must not perform it if this method throws. */
+    /**
+     * Records that an action is about to start. The caller must not perform it if this method
+     * throws.
+     */
     public AuditEntry begin(Author author, long atMs, String what) throws IOException {
         return record(author, atMs, what, AuditEntry.BEGUN);
     }
@@ -146,7 +156,10 @@ public final class AuditLog {
         }
     }
 
-    /** Appends after the last complete line, discarding any partial line left by a power failure or a full disk. */
+    /**
+     * Appends after the last complete line, discarding any partial line left by a power failure or
+     * a full disk.
+     */
     private static void append(FileChannel log, ByteBuffer line) throws IOException {
         long end = end(log);
         log.truncate(end).position(end);

@@ -28,12 +28,19 @@ public final class Gzip {
         return bytes.toByteArray();
     }
 
-    /** Returns the header that starts a stream (RFC 1952, section 2.3), without file name or timestamp. */
+    /**
+     * Returns the header that starts a stream (RFC 1952, section 2.3), without file name or
+     * timestamp.
+     */
     public static byte[] header() {
         return new byte[] {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, (byte) 0xff};
     }
 
-    /** Compresses one chunk of a stream. The result has no back-references to earlier data and ends on a byte boundary (RFC 1951, section 3.2.4), so it can be compressed once and sent on every stream. */
+    /**
+     * Compresses one chunk of a stream. The result has no back-references to earlier data and ends
+     * on a byte boundary (RFC 1951, section 3.2.4), so it can be compressed once and sent on every
+     * stream.
+     */
     public static byte[] compressChunk(byte[] plain) {
         try (Deflater deflater = new Deflater(LEVEL, true)) {
             deflater.setInput(plain);

@@ -44,13 +44,18 @@ public final class HttpStatusException extends Exception {
     private final String advice;
     private final transient Map<String, String> fields;
 
-    /** @param advice how the user can proceed; may be empty */
+    /**
+     * @param advice how the user can proceed; may be empty
+     */
     public HttpStatusException(int status, String message, String advice) {
         this(status, message, advice, Map.of());
     }
 
-    /** @param fields additional response headers */
-    public HttpStatusException(int status, String message, String advice, Map<String, String> fields) {
+    /**
+     * @param fields additional response headers
+     */
+    public HttpStatusException(
+            int status, String message, String advice, Map<String, String> fields) {
         super(message);
         this.status = status;
         this.advice = advice;

@@ -12,7 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** An HTTP request whose head has been read. @param path the raw, percent-encoded path @param query the raw query without the question mark; empty if there is none @param from the client's address @param encrypted whether the request arrived over TLS */
+/**
+ * An HTTP request whose head has been read. @param path the raw, percent-encoded path @param query
+ * the raw query without the question mark; empty if there is none @param from the client's
+ * address @param encrypted whether the request arrived over TLS
+ */
 public record Request(
         String method,
         String path,

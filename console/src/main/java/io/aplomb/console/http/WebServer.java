@@ -16,7 +16,14 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Wrapper around the JDK's HTTP server that adds limits and uses one virtual thread per request. Thread-safe. <p>The JDK reads its limits from system properties once per process, when the server class is loaded. A process that serves the console must therefore not set others earlier. In particular, {@code sun.net.httpserver.maxRspTime} would terminate event streams. */
+/**
+ * Wrapper around the JDK's HTTP server that adds limits and uses one virtual thread per request.
+ * Thread-safe.
+ *
+ * <p>The JDK reads its limits from system properties once per process, when the server class is
+ * loaded. A process that serves the console must therefore not set others earlier. In particular,
+ * {@code sun.net.httpserver.maxRspTime} would terminate event streams.
+ */
 public final class WebServer implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
@@ -37,7 +44,9 @@ public final class WebServer implements Closeable {
     /** Limit for one write; a client that reads nothing for this long is considered gone. */
     private static final long WRITE_LIMIT_MS = 20_000;
 
-    /** Time for requests in progress to finish on shutdown; service managers wait longer than this. */
+    /**
+     * Time for requests in progress to finish on shutdown; service managers wait longer than this.
+     */
     private static final int GRACE_S = 10;
 
     private static final int NO_BODY = -1;
@@ -172,7 +181,11 @@ public final class WebServer implements Closeable {
         exchange.getResponseBody().flush();
     }
 
-    /** Stops accepting requests, waits a few seconds for those in progress, then closes all connections. The JDK's own graceful stop is not used because it keeps waiting for clients that have disconnected. */
+    /**
+     * Stops accepting requests, waits a few seconds for those in progress, then closes all
+     * connections. The JDK's own graceful stop is not used because it keeps waiting for clients
+     * that have disconnected.
+     */
     @Override
     public void close() {
         try {

@@ -6,7 +6,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Per-write timeout that disconnects clients which stop reading. The JDK's server only has a limit for the whole response, which would terminate streams. A write that takes too long is interrupted, which closes its {@link java.nio.channels.SocketChannel}. Thread-safe. */
+/**
+ * Per-write timeout that disconnects clients which stop reading. The JDK's server only has a limit
+ * for the whole response, which would terminate streams. A write that takes too long is
+ * interrupted, which closes its {@link java.nio.channels.SocketChannel}. Thread-safe.
+ */
 final class WriteDeadline implements Closeable {
 
     private final long limitMs;

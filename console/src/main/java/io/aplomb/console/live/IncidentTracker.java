@@ -7,7 +7,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Detects the incidents that have ended since the previous poll. An incident is identified by its start time, which may shift slightly as clock alignment improves. Not thread-safe. */
+/**
+ * Detects the incidents that have ended since the previous poll. An incident is identified by its
+ * start time, which may shift slightly as clock alignment improves. Not thread-safe.
+ */
 final class IncidentTracker {
 
     private static final long START_TOLERANCE_MS = 1_000;
@@ -15,7 +18,10 @@ final class IncidentTracker {
     private boolean polled;
     private long lastReportedMs;
 
-    /** Returns the newly ended incidents, oldest first. The first poll returns none, because a new viewer fetches the timeline itself. @param incidents the platform's JSON array, newest first */
+    /**
+     * Returns the newly ended incidents, oldest first. The first poll returns none, because a new
+     * viewer fetches the timeline itself. @param incidents the platform's JSON array, newest first
+     */
     List<JsonObject> newlyEnded(String incidents) {
         List<JsonObject> ended = new ArrayList<>();
         long newestMs = lastReportedMs;

@@ -12,7 +12,15 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the difference between two JSON trees as a JSON Patch (RFC 6902) with the operations {@code add}, {@code remove} and {@code replace}. <p>An object or array is replaced as a whole if that is shorter than listing its changes. <p>Array elements with a {@code name} or {@code id} are matched by it, so deleting a server takes one {@code remove} instead of replacing all later elements. */
+/**
+ * Computes the difference between two JSON trees as a JSON Patch (RFC 6902) with the operations
+ * {@code add}, {@code remove} and {@code replace}.
+ *
+ * <p>An object or array is replaced as a whole if that is shorter than listing its changes.
+ *
+ * <p>Array elements with a {@code name} or {@code id} are matched by it, so deleting a server takes
+ * one {@code remove} instead of replacing all later elements.
+ */
 public final class JsonPatch {
 
     private static final List<String> IDENTITIES = List.of("name", "id", "processId");
@@ -29,7 +37,10 @@ public final class JsonPatch {
 
     private JsonPatch() {}
 
-    /** Returns the operations that transform the first tree into the second; empty if they are equal. */
+    /**
+     * Returns the operations that transform the first tree into the second; empty if they are
+     * equal.
+     */
     public static JsonArray between(JsonElement before, JsonElement after) {
         JsonPatch patch = new JsonPatch();
         patch.compare("", before, after);
@@ -51,7 +62,9 @@ public final class JsonPatch {
         }
     }
 
-    /** Replaces the operations from index {@code first} on with a single one, if that is shorter. */
+    /**
+     * Replaces the operations from index {@code first} on with a single one, if that is shorter.
+     */
     private void shorten(String path, JsonElement after, int first, long charsBefore) {
         long several = chars - charsBefore;
         if (FRAME_CHARS + path.length() + chars(after, several) >= several) {
@@ -110,7 +123,10 @@ public final class JsonPatch {
         }
     }
 
-    /** Returns the key of each element: its name, or its index if it has none or names are not unique. */
+    /**
+     * Returns the key of each element: its name, or its index if it has none or names are not
+     * unique.
+     */
     private static List<Object> identities(JsonArray array) {
         List<Object> identities = new ArrayList<>(array.size());
         for (int i = 0; i < array.size(); i++) {

@@ -8,7 +8,13 @@ import java.util.List;
         "ArrayRecordComponent")
 public record Plots(long[] atMs, List<Line> series) {
 
-    /** The series of a frontend or backend, with one value per point; unknown values are serialized as null. @param proxy the configuration files of its process @param kind {@code frontend} or {@code backend} @param sessions open sessions @param requestRate requests per second, or connections per second in TCP mode @param errorRate failed connections, failed responses and 5xx responses per second */
+    /**
+     * The series of a frontend or backend, with one value per point; unknown values are serialized
+     * as null. @param proxy the configuration files of its process @param kind {@code frontend} or
+     * {@code backend} @param sessions open sessions @param requestRate requests per second, or
+     * connections per second in TCP mode @param errorRate failed connections, failed responses and
+     * 5xx responses per second
+     */
     @SuppressWarnings("ArrayRecordComponent") // As above.
     public record Line(
             String machine,

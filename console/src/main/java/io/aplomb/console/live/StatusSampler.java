@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Polls the platform on behalf of all viewers: every second while a viewer is connected, otherwise every five seconds for the statistics. Changes are computed and serialized once for all viewers. Thread-safe. */
+/**
+ * Polls the platform on behalf of all viewers: every second while a viewer is connected, otherwise
+ * every five seconds for the statistics. Changes are computed and serialized once for all viewers.
+ * Thread-safe.
+ */
 public final class StatusSampler implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StatusSampler.class);
@@ -78,7 +82,9 @@ public final class StatusSampler implements Closeable {
         viewers.requestSample();
     }
 
-    /** Returns the cached snapshot or takes a new one. Concurrent callers share one platform query. */
+    /**
+     * Returns the cached snapshot or takes a new one. Concurrent callers share one platform query.
+     */
     private PlatformSnapshot snapshot(long maxAgeNs) throws IOException {
         queryLock.lock();
         try {
@@ -94,7 +100,11 @@ public final class StatusSampler implements Closeable {
         }
     }
 
-    /** Returns an event stream for a new viewer. @param allowed checked before each event; the stream ends when it returns false @param gzip whether to compress, which makes patches about ten times smaller */
+    /**
+     * Returns an event stream for a new viewer. @param allowed checked before each event; the
+     * stream ends when it returns false @param gzip whether to compress, which makes patches about
+     * ten times smaller
+     */
     public Reply.Stream stream(BooleanSupplier allowed, boolean gzip) {
         return new Reply.Stream(
                 gzip ? GZIP_STREAM : EVENT_STREAM,
@@ -131,7 +141,8 @@ public final class StatusSampler implements Closeable {
                     whole,
                     before == null
                             ? whole
-                            : new ServerSentEvent("patch", gson, () -> JsonPatch.between(before, now)));
+                            : new ServerSentEvent(
+                                    "patch", gson, () -> JsonPatch.between(before, now)));
         } catch (IOException unavailable) {
             LOG.debug("The platform does not respond.", unavailable);
         } catch (RuntimeException bug) {

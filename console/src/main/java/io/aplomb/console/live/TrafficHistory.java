@@ -12,7 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One hour of frontend and backend history for plots, with a point every five seconds. Rates are computed from the counter difference between two points, so no peak is missed. Thread-safe. */
+/**
+ * One hour of frontend and backend history for plots, with a point every five seconds. Rates are
+ * computed from the counter difference between two points, so no peak is missed. Thread-safe.
+ */
 public final class TrafficHistory {
 
     /** The interval between points. */

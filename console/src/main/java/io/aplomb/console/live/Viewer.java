@@ -9,7 +9,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** One event stream client, with a bounded queue between the sampler, which never blocks, and the connection. A client that falls behind is disconnected; its browser reconnects and receives a full snapshot. */
+/**
+ * One event stream client, with a bounded queue between the sampler, which never blocks, and the
+ * connection. A client that falls behind is disconnected; its browser reconnects and receives a
+ * full snapshot.
+ */
 final class Viewer {
 
     /** About half a minute of patches. */
@@ -29,7 +33,10 @@ final class Viewer {
     /** Whether a full snapshot has been queued. Guarded by the lock of {@link Viewers}. */
     private boolean hasSnapshot;
 
-    /** @param allowed whether the client is still authorized @param gzip whether to compress the stream */
+    /**
+     * @param allowed whether the client is still authorized @param gzip whether to compress the
+     *     stream
+     */
     Viewer(BooleanSupplier allowed, boolean gzip) {
         this.allowed = allowed;
         this.gzip = gzip;
@@ -58,7 +65,10 @@ final class Viewer {
         var _ = waiting.offer(heartbeat); // Wake the connection's thread.
     }
 
-    /** Sends events until the client falls behind or loses its authorization. @throws IOException if the client disconnects */
+    /**
+     * Sends events until the client falls behind or loses its authorization. @throws IOException if
+     * the client disconnects
+     */
     void serve(Sink sink) throws IOException, InterruptedException {
         if (gzip) {
             sink.send(Gzip.header());

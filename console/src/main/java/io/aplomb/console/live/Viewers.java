@@ -24,7 +24,10 @@ final class Viewers {
     private boolean due;
     private boolean closed;
 
-    /** Registers a viewer and sends it the last snapshot if that is recent; otherwise requests a new one at once. */
+    /**
+     * Registers a viewer and sends it the last snapshot if that is recent; otherwise requests a new
+     * one at once.
+     */
     void add(Viewer viewer) throws IOException {
         lock.lock();
         try {
@@ -73,7 +76,10 @@ final class Viewers {
         }
     }
 
-    /** Waits until the next sample is due, which is immediately after a new viewer or an action. @return false if the console is closed */
+    /**
+     * Waits until the next sample is due, which is immediately after a new viewer or an
+     * action. @return false if the console is closed
+     */
     boolean awaitDue(long watchedMs, long unwatchedMs) throws InterruptedException {
         lock.lock();
         try {

@@ -1,4 +1,6 @@
-/** Live status: one sampler shared by all viewers, changes as JSON Patch, and the history for plots. */
+/**
+ * Live status: one sampler shared by all viewers, changes as JSON Patch, and the history for plots.
+ */
 @NullMarked
 package io.aplomb.console.live;
 

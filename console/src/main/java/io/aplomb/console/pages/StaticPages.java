@@ -18,13 +18,22 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-/** Serves static files from the class path directory {@code io/aplomb/console/web}, and two JavaScript libraries under {@code /lib/}. Thread-safe. <p>Browsers revalidate their cached copies on every use. This costs one empty response and ensures that no stale pages are shown after an upgrade. */
+/**
+ * Serves static files from the class path directory {@code io/aplomb/console/web}, and two
+ * JavaScript libraries under {@code /lib/}. Thread-safe.
+ *
+ * <p>Browsers revalidate their cached copies on every use. This costs one empty response and
+ * ensures that no stale pages are shown after an upgrade.
+ */
 public final class StaticPages {
 
     private static final String DIRECTORY = "io/aplomb/console/web/";
     private static final String WEBJARS = "META-INF/resources/webjars/";
 
-    /** The versions must match the parent POM, which a test verifies. app/pom.xml includes only these library files in the application jar. */
+    /**
+     * The versions must match the parent POM, which a test verifies. app/pom.xml includes only
+     * these library files in the application jar.
+     */
     static final Map<String, String> LIBRARIES =
             Map.of(
                     "lib/lit-html.js", WEBJARS + "lit-html/3.3.1/lit-html.js",
@@ -98,7 +107,9 @@ public final class StaticPages {
                                 .getResource(LIBRARIES.getOrDefault(path, DIRECTORY + path));
         if (file == null || type == null) {
             throw new HttpStatusException(
-                    HttpStatusException.NOT_FOUND, "There is no page /" + path + ".", "The start page is /.");
+                    HttpStatusException.NOT_FOUND,
+                    "There is no page /" + path + ".",
+                    "The start page is /.");
         }
         Page page = read(file, type);
         if (!file.getProtocol().equals("file")) {

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Verifies {@code docs/reference/console-api.md} against the API. */
 class ApiPageTest {
 
-    private static final Path PAGE = ProjectDirectory.root().resolve("docs/reference/console-api.md");
+    private static final Path PAGE =
+            ProjectDirectory.root().resolve("docs/reference/console-api.md");
 
     /** Matches a block of commands, and their output if the page shows it. */
     private static final Pattern EXAMPLE =

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Verifies the API against its OpenAPI description by generating a test for each operation. New operations are covered automatically, unless they use a new kind of name. */
+/**
+ * Verifies the API against its OpenAPI description by generating a test for each operation. New
+ * operations are covered automatically, unless they use a new kind of name.
+ */
 class DescribedApiTest {
 
     /** Names that exist in the fake platform, by path parameter or body field. */
@@ -165,11 +168,13 @@ class DescribedApiTest {
         Role lower = Role.values()[needed.ordinal() - 1];
         var answer = console.ask(Optional.of(lower), operation.method(), path(operation), "");
         assertError(operation, answer, 403);
-        JsonObject auditEntry = console.read("/audit?lines=1").getAsJsonArray().get(0).getAsJsonObject();
+        JsonObject auditEntry =
+                console.read("/audit?lines=1").getAsJsonArray().get(0).getAsJsonObject();
         assertThat(auditEntry.get("who").getAsString()).isEqualTo(lower.label());
         assertThat(auditEntry.get("what").getAsString())
                 .isEqualTo(operation.method() + " " + path(operation));
-        assertThat(auditEntry.get("outcome").getAsString()).startsWith("refused: This needs the role");
+        assertThat(auditEntry.get("outcome").getAsString())
+                .startsWith("refused: This needs the role");
     }
 
     private static void refusesBadBodies(Described operation) throws Exception {
@@ -222,7 +227,9 @@ class DescribedApiTest {
     private static void assertFits(Described operation, HttpResponse<String> answer) {
         JsonObject schema = Described.schema(operation.answer(answer.statusCode()));
         assertThat(answer.headers().firstValue("Content-Type")).contains("application/json");
-        assertThat(SchemaCheck.violations(description, schema, JsonParser.parseString(answer.body())))
+        assertThat(
+                        SchemaCheck.violations(
+                                description, schema, JsonParser.parseString(answer.body())))
                 .isEmpty();
     }
 

@@ -16,7 +16,14 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Fuzz target for everything that parses client input. The committed inputs run with every build; to search for new ones, set the environment variable {@code JAZZER_FUZZ=1} and run only this class. <p>An input's lines are the path and query, one line for each of {@link #FIELDS}, and then the body. */
+/**
+ * Fuzz target for everything that parses client input. The committed inputs run with every build;
+ * to search for new ones, set the environment variable {@code JAZZER_FUZZ=1} and run only this
+ * class.
+ *
+ * <p>An input's lines are the path and query, one line for each of {@link #FIELDS}, and then the
+ * body.
+ */
 class RequestFuzzTest {
 
     private static final List<String> FIELDS =
@@ -58,7 +65,8 @@ class RequestFuzzTest {
             isReadOrRefused(
                     () -> {
                         Record read = BodyReader.read(body, type);
-                        byte[] again = JsonResponses.GSON.toJson(read).getBytes(StandardCharsets.UTF_8);
+                        byte[] again =
+                                JsonResponses.GSON.toJson(read).getBytes(StandardCharsets.UTF_8);
                         assertThat(BodyReader.read(again, type)).isEqualTo(read);
                     });
         }

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Validates JSON against the schemas of an OpenAPI description. Supports only the subset of JSON Schema that the description uses, and additionally rejects undescribed members. */
+/**
+ * Validates JSON against the schemas of an OpenAPI description. Supports only the subset of JSON
+ * Schema that the description uses, and additionally rejects undescribed members.
+ */
 final class SchemaCheck {
 
     private static final Set<String> KNOWN =

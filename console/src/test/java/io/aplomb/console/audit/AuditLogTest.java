@@ -28,7 +28,8 @@ class AuditLogTest {
         assertThat(new AuditLog(directory).newest(10)).containsExactly(entry);
         assertThat(entry.outcome()).isEqualTo("begun");
         log.end(entry, "done: one is off");
-        assertThat(new AuditLog(directory).newest(10)).containsExactly(entry.ended("done: one is off"));
+        assertThat(new AuditLog(directory).newest(10))
+                .containsExactly(entry.ended("done: one is off"));
         assertThat(Files.getPosixFilePermissions(directory.resolve("audit.log")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
@@ -67,7 +68,8 @@ class AuditLogTest {
         for (int i = 0; i < 6; i++) {
             log.record(MARIE, i, "deed " + i, "done");
         }
-        assertThat(Files.size(directory.resolve("audit.log"))).isLessThanOrEqualTo(SMALL_FILE_BYTES);
+        assertThat(Files.size(directory.resolve("audit.log")))
+                .isLessThanOrEqualTo(SMALL_FILE_BYTES);
         assertThat(directory.resolve("audit.log.1")).exists();
         assertThat(log.newest(10)).hasSize(6);
     }

@@ -9,7 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Serves the fake platform on a loopback port: {@code DemoConsole PORT DIRECTORY}. Pages in a class path directory are reread on every request, so with {@code console/src/main/resources} first on the class path, edits show on the next reload. */
+/**
+ * Serves the fake platform on a loopback port: {@code DemoConsole PORT DIRECTORY}. Pages in a class
+ * path directory are reread on every request, so with {@code console/src/main/resources} first on
+ * the class path, edits show on the next reload.
+ */
 public final class DemoConsole {
 
     private DemoConsole() {}

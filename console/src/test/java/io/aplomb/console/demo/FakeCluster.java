@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A fake three-node cluster with an address, a web server and a database, which move to any available node. */
+/**
+ * A fake three-node cluster with an address, a web server and a database, which move to any
+ * available node.
+ */
 final class FakeCluster {
 
     private static final List<String> AGENTS =

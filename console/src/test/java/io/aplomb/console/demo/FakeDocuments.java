@@ -123,12 +123,15 @@ final class FakeDocuments {
         int current = history(names.getFirst()).size();
         if (baseVersion != current) {
             return new ActionOutcome(
-                    false, "Version " + current + " is in force by now, and you saw " + baseVersion + ".");
+                    false,
+                    "Version " + current + " is in force by now, and you saw " + baseVersion + ".");
         }
         ActionOutcome checked = check(text);
         if (checked.done()) {
             names.forEach(name -> add(name, text, author, why, nowMs));
         }
-        return checked.done() ? new ActionOutcome(true, "In force on " + names.size() + ".") : checked;
+        return checked.done()
+                ? new ActionOutcome(true, "In force on " + names.size() + ".")
+                : checked;
     }
 }

@@ -23,7 +23,9 @@ final class FakeHistory {
         this.startMs = startMs;
     }
 
-    /** Returns one incident per minute for the failing server, and an earlier virtual IP failover. */
+    /**
+     * Returns one incident per minute for the failing server, and an earlier virtual IP failover.
+     */
     String incidents(Duration since, long nowMs) {
         List<Object> incidents = new ArrayList<>();
         long firstMs = nowMs - since.toMillis();
@@ -109,7 +111,12 @@ final class FakeHistory {
     }
 
     private static Map<String, Object> step(
-            String phase, double atMs, double costMs, String sentence, String subject, String node) {
+            String phase,
+            double atMs,
+            double costMs,
+            String sentence,
+            String subject,
+            String node) {
         return Map.of(
                 "phase",
                 phase,

@@ -16,7 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** A fake platform of two load balancers with 100 servers each and a witness. It has changing metrics, a server that fails every minute, a cluster and documents. Actions take effect at once. Thread-safe. */
+/**
+ * A fake platform of two load balancers with 100 servers each and a witness. It has changing
+ * metrics, a server that fails every minute, a cluster and documents. Actions take effect at once.
+ * Thread-safe.
+ */
 public final class FakePlatform implements Platform {
 
     /** The machine names. */
@@ -38,7 +42,9 @@ public final class FakePlatform implements Platform {
     private final List<Action> actions = new ArrayList<>();
     private int snapshotCount;
 
-    /** @param wallMs the clock, in epoch milliseconds */
+    /**
+     * @param wallMs the clock, in epoch milliseconds
+     */
     public FakePlatform(LongSupplier wallMs) {
         this.wallMs = wallMs;
         this.startMs = wallMs.getAsLong();
@@ -135,7 +141,8 @@ public final class FakePlatform implements Platform {
                 yield new ActionOutcome(true, backend + "/" + server + ": weight " + weight);
             }
             case Action.Membership change ->
-                    new ActionOutcome(true, change.backend() + ": " + change.verb() + change.arguments());
+                    new ActionOutcome(
+                            true, change.backend() + ": " + change.verb() + change.arguments());
             case Action.HandOver(String name) -> {
                 master = BALANCERS.get(1 - BALANCERS.indexOf(master));
                 masterSinceMs = wallMs.getAsLong();

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Two fake load balancers with the same 100 servers, one of which fails for 15 seconds every minute. */
+/**
+ * Two fake load balancers with the same 100 servers, one of which fails for 15 seconds every
+ * minute.
+ */
 final class FakeProxies {
 
     /** Identifies the server that fails. */
@@ -95,7 +98,8 @@ final class FakeProxies {
                 servers);
     }
 
-    private ServerStatus server(String machine, String backend, String name, int number, double atS) {
+    private ServerStatus server(
+            String machine, String backend, String name, int number, double atS) {
         List<String> key = List.of(machine, backend, name);
         boolean dead = name.equals(FAILING_SERVER) && failingServerIsDown(atS);
         String status =

@@ -2,7 +2,10 @@ package io.aplomb.console.demo;
 
 import io.aplomb.api.platform.ProxyStatus.Traffic;
 
-/** Sinusoidal fake traffic. Counters are the integral of the rate, so all metrics are consistent at any time. @param meanRate requests per second @param periodS the period in seconds */
+/**
+ * Sinusoidal fake traffic. Counters are the integral of the rate, so all metrics are consistent at
+ * any time. @param meanRate requests per second @param periodS the period in seconds
+ */
 record Wave(double meanRate, double periodS, double phase) {
 
     private static final double AMPLITUDE = 0.4;
@@ -26,7 +29,11 @@ record Wave(double meanRate, double periodS, double phase) {
         double turn = periodS / (2 * Math.PI);
         long requests =
                 Math.round(
-                        meanRate * (atS + AMPLITUDE * turn * (Math.cos(phase) - Math.cos(angle(atS)))));
+                        meanRate
+                                * (atS
+                                        + AMPLITUDE
+                                                * turn
+                                                * (Math.cos(phase) - Math.cos(angle(atS)))));
         return new Traffic(
                 Math.round(rate / 20),
                 Math.round(rate / 3),

@@ -1,4 +1,7 @@
-/** A fake platform for testing the console and developing its pages. {@link io.aplomb.console.demo.DemoConsole} serves it. */
+/**
+ * A fake platform for testing the console and developing its pages. {@link
+ * io.aplomb.console.demo.DemoConsole} serves it.
+ */
 @NullMarked
 package io.aplomb.console.demo;
 

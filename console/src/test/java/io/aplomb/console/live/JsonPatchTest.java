@@ -103,7 +103,9 @@ class JsonPatchTest {
         return tree;
     }
 
-    /** Applies a patch (RFC 6902, section 4), supporting only the operations that the console uses. */
+    /**
+     * Applies a patch (RFC 6902, section 4), supporting only the operations that the console uses.
+     */
     private static JsonElement patched(JsonElement document, JsonArray patch) {
         JsonElement root = document;
         for (JsonElement element : patch) {

@@ -130,7 +130,8 @@ class BrowserTest {
         logIn(Role.ADMIN);
         browser.go(address() + "#/statistics");
         browser.fill("input[type=search]", "shop-03");
-        browser.until("both balancers' rows", () -> browser.texts(".stats-table tbody tr").size() == 2);
+        browser.until(
+                "both balancers' rows", () -> browser.texts(".stats-table tbody tr").size() == 2);
         browser.run("document.querySelector('.stats-table tbody button').focus()");
         browser.key(Keys.ENTER);
         browser.until("details", () -> browser.text("dialog h2").equals("shop/shop-03"));
@@ -143,7 +144,8 @@ class BrowserTest {
         browser.key(Keys.ENTER);
         browser.until("the outcome", () -> browser.text("dialog [role=status]").contains("Done"));
         browser.key(Keys.ENTER);
-        browser.until("it is drained", () -> browser.text(".stats-table tbody tr").contains("DRAIN"));
+        browser.until(
+                "it is drained", () -> browser.text(".stats-table tbody tr").contains("DRAIN"));
         assertThat(browser.run("return document.activeElement.textContent"))
                 .as("who has the focus again")
                 .isEqualTo("shop/shop-03");
@@ -209,7 +211,8 @@ class BrowserTest {
         browser.await("The connection to the console is lost.");
         assertThat(browser.text("h1")).isEqualTo("The current status is unknown");
         var settings =
-                new ConsoleSettings(address, Optional.empty(), directory.resolve("console"), List.of());
+                new ConsoleSettings(
+                        address, Optional.empty(), directory.resolve("console"), List.of());
         try (Console _ = Console.start(settings, platform)) {
             browser.until(
                     "the platform or the login form",

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Regenerates the screenshots of docs/guides/console.md: {@code APLOMB_PICTURES=docs/pictures ./mvnw test -pl console -am -Dtest=PicturesTest -Dsurefire.failIfNoSpecifiedTests=false}. */
+/**
+ * Regenerates the screenshots of docs/guides/console.md: {@code APLOMB_PICTURES=docs/pictures
+ * ./mvnw test -pl console -am -Dtest=PicturesTest -Dsurefire.failIfNoSpecifiedTests=false}.
+ */
 @EnabledIfEnvironmentVariable(
         named = "APLOMB_PICTURES",
         matches = ".+",
@@ -94,7 +97,9 @@ class PicturesTest {
         assertThat(Files.size(target)).as(name).isLessThan(MAX_BYTES);
     }
 
-    /** Reduces the image to its 256 most frequent colours; pages have few apart from antialiasing. */
+    /**
+     * Reduces the image to its 256 most frequent colours; pages have few apart from antialiasing.
+     */
     private static BufferedImage toPalette(BufferedImage image) {
         int[] pixels =
                 image.getRGB(0, 0, image.getWidth(), image.getHeight(), null, 0, image.getWidth());

@@ -12,7 +12,10 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Access to the configuration documents of all machines. Thread-safe; methods block while they contact the machines. */
+/**
+ * Access to the configuration documents of all machines. Thread-safe; methods block while they
+ * contact the machines.
+ */
 public final class ConfigDocuments {
 
     /** Supplies the machines. */
@@ -26,8 +29,12 @@ public final class ConfigDocuments {
     private final Consumer<String> warnings;
     private final LongSupplier clockMs;
 
-    /** @param warnings receives a message for each unreachable machine that is skipped @param clockMs a monotonic clock */
-    public ConfigDocuments(MachineSource machines, Consumer<String> warnings, LongSupplier clockMs) {
+    /**
+     * @param warnings receives a message for each unreachable machine that is skipped @param
+     *     clockMs a monotonic clock
+     */
+    public ConfigDocuments(
+            MachineSource machines, Consumer<String> warnings, LongSupplier clockMs) {
         this.machines = machines;
         this.warnings = warnings;
         this.clockMs = clockMs;
@@ -82,10 +89,16 @@ public final class ConfigDocuments {
         throw new IOException(
                 "there is no machine '%s'; there are: %s"
                         .formatted(
-                                name, String.join(", ", all.stream().map(MachineDocuments::name).toList())));
+                                name,
+                                String.join(
+                                        ", ", all.stream().map(MachineDocuments::name).toList())));
     }
 
-    /** Applies a text to all documents or to none. @param baseVersion the version of the first document that the user edited, in which case the others must have the same text; {@code 0} to replace any version */
+    /**
+     * Applies a text to all documents or to none. @param baseVersion the version of the first
+     * document that the user edited, in which case the others must have the same text; {@code 0} to
+     * replace any version
+     */
     public ActionOutcome apply(
             List<DocumentName> documents, int baseVersion, String text, String author, String why)
             throws IOException {

@@ -10,7 +10,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Client and server of the RPC protocol for another machine's documents. A request consists of a verb, the document name and an optional argument; the response is JSON. */
+/**
+ * Client and server of the RPC protocol for another machine's documents. A request consists of a
+ * verb, the document name and an optional argument; the response is JSON.
+ */
 public final class ConfigRpc {
 
     /** The name of the RPC service. */
@@ -31,12 +34,19 @@ public final class ConfigRpc {
 
     /** The transport to another machine. */
     public interface Transport {
-        /** Sends a request and returns the response. @throws IOException with a message for the operator */
+        /**
+         * Sends a request and returns the response. @throws IOException with a message for the
+         * operator
+         */
         String ask(List<String> arguments) throws IOException;
     }
 
-    /** Handles a request on the target machine. @throws IOException if the request fails, or comes from an incompatible version */
-    public static String handle(MachineDocuments machine, List<String> arguments) throws IOException {
+    /**
+     * Handles a request on the target machine. @throws IOException if the request fails, or comes
+     * from an incompatible version
+     */
+    public static String handle(MachineDocuments machine, List<String> arguments)
+            throws IOException {
         String verb = arguments.isEmpty() ? "" : arguments.getFirst();
         if (verb.equals(LIST)) {
             return GSON.toJson(machine.documents());
@@ -56,7 +66,8 @@ public final class ConfigRpc {
                                             ? Optional.empty()
                                             : Optional.of(Integer.valueOf(argument)));
                     case CHECK -> machine.check(document, argument);
-                    case BEGIN -> machine.begin(document, GSON.fromJson(argument, ConfigChange.class));
+                    case BEGIN ->
+                            machine.begin(document, GSON.fromJson(argument, ConfigChange.class));
                     case KEEP -> machine.end(document, argument, true);
                     case ROLL_BACK -> machine.end(document, argument, false);
                     default -> throw unknown(machine);
@@ -98,7 +109,11 @@ public final class ConfigRpc {
 
         @Override
         public String text(String document, Optional<Integer> version) throws IOException {
-            return ask(String.class, TEXT, document, version.map(String::valueOf).orElse(ACTIVE_VERSION));
+            return ask(
+                    String.class,
+                    TEXT,
+                    document,
+                    version.map(String::valueOf).orElse(ACTIVE_VERSION));
         }
 
         @Override

@@ -18,7 +18,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The {@code aplomb configuration} command, which shows and changes the configuration files of all machines. */
+/**
+ * The {@code aplomb configuration} command, which shows and changes the configuration files of all
+ * machines.
+ */
 public final class ConfigurationCommand {
 
     /** The command name. */
@@ -33,9 +36,15 @@ public final class ConfigurationCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /** @param user the calling user, for the history */
+    /**
+     * @param user the calling user, for the history
+     */
     public ConfigurationCommand(
-            ConfigDocuments documents, String user, InputStream in, PrintStream out, PrintStream err) {
+            ConfigDocuments documents,
+            String user,
+            InputStream in,
+            PrintStream out,
+            PrintStream err) {
         this.documents = documents;
         this.user = user;
         this.in = in;
@@ -76,14 +85,18 @@ public final class ConfigurationCommand {
                 yield OK;
             }
             case ConfigurationSpec.HISTORY -> {
-                out.print(DocumentTable.versions(documents.versions(singleTarget(machines, arguments, ""))));
+                out.print(
+                        DocumentTable.versions(
+                                documents.versions(singleTarget(machines, arguments, ""))));
                 yield OK;
             }
             case ConfigurationSpec.DIFF -> diff(machines, arguments);
             case ConfigurationSpec.CHECK -> check(machines, arguments);
             case ConfigurationSpec.APPLY -> {
                 String file = arguments.removeFirst();
-                int baseVersion = command.matchedOptionValue(ConfigurationSpec.SEEN, ConfigChange.ANY_VERSION);
+                int baseVersion =
+                        command.matchedOptionValue(
+                                ConfigurationSpec.SEEN, ConfigChange.ANY_VERSION);
                 List<DocumentName> targets = resolveTargets(machines, arguments, file);
                 yield report(documents.apply(targets, baseVersion, read(file), user, why));
             }
@@ -145,9 +158,11 @@ public final class ConfigurationCommand {
         return code;
     }
 
-    private int rollBack(List<String> machines, List<String> arguments, String why) throws IOException {
+    private int rollBack(List<String> machines, List<String> arguments, String why)
+            throws IOException {
         int version =
-                version(arguments).orElseThrow(() -> new IOException("name a version: see history"));
+                version(arguments)
+                        .orElseThrow(() -> new IOException("name a version: see history"));
         List<DocumentName> targets = resolveTargets(machines, arguments, "");
         String text = documents.text(targets.getFirst(), Optional.of(version));
         String reason = "back to version " + version + (why.isEmpty() ? "" : ": " + why);
@@ -176,9 +191,12 @@ public final class ConfigurationCommand {
         return targets.getFirst();
     }
 
-    /** Resolves the target document on each machine. @param arguments the document name, if the user gave one @param file the file to apply, whose name is the default document name */
-    private List<DocumentName> resolveTargets(List<String> machines, List<String> arguments, String file)
-            throws IOException {
+    /**
+     * Resolves the target document on each machine. @param arguments the document name, if the user
+     * gave one @param file the file to apply, whose name is the default document name
+     */
+    private List<DocumentName> resolveTargets(
+            List<String> machines, List<String> arguments, String file) throws IOException {
         if (arguments.size() > 1) {
             throw new IOException("'%s' is not a version".formatted(arguments.getLast()));
         }
@@ -194,11 +212,13 @@ public final class ConfigurationCommand {
         return targets;
     }
 
-    private static DocumentName resolveTarget(List<Document> available, List<String> arguments, String file)
-            throws IOException {
+    private static DocumentName resolveTarget(
+            List<Document> available, List<String> arguments, String file) throws IOException {
         List<DocumentName> all = available.stream().map(Document::name).toList();
         String wanted =
-                arguments.isEmpty() ? String.valueOf(Path.of(file).getFileName()) : arguments.getFirst();
+                arguments.isEmpty()
+                        ? String.valueOf(Path.of(file).getFileName())
+                        : arguments.getFirst();
         for (DocumentName each : all) {
             if (each.name().equals(wanted)) {
                 return each;

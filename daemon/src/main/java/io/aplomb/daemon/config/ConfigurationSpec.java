@@ -29,11 +29,24 @@ final class ConfigurationSpec {
         all.usageMessage()
                 .description(
                         "Show, compare and change the configuration files of all machines. A"
- + " change applies to all named machines or to none. NAME is a file"
- + " name such as haproxy.cfg; it may be omitted if there is only one.")
+                                + " change applies to all named machines or to none. NAME is a file"
+                                + " name such as haproxy.cfg; it may be omitted if there is only one.")
                 .synopsisSubcommandLabel("COMMAND");
-        add(all, command(LIST, "List the configurations of all machines and their last changes.", "0", ""));
-        add(all, on(command(SHOW, "Print the active text, or that of a version.", "0..2", "[NAME] VERSION")));
+        add(
+                all,
+                command(
+                        LIST,
+                        "List the configurations of all machines and their last changes.",
+                        "0",
+                        ""));
+        add(
+                all,
+                on(
+                        command(
+                                SHOW,
+                                "Print the active text, or that of a version.",
+                                "0..2",
+                                "[NAME] VERSION")));
         add(all, on(command(HISTORY, "List the versions, newest first.", "0..1", "NAME")));
         add(
                 all,
@@ -41,7 +54,7 @@ final class ConfigurationSpec {
                         command(
                                 DIFF,
                                 "Show the last change, the changes since a version, or those between"
- + " two versions.",
+                                        + " two versions.",
                                 "0..3",
                                 "[NAME] VERSION")));
         add(
@@ -50,7 +63,7 @@ final class ConfigurationSpec {
                         command(
                                 CHECK,
                                 "Validate a file and show what it would change, without applying it."
- + " - is standard input.",
+                                        + " - is standard input.",
                                 "1..2",
                                 "FILE [NAME]")));
         add(
@@ -68,7 +81,7 @@ final class ConfigurationSpec {
                                         .paramLabel("VERSION")
                                         .description(
                                                 "Apply only if this version is still active and the other machines"
- + " have the same text.")
+                                                        + " have the same text.")
                                         .build()));
         add(
                 all,
@@ -116,7 +129,8 @@ final class ConfigurationSpec {
     }
 
     private static CommandSpec why(CommandSpec command) {
-        return command.addOption(CliOptions.text("-m", WHY, "WHY", "The reason to record in the history."));
+        return command.addOption(
+                CliOptions.text("-m", WHY, "WHY", "The reason to record in the history."));
     }
 
     private static CommandSpec failing(CommandSpec command) {

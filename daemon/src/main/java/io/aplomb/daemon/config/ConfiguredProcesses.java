@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Finds this user's local processes that were started with configuration files, through their control sockets. */
+/**
+ * Finds this user's local processes that were started with configuration files, through their
+ * control sockets.
+ */
 public final class ConfiguredProcesses {
 
     /** The configuration language of each component. */
@@ -22,12 +25,19 @@ public final class ConfiguredProcesses {
 
     private ConfiguredProcesses() {}
 
-    /** Returns the configuration documents of this machine. @param name the machine's name @param environment locates its processes and the history directory @throws IOException if there is no directory for histories */
-    public static MachineDocuments machine(String name, Map<String, String> environment) throws IOException {
+    /**
+     * Returns the configuration documents of this machine. @param name the machine's name @param
+     * environment locates its processes and the history directory @throws IOException if there is
+     * no directory for histories
+     */
+    public static MachineDocuments machine(String name, Map<String, String> environment)
+            throws IOException {
         Path state =
                 StateLocation.of(environment)
                         .orElseThrow(
-                                () -> new IOException("no directory for histories: HOME is not set"));
+                                () ->
+                                        new IOException(
+                                                "no directory for histories: HOME is not set"));
         // Another user's process could name a file that its user may not read, and obtain it
         // through this process.
         ControlSocketDirectory sockets = ControlSocketDirectory.ofCurrentUser(environment);
@@ -49,13 +59,16 @@ public final class ConfiguredProcesses {
                         new ConfiguredProcess(
                                 language,
                                 process.configuration().stream().map(Path::of).toList(),
-                                new ControlSocketProcess(sockets, process.component(), process.processId())));
+                                new ControlSocketProcess(
+                                        sockets, process.component(), process.processId())));
             }
         }
         return found;
     }
 
-    private record ControlSocketProcess(ControlSocketDirectory sockets, String component, long processId) implements ReloadableProcess {
+    private record ControlSocketProcess(
+            ControlSocketDirectory sockets, String component, long processId)
+            implements ReloadableProcess {
 
         @Override
         public String name() {

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Derives short unique names for files: the file name, with as many parent directories as needed. */
+/**
+ * Derives short unique names for files: the file name, with as many parent directories as needed.
+ */
 final class DocumentNames {
     private DocumentNames() {}
 

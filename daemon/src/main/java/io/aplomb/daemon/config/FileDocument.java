@@ -24,12 +24,15 @@ import org.slf4j.LoggerFactory;
  *  roll back: restore the old content -> reload -> delete "pending"
  * </pre>
  *
- * An interruption at any step leaves "pending" behind. The first access after its deadline rolls
- * it back, which is idempotent.
+ * An interruption at any step leaves "pending" behind. The first access after its deadline rolls it
+ * back, which is idempotent.
  */
 final class FileDocument {
 
-    /** The time within which all machines must activate a change. Reloads take seconds; this also bounds how long an operator waits for an automatic rollback. */
+    /**
+     * The time within which all machines must activate a change. Reloads take seconds; this also
+     * bounds how long an operator waits for an automatic rollback.
+     */
     static final Duration TIME_TO_CONFIRM = Duration.ofSeconds(60);
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.documents");
@@ -74,7 +77,8 @@ final class FileDocument {
 
     /** Returns the text of a version, or of the active one. */
     String text(Optional<Integer> version) throws IOException {
-        return DocumentEncoding.decode(history.content(version.isPresent() ? version.get() : refresh().number()));
+        return DocumentEncoding.decode(
+                history.content(version.isPresent() ? version.get() : refresh().number()));
     }
 
     /** Validates a text without applying it. */
@@ -96,7 +100,10 @@ final class FileDocument {
         return new ActionOutcome(true, lines(warnings));
     }
 
-    /** Returns the active version, after rolling back an expired change and recording any external edit as a new version. */
+    /**
+     * Returns the active version, after rolling back an expired change and recording any external
+     * edit as a new version.
+     */
     private HistoryEntry refresh() throws IOException {
         Optional<HistoryEntry> pending = history.pending();
         if (pending.isPresent() && pending.get().untilMs() <= clock.millis()) {
@@ -162,7 +169,8 @@ final class FileDocument {
     }
 
     /** Returns the conflict with another user's change, if there is one. */
-    private Optional<String> conflict(ConfigChange change, HistoryEntry current) throws IOException {
+    private Optional<String> conflict(ConfigChange change, HistoryEntry current)
+            throws IOException {
         Optional<HistoryEntry> other = history.pending();
         if (other.isPresent()) {
             return Optional.of(
@@ -179,7 +187,8 @@ final class FileDocument {
                         + " again");
     }
 
-    private PrepareResult activate(HistoryEntry next, byte[] content, String warnings) throws IOException {
+    private PrepareResult activate(HistoryEntry next, byte[] content, String warnings)
+            throws IOException {
         ActionOutcome outcome;
         try {
             disk.write(file, content);
@@ -207,7 +216,8 @@ final class FileDocument {
 
     /** Commits or rolls back a pending change. Idempotent. */
     ActionOutcome end(String change, boolean keep) throws IOException {
-        Optional<HistoryEntry> pending = history.pending().filter(entry -> entry.change().equals(change));
+        Optional<HistoryEntry> pending =
+                history.pending().filter(entry -> entry.change().equals(change));
         if (pending.isEmpty()) {
             // A repeated request, for example because the first response was lost.
             boolean kept =
@@ -235,7 +245,10 @@ final class FileDocument {
             try {
                 ActionOutcome outcome = process.reload();
                 if (!outcome.done()) {
-                    LOG.warn("{} keeps its current configuration: {}", process.name(), outcome.text());
+                    LOG.warn(
+                            "{} keeps its current configuration: {}",
+                            process.name(),
+                            outcome.text());
                 }
             } catch (IOException gone) {
                 LOG.warn("{} does not answer: {}", process.name(), gone.getMessage());

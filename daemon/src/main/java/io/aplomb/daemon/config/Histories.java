@@ -23,7 +23,9 @@ final class Histories {
     private final AtomicFileOperations disk;
     private final InstantSource clock;
 
-    /** @param directory the parent directory; created if missing */
+    /**
+     * @param directory the parent directory; created if missing
+     */
     Histories(Path directory, AtomicFileOperations disk, InstantSource clock) throws IOException {
         this.directory = directory;
         this.disk = disk;

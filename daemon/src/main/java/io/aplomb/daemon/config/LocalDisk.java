@@ -79,7 +79,7 @@ final class LocalDisk implements AtomicFileOperations {
                         target.toString(),
                         null,
                         "is a mount point and cannot be replaced atomically; mount its"
- + " directory instead");
+                                + " directory instead");
             }
             throw refused;
         }

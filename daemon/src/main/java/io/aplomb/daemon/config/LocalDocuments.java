@@ -21,7 +21,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The configuration documents of this machine's running processes. A file lock serializes all operations across processes. */
+/**
+ * The configuration documents of this machine's running processes. A file lock serializes all
+ * operations across processes.
+ */
 final class LocalDocuments implements MachineDocuments {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.documents");
@@ -35,7 +38,11 @@ final class LocalDocuments implements MachineDocuments {
     private final Executor delayedExecutor;
     private final InstantSource clock;
 
-    /** @param name the machine's name @param directory the history directory; created if missing @param processes finds the running processes @param delayedExecutor runs its tasks after {@link FileDocument#TIME_TO_CONFIRM} */
+    /**
+     * @param name the machine's name @param directory the history directory; created if
+     *     missing @param processes finds the running processes @param delayedExecutor runs its
+     *     tasks after {@link FileDocument#TIME_TO_CONFIRM}
+     */
     LocalDocuments(
             String name,
             Path directory,
@@ -94,12 +101,16 @@ final class LocalDocuments implements MachineDocuments {
         return result;
     }
 
-    /** Rolls back a change whose initiator never finished it; any access to the document does so. */
+    /**
+     * Rolls back a change whose initiator never finished it; any access to the document does so.
+     */
     private void expirePending(String document) {
         try {
             Version _ = withLock(all -> find(all, document).current());
         } catch (IOException gone) {
-            LOG.warn("cannot determine whether the last change was confirmed: {}", gone.getMessage());
+            LOG.warn(
+                    "cannot determine whether the last change was confirmed: {}",
+                    gone.getMessage());
         }
     }
 
@@ -142,7 +153,8 @@ final class LocalDocuments implements MachineDocuments {
         }
     }
 
-    private Map<String, FileDocument> all(Histories histories, AtomicFileOperations disk) throws IOException {
+    private Map<String, FileDocument> all(Histories histories, AtomicFileOperations disk)
+            throws IOException {
         Map<Path, List<ConfiguredProcess>> byFile = new LinkedHashMap<>();
         for (ConfiguredProcess process : processes.get()) {
             for (Path file : process.files()) {

@@ -7,7 +7,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The configuration documents of one machine, local or remote. A change has two phases, so that several machines apply it or none does: it is activated, then confirmed once all the others have activated it too. An {@link IOException} means that the machine does not respond or has no such document; its message is suitable for the operator. Thread-safe. */
+/**
+ * The configuration documents of one machine, local or remote. A change has two phases, so that
+ * several machines apply it or none does: it is activated, then confirmed once all the others have
+ * activated it too. An {@link IOException} means that the machine does not respond or has no such
+ * document; its message is suitable for the operator. Thread-safe.
+ */
 public interface MachineDocuments {
 
     /** Returns the machine's name. */

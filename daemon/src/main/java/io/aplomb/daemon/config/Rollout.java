@@ -9,10 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Applies one change to all its targets or to none. All targets first validate the text; then each activates it in turn, the next only after the previous one has reloaded; finally all commit it. Single-use and not thread-safe. */
+/**
+ * Applies one change to all its targets or to none. All targets first validate the text; then each
+ * activates it in turn, the next only after the previous one has reloaded; finally all commit it.
+ * Single-use and not thread-safe.
+ */
 final class Rollout {
 
-    /** The latest time to commit. It ensures that no machine rolls back on its timeout while others commit. */
+    /**
+     * The latest time to commit. It ensures that no machine rolls back on its timeout while others
+     * commit.
+     */
     private static final long COMMIT_DEADLINE_MS = FileDocument.TIME_TO_CONFIRM.toMillis() / 2;
 
     /** Commit attempts for a machine that does not respond. */
@@ -25,7 +32,9 @@ final class Rollout {
     /** The targets on which the change may be active and must be committed or rolled back. */
     private final List<Target> prepared = new ArrayList<>();
 
-    /** The version expected on each target, so that no text is replaced that the user has not seen. */
+    /**
+     * The version expected on each target, so that no text is replaced that the user has not seen.
+     */
     private final Map<Target, Integer> expected = new HashMap<>();
 
     private final List<String> warnings = new ArrayList<>();
@@ -37,7 +46,9 @@ final class Rollout {
         }
     }
 
-    /** @param change its base version refers to the first target @param clockMs a monotonic clock */
+    /**
+     * @param change its base version refers to the first target @param clockMs a monotonic clock
+     */
     Rollout(List<Target> targets, ConfigChange change, LongSupplier clockMs) {
         this.targets = List.copyOf(targets);
         this.change = change;
@@ -83,7 +94,8 @@ final class Rollout {
     /** Activates the text on a target. Returns the error, or empty on success. */
     private Optional<String> begin(Target target) {
         try {
-            ConfigChange targetChange = change.withBaseVersion(expected.getOrDefault(target, change.seen()));
+            ConfigChange targetChange =
+                    change.withBaseVersion(expected.getOrDefault(target, change.seen()));
             // Record it first: if the response is lost, the change may still be active.
             prepared.add(target);
             PrepareResult result = target.machine().begin(target.document(), targetChange);
@@ -173,7 +185,7 @@ final class Rollout {
         }
         return Optional.of(
                 ("%s no longer responds, and rolls the change back by itself within a"
- + " minute, while the")
+                                        + " minute, while the")
                                 .formatted(target.name())
                         + " others have it: "
                         + reason);

@@ -17,7 +17,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The versions of one document. Each is a file with an {@link HistoryEntry} as JSON on its first line, followed by the document's content. An unconfirmed change is kept in the file {@code pending}, which is renamed to a version on confirmation. Not thread-safe. */
+/**
+ * The versions of one document. Each is a file with an {@link HistoryEntry} as JSON on its first
+ * line, followed by the document's content. An unconfirmed change is kept in the file {@code
+ * pending}, which is renamed to a version on confirmation. Not thread-safe.
+ */
 final class VersionHistory {
 
     /** Enough to look back on; about a megabyte at ten kilobytes each. */
@@ -37,7 +41,9 @@ final class VersionHistory {
     private final Path directory;
     private final AtomicFileOperations disk;
 
-    /** @param directory the document's history directory */
+    /**
+     * @param directory the document's history directory
+     */
     VersionHistory(Path directory, AtomicFileOperations disk) {
         this.directory = directory;
         this.disk = disk;
@@ -57,7 +63,10 @@ final class VersionHistory {
         return numbers.isEmpty() ? Optional.empty() : Optional.of(entry(file(numbers.getFirst())));
     }
 
-    /** Returns the content of a version. @throws IOException with a message for the operator, if the version does not exist */
+    /**
+     * Returns the content of a version. @throws IOException with a message for the operator, if the
+     * version does not exist
+     */
     byte[] content(int number) throws IOException {
         try {
             return content(file(number));

@@ -24,13 +24,18 @@ final class ActionTargets {
             case Action.HandOver(String virtualIp) ->
                     matching(snapshot, Optional.empty(), status -> holds(status, virtualIp));
             case Action.OfMonitor(String group, String service, var _) ->
-                    matching(snapshot, Optional.empty(), status -> hasMonitor(status, group, service));
+                    matching(
+                            snapshot,
+                            Optional.empty(),
+                            status -> hasMonitor(status, group, service));
             case Action.OfNode _, Action.OfResource _ -> List.of();
         };
     }
 
     private static List<String> matching(
-            PlatformSnapshot snapshot, Optional<String> machine, Predicate<MachineStatus> concerned) {
+            PlatformSnapshot snapshot,
+            Optional<String> machine,
+            Predicate<MachineStatus> concerned) {
         return snapshot.machines().stream()
                 .filter(status -> machine.isEmpty() || machine.get().equals(status.name()))
                 .filter(concerned)

@@ -36,7 +36,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The platform that this machine belongs to: all machines of its cluster, reached through the daemon, or only this machine if no daemon runs. Thread-safe. */
+/**
+ * The platform that this machine belongs to: all machines of its cluster, reached through the
+ * daemon, or only this machine if no daemon runs. Thread-safe.
+ */
 public final class AplombPlatform implements Platform {
 
     /** A node name that matches no machine, so that none is treated as local. */
@@ -64,7 +67,9 @@ public final class AplombPlatform implements Platform {
     private @Nullable PlatformSnapshot last;
     private long lastNs;
 
-    /** @param environment locates this machine's processes and its daemon */
+    /**
+     * @param environment locates this machine's processes and its daemon
+     */
     public AplombPlatform(Map<String, String> environment) {
         this(environment, new DaemonNodeClient(environment));
     }
@@ -81,13 +86,22 @@ public final class AplombPlatform implements Platform {
                         this::machines,
                         warning -> LOG.warn("{}", warning),
                         () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-        this.diagnosis = new FindingsCache(environment, self, machines(_ -> true, this::askIfReachable));
+        this.diagnosis =
+                new FindingsCache(environment, self, machines(_ -> true, this::askIfReachable));
     }
 
-    /** Returns the platform of a lab, whose machines' files this process can access without running on any of them. @param machines supplies the machines that are currently running */
-    public static AplombPlatform ofLab(Supplier<List<LabNodeView>> machines, LabEventSource events) {
+    /**
+     * Returns the platform of a lab, whose machines' files this process can access without running
+     * on any of them. @param machines supplies the machines that are currently running
+     */
+    public static AplombPlatform ofLab(
+            Supplier<List<LabNodeView>> machines, LabEventSource events) {
         return new AplombPlatform(
-                Map.of(EventJournal.NODE, NO_MACHINE, RuntimeDirectory.VARIABLE, RuntimeDirectory.OFF),
+                Map.of(
+                        EventJournal.NODE,
+                        NO_MACHINE,
+                        RuntimeDirectory.VARIABLE,
+                        RuntimeDirectory.OFF),
                 new LabNodeClient(machines, events));
     }
 
@@ -100,7 +114,10 @@ public final class AplombPlatform implements Platform {
         return new RemoteMachines() {
             @Override
             public List<String> names() throws IOException {
-                return snapshot().machines().stream().map(MachineStatus::name).filter(filter).toList();
+                return snapshot().machines().stream()
+                        .map(MachineStatus::name)
+                        .filter(filter)
+                        .toList();
             }
 
             @Override
@@ -169,7 +186,8 @@ public final class AplombPlatform implements Platform {
     private ActionOutcome act(Action.OfResource action, String author) throws IOException {
         Optional<String> node = action.toNode();
         if (resources().noneMatch(action.resource()::equals)) {
-            return new ActionOutcome(false, "there is no resource '%s'".formatted(action.resource()));
+            return new ActionOutcome(
+                    false, "there is no resource '%s'".formatted(action.resource()));
         }
         if (node.isPresent() && nodes().noneMatch(node.get()::equals)) {
             return new ActionOutcome(false, "there is no node '%s'".formatted(node.get()));
@@ -203,8 +221,12 @@ public final class AplombPlatform implements Platform {
         for (int i = 0; i < machines.size(); i++) {
             String name = machines.get(i);
             outcomes.add(
-                    responses.get(i)
-                            .orElseGet(() -> new ActionOutcome(false, name + " did not answer in time")));
+                    responses
+                            .get(i)
+                            .orElseGet(
+                                    () ->
+                                            new ActionOutcome(
+                                                    false, name + " did not answer in time")));
         }
         return ControlSocketDirectory.combine(outcomes)
                 .orElseGet(() -> new ActionOutcome(false, ActionTargets.noTargetMessage(action)));
@@ -219,7 +241,10 @@ public final class AplombPlatform implements Platform {
         return new ActionOutcome(outcome.done(), machine + ": " + outcome.text());
     }
 
-    /** Sends a request to the {@link ConsoleRpcServices} of this or another machine. @throws IOException with a message for the operator, if there is no response */
+    /**
+     * Sends a request to the {@link ConsoleRpcServices} of this or another machine. @throws
+     * IOException with a message for the operator, if there is no response
+     */
     String ask(String name, List<String> request) throws IOException {
         return name.equals(self) ? services.handle(request) : nodeClient.ask(name, request);
     }
@@ -246,13 +271,18 @@ public final class AplombPlatform implements Platform {
         return AvailabilityReports.json(ledgers(), since, System.currentTimeMillis());
     }
 
-    /** Returns the availability ledgers of all machines that respond. @throws IOException if the machines cannot be listed */
+    /**
+     * Returns the availability ledgers of all machines that respond. @throws IOException if the
+     * machines cannot be listed
+     */
     public List<String> ledgers() throws IOException {
         List<Callable<String>> calls = new ArrayList<>();
         for (MachineStatus each : snapshot().machines()) {
             calls.add(() -> ask(each.name(), List.of(ConsoleRpcServices.LEDGER)));
         }
-        return ParallelCalls.invokeAll(calls, LEDGER_TIMEOUT).stream().flatMap(Optional::stream).toList();
+        return ParallelCalls.invokeAll(calls, LEDGER_TIMEOUT).stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     @Override
@@ -292,7 +322,9 @@ public final class AplombPlatform implements Platform {
         List<MachineDocuments> machines = new ArrayList<>();
         for (MachineStatus status : snapshot().machines()) {
             String name = status.name();
-            machines.add(ConfigRpc.remote(name, arguments -> askIfReachable(name, configRequest(arguments))));
+            machines.add(
+                    ConfigRpc.remote(
+                            name, arguments -> askIfReachable(name, configRequest(arguments))));
         }
         return machines;
     }

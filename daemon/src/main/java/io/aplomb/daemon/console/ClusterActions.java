@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Executes node and resource actions as pcs commands, so that they appear in the cluster's history. */
+/**
+ * Executes node and resource actions as pcs commands, so that they appear in the cluster's history.
+ */
 final class ClusterActions {
 
     private final NodeClient daemon;

@@ -9,7 +9,10 @@ import java.security.GeneralSecurityException;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 
-/** The TLS certificate that the console presents. @param notice a notice to print at startup; may be empty */
+/**
+ * The TLS certificate that the console presents. @param notice a notice to print at startup; may be
+ * empty
+ */
 record ConsoleCertificate(SSLContext context, String notice) {
 
     /** Loads a certificate and key from a PEM file. */
@@ -21,7 +24,10 @@ record ConsoleCertificate(SSLContext context, String notice) {
         }
     }
 
-    /** Returns a self-signed certificate, which is generated on first use and stored in the directory. */
+    /**
+     * Returns a self-signed certificate, which is generated on first use and stored in the
+     * directory.
+     */
     static ConsoleCertificate selfSigned(Path directory) throws IOException {
         HostIdentity identity = HostIdentity.of(directory);
         try {
@@ -31,7 +37,7 @@ record ConsoleCertificate(SSLContext context, String notice) {
             return new ConsoleCertificate(
                     context,
                     ("Browsers will warn about its self-signed certificate: %s%nSupply a"
- + " trusted one with %s.")
+                                    + " trusted one with %s.")
                             .formatted(identity.fingerprint(), ConsoleSpec.CERTIFICATE));
         } catch (GeneralSecurityException impossible) {
             throw new IOException("cannot set up TLS: " + impossible.getMessage(), impossible);

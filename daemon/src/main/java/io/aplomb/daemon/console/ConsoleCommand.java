@@ -34,7 +34,10 @@ public final class ConsoleCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /** @param environment locates this machine's processes and its daemon @param signals installs the signal handlers; called once, before anything is opened */
+    /**
+     * @param environment locates this machine's processes and its daemon @param signals installs
+     *     the signal handlers; called once, before anything is opened
+     */
     public ConsoleCommand(
             Map<String, String> environment,
             Supplier<ProcessSignals> signals,
@@ -136,7 +139,10 @@ public final class ConsoleCommand {
                                                         listen)));
     }
 
-    /** Selects the certificate. Non-loopback addresses always use TLS, so that tokens never cross the network in clear text. */
+    /**
+     * Selects the certificate. Non-loopback addresses always use TLS, so that tokens never cross
+     * the network in clear text.
+     */
     private static Optional<ConsoleCertificate> certificate(
             ParseResult command, InetSocketAddress address, Path directory) throws IOException {
         String file = command.matchedOptionValue(ConsoleSpec.CERTIFICATE, "");

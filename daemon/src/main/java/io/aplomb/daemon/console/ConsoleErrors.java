@@ -23,7 +23,7 @@ final class ConsoleErrors {
                 switch (reason) {
                     case "Address already in use" ->
                             ("%s is taken by another program (ss -ltnp shows which); choose"
- + " another address: aplomb console %s %s")
+                                            + " another address: aplomb console %s %s")
                                     .formatted(
                                             location,
                                             ConsoleSpec.LISTEN,

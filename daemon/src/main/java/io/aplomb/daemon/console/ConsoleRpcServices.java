@@ -11,10 +11,15 @@ import io.aplomb.monitoring.cli.MonitorStateDirectory;
 import io.aplomb.monitoring.node.MonitorFiles;
 import java.util.Map;
 
-/** The RPC services that every machine provides to the console. The daemon and the console share this list. */
+/**
+ * The RPC services that every machine provides to the console. The daemon and the console share
+ * this list.
+ */
 public final class ConsoleRpcServices {
 
-    /** The service that returns the machine's availability data; see {@link MonitorFiles#ledger}. */
+    /**
+     * The service that returns the machine's availability data; see {@link MonitorFiles#ledger}.
+     */
     static final String LEDGER = "ledger";
 
     private ConsoleRpcServices() {}
@@ -31,7 +36,11 @@ public final class ConsoleRpcServices {
                                         ConfiguredProcesses.machine(name, environment), arguments))
                 .with(MachineLog.NAME, arguments -> MachineLog.handle(environment, arguments))
                 .with(LEDGER, _ -> MonitorFiles.ledger(MonitorStateDirectory.of(environment)))
-                .with(LocalDiagnostics.SERVICE, new LocalDiagnostics(environment, name, version)::handle)
-                .with(HostConfigurator.SERVICE, new HostConfigurator(environment, name, version)::handle);
+                .with(
+                        LocalDiagnostics.SERVICE,
+                        new LocalDiagnostics(environment, name, version)::handle)
+                .with(
+                        HostConfigurator.SERVICE,
+                        new HostConfigurator(environment, name, version)::handle);
     }
 }

@@ -44,7 +44,7 @@ final class ConsoleSpec {
                 valued(CERTIFICATE, "FILE")
                         .description(
                                 "Certificate, chain and key in PEM, for HTTPS (default: a self-signed"
- + " certificate).")
+                                        + " certificate).")
                         .build());
         command.addOption(
                 OptionSpec.builder(HOST)
@@ -54,13 +54,13 @@ final class ConsoleSpec {
                         .paramLabel("NAME")
                         .description(
                                 "A host name to accept besides IP addresses, localhost and the"
- + " machine's own name; repeatable.")
+                                        + " machine's own name; repeatable.")
                         .build());
         command.addOption(
                 CliOptions.flag(
                         SNAPSHOT_OPTION,
                         "Print the status of all machines as JSON and exit, as the API does"
- + " at /api/v1/platform."));
+                                + " at /api/v1/platform."));
         return command.addSubcommand(TOKEN, tokens());
     }
 

@@ -19,12 +19,16 @@ final class DaemonNodeClient implements NodeClient {
 
     private final Path socket;
 
-    /** @param environment locates the daemon */
+    /**
+     * @param environment locates the daemon
+     */
     DaemonNodeClient(Map<String, String> environment) {
         this(StateDirectory.of(environment).socket());
     }
 
-    /** @param socket the daemon's admin socket */
+    /**
+     * @param socket the daemon's admin socket
+     */
     DaemonNodeClient(Path socket) {
         this.socket = socket;
     }
@@ -32,7 +36,8 @@ final class DaemonNodeClient implements NodeClient {
     @Override
     public Optional<PlatformSnapshot> snapshot() throws IOException {
         try {
-            String json = output(BufferingCaller.ask(socket, List.of(MACHINES, "picture"), Map.of()));
+            String json =
+                    output(BufferingCaller.ask(socket, List.of(MACHINES, "picture"), Map.of()));
             return Optional.of(PlatformJson.read(json, PlatformSnapshot.class));
         } catch (NotListeningException noDaemon) {
             return Optional.empty();
@@ -43,7 +48,9 @@ final class DaemonNodeClient implements NodeClient {
     public Optional<String> events() throws IOException {
         try {
             return Optional.of(
-                    output(BufferingCaller.ask(socket, List.of("pcs", "cluster", "events"), Map.of())));
+                    output(
+                            BufferingCaller.ask(
+                                    socket, List.of("pcs", "cluster", "events"), Map.of())));
         } catch (NotListeningException noDaemon) {
             return Optional.empty();
         }
@@ -57,7 +64,8 @@ final class DaemonNodeClient implements NodeClient {
     }
 
     @Override
-    public BufferingCaller.CommandResult pcs(List<String> arguments, String author) throws IOException {
+    public BufferingCaller.CommandResult pcs(List<String> arguments, String author)
+            throws IOException {
         List<String> all = new ArrayList<>(List.of(MACHINES, "deed", author));
         all.addAll(arguments);
         String json = output(BufferingCaller.ask(socket, all, Map.of()));

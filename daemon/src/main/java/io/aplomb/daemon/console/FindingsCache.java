@@ -17,7 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the doctor on all machines and caches the results for the console's viewers. An examination listens for adverts, resolves names and writes to disk, which can take too long to wait for. A machine that has not finished is reported with its previous result, and a later call gets the new one. Thread-safe. */
+/**
+ * Runs the doctor on all machines and caches the results for the console's viewers. An examination
+ * listens for adverts, resolves names and writes to disk, which can take too long to wait for. A
+ * machine that has not finished is reported with its previous result, and a later call gets the new
+ * one. Thread-safe.
+ */
 final class FindingsCache {
 
     /** Keeps the response under two seconds, including the query for the machine list. */
@@ -41,7 +46,9 @@ final class FindingsCache {
         private @Nullable CompletableFuture<MachineResponse> next;
     }
 
-    /** @param machines the machines to examine */
+    /**
+     * @param machines the machines to examine
+     */
     FindingsCache(Map<String, String> environment, String self, RemoteMachines machines) {
         this.doctor = new LocalDiagnostics(environment, self, ProgramVersion.number());
         this.machines = machines;
@@ -61,7 +68,11 @@ final class FindingsCache {
         }
         List<MachineResponse> answers = new ArrayList<>();
         for (String name : names) {
-            answers.add(answer(name, states.getOrDefault(name, new MachineState()), nowNs + TIMEOUT_NS));
+            answers.add(
+                    answer(
+                            name,
+                            states.getOrDefault(name, new MachineState()),
+                            nowNs + TIMEOUT_NS));
         }
         return doctor.json(answers, french);
     }

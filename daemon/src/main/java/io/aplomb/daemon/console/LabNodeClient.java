@@ -18,7 +18,10 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Reaches lab machines through their file systems, each by its own daemon. This includes machines outside the cluster, which load balancers often are. */
+/**
+ * Reaches lab machines through their file systems, each by its own daemon. This includes machines
+ * outside the cluster, which load balancers often are.
+ */
 final class LabNodeClient implements NodeClient {
 
     /** Keeps a suspended machine from delaying the others. */
@@ -55,7 +58,8 @@ final class LabNodeClient implements NodeClient {
                         .filter(snapshot -> snapshot.cluster() != null)
                         .max(Comparator.comparing(LabNodeClient::hasQuorum));
         contactNode = cluster.map(PlatformSnapshot::self).orElse("");
-        List<MachineStatus> all = new ArrayList<>(cluster.map(PlatformSnapshot::machines).orElse(List.of()));
+        List<MachineStatus> all =
+                new ArrayList<>(cluster.map(PlatformSnapshot::machines).orElse(List.of()));
         members = all.stream().map(MachineStatus::name).toList();
         outside.replaceAll((_, status) -> status.asUnreachable());
         responses.stream()
@@ -114,7 +118,8 @@ final class LabNodeClient implements NodeClient {
     }
 
     @Override
-    public BufferingCaller.CommandResult pcs(List<String> arguments, String author) throws IOException {
+    public BufferingCaller.CommandResult pcs(List<String> arguments, String author)
+            throws IOException {
         String contact;
         synchronized (this) {
             contact = contactNode;

@@ -24,7 +24,9 @@ public final class LogsCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /** @param environment locates this machine's processes and its daemon */
+    /**
+     * @param environment locates this machine's processes and its daemon
+     */
     public LogsCommand(Map<String, String> environment, PrintStream out, PrintStream err) {
         this.environment = environment;
         this.out = out;
@@ -37,7 +39,7 @@ public final class LogsCommand {
         command.usageMessage()
                 .description(
                         "Print the recent log lines of Aplomb's processes on a machine in"
- + " time order, whatever their log destination.");
+                                + " time order, whatever their log destination.");
         command.addOption(
                 OptionSpec.builder("-n", LINES)
                         .type(int.class)

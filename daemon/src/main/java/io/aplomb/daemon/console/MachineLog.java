@@ -18,7 +18,11 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Collects the recent log lines of a machine's processes. Running processes return their own, whatever their log destination; those of exited processes come from the systemd journal, if there is one. */
+/**
+ * Collects the recent log lines of a machine's processes. Running processes return their own,
+ * whatever their log destination; those of exited processes come from the systemd journal, if there
+ * is one.
+ */
 final class MachineLog {
 
     /** The service name. */
@@ -35,7 +39,8 @@ final class MachineLog {
     private MachineLog() {}
 
     /** Handles the request on the target machine. @param arguments the number of lines */
-    static String handle(Map<String, String> environment, List<String> arguments) throws IOException {
+    static String handle(Map<String, String> environment, List<String> arguments)
+            throws IOException {
         int maxLines = Math.clamp(Integer.parseInt(arguments.getFirst()), 0, MAX_LINES);
         ControlSocketDirectory sockets = new ControlSocketDirectory(environment);
         List<List<LogLine>> all = new ArrayList<>();

@@ -14,7 +14,10 @@ import java.util.Optional;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The {@code aplomb console token} subcommands. Changes are written to the audit log, and a running console sees them on its next request. */
+/**
+ * The {@code aplomb console token} subcommands. Changes are written to the audit log, and a running
+ * console sees them on its next request.
+ */
 final class TokenCommandRunner {
 
     /** Takes the place of the client address in the audit log. */
@@ -24,14 +27,18 @@ final class TokenCommandRunner {
     private final Author author;
     private final PrintStream out;
 
-    /** @param directory the console's directory @param user the calling user, for the audit log */
+    /**
+     * @param directory the console's directory @param user the calling user, for the audit log
+     */
     TokenCommandRunner(Path directory, String user, PrintStream out) {
         this.directory = directory;
         this.author = new Author(user, "", TERMINAL);
         this.out = out;
     }
 
-    /** Runs the subcommand after {@code token}. @throws IOException with a message for the operator */
+    /**
+     * Runs the subcommand after {@code token}. @throws IOException with a message for the operator
+     */
     void run(ParseResult token) throws IOException {
         if (!token.hasSubcommand()) {
             throw new ParameterException(
@@ -76,8 +83,7 @@ final class TokenCommandRunner {
         end(entry, removed);
         if (!removed) {
             throw new IOException(
-                    "there is no token '%s'; see aplomb console token list"
-                            .formatted(name));
+                    "there is no token '%s'; see aplomb console token list".formatted(name));
         }
     }
 

@@ -17,7 +17,10 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Implementation of virtual servers by an in-process TCP proxy ({@code --lvs-fallback proxy}). Each change of servers reloads the proxy, which keeps its connections and stick tables. */
+/**
+ * Implementation of virtual servers by an in-process TCP proxy ({@code --lvs-fallback proxy}). Each
+ * change of servers reloads the proxy, which keeps its connections and stick tables.
+ */
 public final class ProxyTables implements ServerTables {
 
     private final ProxyProgram program;

@@ -9,7 +9,11 @@ import io.aplomb.vip.virtualserver.ServerTables.Served;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Generator of an HAProxy configuration in TCP mode for virtual servers. Each scheduler maps to the closest algorithm: {@code leastconn} for those that count connections and {@code source} for hashes. The servers have no checks, because the virtual server's own checks determine the pool. */
+/**
+ * Generator of an HAProxy configuration in TCP mode for virtual servers. Each scheduler maps to the
+ * closest algorithm: {@code leastconn} for those that count connections and {@code source} for
+ * hashes. The servers have no checks, because the virtual server's own checks determine the pool.
+ */
 final class ProxyText {
 
     /** HAProxy's maximum weight. Larger weights are scaled down. */
@@ -47,7 +51,8 @@ final class ProxyText {
         String name = server.name().replaceAll("[^A-Za-z0-9.:]", "_");
         text.append("listen %s-%d%n".formatted(name, number));
         text.append(
-                "    bind %s transparent%n".formatted(endpoint(addresses.first(), addresses.port())));
+                "    bind %s transparent%n"
+                        .formatted(endpoint(addresses.first(), addresses.port())));
         text.append("    balance %s%n".formatted(algorithm(server)));
         Persistence persistence = server.persistence();
         if (persistence != null) {
@@ -88,9 +93,7 @@ final class ProxyText {
         return switch (server.scheduler()) {
             case RR, LC, DH -> 1;
             case WRR, WLC, SED, NQ, SH, LBLC, LBLCR ->
-                    largest <= MAX_WEIGHT
-                            ? weight
-                            : Math.max(1, weight * MAX_WEIGHT / largest);
+                    largest <= MAX_WEIGHT ? weight : Math.max(1, weight * MAX_WEIGHT / largest);
         };
     }
 

@@ -58,7 +58,9 @@ final class FakeMachine implements ReloadableProcess {
 
     @Override
     public ActionOutcome check(Path which, byte[] content) {
-        return refuses ? new ActionOutcome(false, "haproxy.cfg:1:1: error: bad") : new ActionOutcome(true, "");
+        return refuses
+                ? new ActionOutcome(false, "haproxy.cfg:1:1: error: bad")
+                : new ActionOutcome(true, "");
     }
 
     @Override

@@ -47,7 +47,8 @@ class FileDocumentTest {
 
     @Test
     void change_isInForceAndHasItsAuthor() throws IOException {
-        assertThat(document().begin(change("a", 1, NEW))).isEqualTo(new PrepareResult(true, true, ""));
+        assertThat(document().begin(change("a", 1, NEW)))
+                .isEqualTo(new PrepareResult(true, true, ""));
         assertThat(document().end("a", true).done()).isTrue();
 
         assertThat(reader.running).isEqualTo(NEW);
@@ -74,7 +75,8 @@ class FileDocumentTest {
     void badText_touchesNothing() throws IOException {
         PrepareResult result = document().begin(change("a", 1, "bad text\n"));
 
-        assertThat(result).isEqualTo(new PrepareResult(false, false, "haproxy.cfg:1:1: error: bad"));
+        assertThat(result)
+                .isEqualTo(new PrepareResult(false, false, "haproxy.cfg:1:1: error: bad"));
         assertThat(reader.reloads).isZero();
         assertThat(file).hasContent(OLD);
         assertThat(document().versions()).hasSize(1);

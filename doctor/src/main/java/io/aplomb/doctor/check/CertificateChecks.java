@@ -11,7 +11,10 @@ import java.util.List;
 public final class CertificateChecks {
     private static final long DAY_MS = 86_400_000;
 
-    /** Automatic renewal happens 30 days before expiry, so a certificate this close to expiry has missed it. */
+    /**
+     * Automatic renewal happens 30 days before expiry, so a certificate this close to expiry has
+     * missed it.
+     */
     private static final long SOON_DAYS = 21;
 
     private CertificateChecks() {}

@@ -15,13 +15,15 @@ public final class ClusterChecks {
 
     /** Checks one cluster. @param now the time at which to evaluate date rules */
     public static List<DetectedProblem> of(ClusterFile cluster, OffsetDateTime now) {
-        List<DetectedProblem> found = new ArrayList<>(ConfigurationChecks.diagnostics(cluster.diagnostics()));
+        List<DetectedProblem> found =
+                new ArrayList<>(ConfigurationChecks.diagnostics(cluster.diagnostics()));
         StatusReport report = StatusReport.of(cluster.base(), now);
         Element resources = cluster.base().childOrEmpty("configuration").childOrEmpty("resources");
         boolean enabled = report.settings().fencingEnabled();
         boolean device = hasDevice(resources);
         if (enabled && !device && hasResource(resources)) {
-            found.add(DetectedProblem.of(Problem.FENCING_WITHOUT_DEVICE, "cluster", cluster.name()));
+            found.add(
+                    DetectedProblem.of(Problem.FENCING_WITHOUT_DEVICE, "cluster", cluster.name()));
         }
         boolean fenced = enabled && device;
         if (cluster.voters().size() == PAIR) {
@@ -49,7 +51,8 @@ public final class ClusterChecks {
                         .children("rsc_location")) {
             if (constraint.id().startsWith("cli-")) {
                 found.add(
-                        DetectedProblem.of(Problem.MOVE_LEFT, "resource", constraint.attribute("rsc", "?")));
+                        DetectedProblem.of(
+                                Problem.MOVE_LEFT, "resource", constraint.attribute("rsc", "?")));
             }
         }
         return found;
@@ -73,7 +76,10 @@ public final class ClusterChecks {
         }
     }
 
-    /** Returns whether there is a fencing device that another node can use. A watchdog does not count. */
+    /**
+     * Returns whether there is a fencing device that another node can use. A watchdog does not
+     * count.
+     */
     private static boolean hasDevice(Element parent) {
         return (parent.is("primitive") && "stonith".equals(parent.attribute("class")))
                 || parent.children().stream().anyMatch(ClusterChecks::hasDevice);

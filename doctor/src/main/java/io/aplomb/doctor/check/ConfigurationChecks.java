@@ -15,9 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Checks configurations: reports the parsers' diagnostics, and valid settings that undermine high availability. */
+/**
+ * Checks configurations: reports the parsers' diagnostics, and valid settings that undermine high
+ * availability.
+ */
 public final class ConfigurationChecks {
-    /** Matches scripts that only test whether a process exists, such as {@code killall -0 haproxy}, {@code pidof haproxy} or {@code pgrep haproxy}. */
+    /**
+     * Matches scripts that only test whether a process exists, such as {@code killall -0 haproxy},
+     * {@code pidof haproxy} or {@code pgrep haproxy}.
+     */
     private static final Pattern PROCESS_EXISTENCE_CHECK =
             Pattern.compile("(\\S*/)?(killall -0|kill -0|pidof|pgrep)\\b.*");
 

@@ -5,19 +5,26 @@ import io.aplomb.doctor.check.Problem.Severity;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** An occurrence of a problem, not yet localized. @param values the values of the placeholders in the problem's messages */
+/**
+ * An occurrence of a problem, not yet localized. @param values the values of the placeholders in
+ * the problem's messages
+ */
 public record DetectedProblem(Problem problem, Severity severity, Map<String, String> values) {
     public DetectedProblem {
         values = Map.copyOf(values);
     }
 
-    /** Creates an occurrence with the problem's default severity. @param namesAndValues alternating names and values */
+    /**
+     * Creates an occurrence with the problem's default severity. @param namesAndValues alternating
+     * names and values
+     */
     public static DetectedProblem of(Problem problem, Object... namesAndValues) {
         return withSeverity(problem, problem.severity(), namesAndValues);
     }
 
     /** Creates an occurrence with the given severity. */
-    public static DetectedProblem withSeverity(Problem problem, Severity severity, Object... namesAndValues) {
+    public static DetectedProblem withSeverity(
+            Problem problem, Severity severity, Object... namesAndValues) {
         Check.argument(namesAndValues.length % 2 == 0, "each name has a value");
         Map<String, String> values = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {

@@ -15,8 +15,12 @@ import java.util.List;
 public final class Examination {
     private Examination() {}
 
-    /** Checks a machine. @param french whether messages that come from other Aplomb components are in French */
-    public static List<DetectedProblem> of(MachineFacts machine, OffsetDateTime now, boolean french) {
+    /**
+     * Checks a machine. @param french whether messages that come from other Aplomb components are
+     * in French
+     */
+    public static List<DetectedProblem> of(
+            MachineFacts machine, OffsetDateTime now, boolean french) {
         Configurations configs = machine.configurations();
         String name = machine.card().machine();
         List<DetectedProblem> found = new ArrayList<>();
@@ -40,12 +44,16 @@ public final class Examination {
     }
 
     /** Checks configurations alone, independently of any machine. */
-    public static List<DetectedProblem> of(Configurations configs, OffsetDateTime now, boolean french) {
+    public static List<DetectedProblem> of(
+            Configurations configs, OffsetDateTime now, boolean french) {
         return sorted(configurations(configs, List.of(), now, french));
     }
 
     private static List<DetectedProblem> configurations(
-            Configurations configs, List<ReceivedAdvert> adverts, OffsetDateTime now, boolean french) {
+            Configurations configs,
+            List<ReceivedAdvert> adverts,
+            OffsetDateTime now,
+            boolean french) {
         List<DetectedProblem> found = new ArrayList<>();
         for (ProxyFile file : configs.proxies()) {
             found.addAll(ConfigurationChecks.proxy(file));

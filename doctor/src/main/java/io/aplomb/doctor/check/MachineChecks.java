@@ -137,8 +137,11 @@ public final class MachineChecks {
                 .toList();
     }
 
-    /** Checks for competing products that run or start at boot, and for disabled security features. */
-    public static List<DetectedProblem> surroundings(HostEnvironment environment, List<ProcessInfo> programs) {
+    /**
+     * Checks for competing products that run or start at boot, and for disabled security features.
+     */
+    public static List<DetectedProblem> surroundings(
+            HostEnvironment environment, List<ProcessInfo> programs) {
         List<DetectedProblem> found = new ArrayList<>();
         Set<Part> parts = Set.copyOf(programs.stream().map(ProcessInfo::part).toList());
         for (ProcessInfo program : programs) {
@@ -164,7 +167,9 @@ public final class MachineChecks {
                     };
             if (parts.contains(part)
                     && found.stream().noneMatch(each -> unit.equals(each.values().get("unit")))) {
-                found.add(DetectedProblem.of(Problem.RIVAL_STARTS, "unit", unit, "part", commandName(part)));
+                found.add(
+                        DetectedProblem.of(
+                                Problem.RIVAL_STARTS, "unit", unit, "part", commandName(part)));
             }
         }
         for (String off : environment.protectionsOff()) {

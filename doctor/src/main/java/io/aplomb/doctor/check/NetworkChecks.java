@@ -79,7 +79,10 @@ public final class NetworkChecks {
         return found;
     }
 
-    /** Returns the listener's address if it is not always local: a virtual IP, or an address that no interface has now. Returns null otherwise. */
+    /**
+     * Returns the listener's address if it is not always local: a virtual IP, or an address that no
+     * interface has now. Returns null otherwise.
+     */
     public static @Nullable IpAddress floatingAddress(
             Bind bind, List<LocalAddress> local, Set<IpAddress> virtual) {
         return bind.endpoint() instanceof EndpointSpec.Inet(var address, var _)
@@ -93,7 +96,9 @@ public final class NetworkChecks {
                 : null;
     }
 
-    /** Checks the ARP and reverse-path settings that IPVS direct routing and tunneling depend on. */
+    /**
+     * Checks the ARP and reverse-path settings that IPVS direct routing and tunneling depend on.
+     */
     public static List<DetectedProblem> routing(List<LocalAddress> local, KernelSettings kernel) {
         List<DetectedProblem> found = new ArrayList<>();
         for (LocalAddress hidden : local) {
@@ -123,7 +128,9 @@ public final class NetworkChecks {
         return found;
     }
 
-    /** Returns the effective value, which is the higher of the two (ip-sysctl, "conf/interface"). */
+    /**
+     * Returns the effective value, which is the higher of the two (ip-sysctl, "conf/interface").
+     */
     private static long effective(KernelSettings kernel, String interfaceName, String setting) {
         return Math.max(
                 kernel.number("net.ipv4.conf.all." + setting, 0),
@@ -187,7 +194,9 @@ public final class NetworkChecks {
         return found;
     }
 
-    /** Returns the number of file descriptors needed: two per proxied connection, plus a reserve. */
+    /**
+     * Returns the number of file descriptors needed: two per proxied connection, plus a reserve.
+     */
     public static long neededFiles(ProxyConfig config) {
         return 2L * config.global().maxConn() + SPARE_FILES;
     }
@@ -277,7 +286,8 @@ public final class NetworkChecks {
     }
 
     /** Checks that the firewall admits the required traffic. */
-    public static List<DetectedProblem> firewall(Firewall firewall, List<RequiredPort> requiredPorts) {
+    public static List<DetectedProblem> firewall(
+            Firewall firewall, List<RequiredPort> requiredPorts) {
         List<DetectedProblem> found = new ArrayList<>();
         for (RequiredPort requiredPort : requiredPorts) {
             PacketPath.blockingChains(firewall, requiredPort).stream()
@@ -311,14 +321,16 @@ public final class NetworkChecks {
                                             : "--add-port=" + port);
             case "ufw" ->
                     requiredPort.port() == 0
-                            ? "ufw allow proto %s from any to any".formatted(requiredPort.protocol())
+                            ? "ufw allow proto %s from any to any"
+                                    .formatted(requiredPort.protocol())
                             : "ufw allow " + port;
             default -> "aplomb system apply";
         };
     }
 
     /** Checks that host names resolve, quickly and to usable addresses. */
-    public static List<DetectedProblem> names(String machine, List<Lookup> lookups, boolean inCluster) {
+    public static List<DetectedProblem> names(
+            String machine, List<Lookup> lookups, boolean inCluster) {
         List<DetectedProblem> found = new ArrayList<>();
         Set<String> reported = new HashSet<>();
         for (Lookup lookup : lookups) {

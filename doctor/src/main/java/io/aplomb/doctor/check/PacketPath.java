@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Traces an incoming packet through the firewall rules. Rules may test unknown attributes, such as the sender, so the result can be indeterminate. */
+/**
+ * Traces an incoming packet through the firewall rules. Rules may test unknown attributes, such as
+ * the sender, so the result can be indeterminate.
+ */
 public final class PacketPath {
     /** The kernel's limit on nested chains (NFT_JUMP_STACK_SIZE). */
     private static final int MAX_DEPTH = 16;
@@ -35,7 +38,10 @@ public final class PacketPath {
         UNDECIDED
     }
 
-    /** Returns the chains that certainly drop the first packet of a new connection; empty if none does. */
+    /**
+     * Returns the chains that certainly drop the first packet of a new connection; empty if none
+     * does.
+     */
     public static List<Chain> blockingChains(Firewall firewall, RequiredPort requiredPort) {
         List<Chain> blockingChains = new ArrayList<>();
         for (Chain chain : firewall.chains()) {
@@ -83,7 +89,8 @@ public final class PacketPath {
                     if (result == ChainResult.ACCEPTED && !certain) {
                         possiblyAccepted = true;
                     } else if (certain
-                            && (result != ChainResult.UNDECIDED || rule.verdict() == Firewall.Verdict.GOTO)) {
+                            && (result != ChainResult.UNDECIDED
+                                    || rule.verdict() == Firewall.Verdict.GOTO)) {
                         return result;
                     }
                 }

@@ -8,13 +8,21 @@ import java.util.List;
 
 /** Checks for inconsistencies between machines. */
 public final class PlatformChecks {
-    /** Beyond this skew, logs are hard to correlate, and caches and cookies expire at the wrong time. */
+    /**
+     * Beyond this skew, logs are hard to correlate, and caches and cookies expire at the wrong
+     * time.
+     */
     private static final long MAX_CLOCK_SKEW_MS = 1_000;
 
     private PlatformChecks() {}
 
-    /** Compares another machine with this one. The problems are attributed to the other machine. @param askedMs the local time of the request @param receivedMs the local time of the response */
-    public static List<DetectedProblem> compare(NodeSummary here, NodeSummary other, long askedMs, long receivedMs) {
+    /**
+     * Compares another machine with this one. The problems are attributed to the other
+     * machine. @param askedMs the local time of the request @param receivedMs the local time of the
+     * response
+     */
+    public static List<DetectedProblem> compare(
+            NodeSummary here, NodeSummary other, long askedMs, long receivedMs) {
         List<DetectedProblem> found = new ArrayList<>();
         long aheadMs = aheadMs(other, askedMs + other.tookMs(), receivedMs);
         if (Math.abs(aheadMs) > MAX_CLOCK_SKEW_MS) {
@@ -73,7 +81,10 @@ public final class PlatformChecks {
         return Math.max(0, other.atMs() - latestMs) + Math.min(0, other.atMs() - earliestMs);
     }
 
-    /** Returns whether two lookups disagree. Loopback results are ignored, since the machine concerned reports them itself. */
+    /**
+     * Returns whether two lookups disagree. Loopback results are ignored, since the machine
+     * concerned reports them itself.
+     */
     private static boolean differ(Lookup here, Lookup there) {
         return !here.addresses().isEmpty()
                 && !there.addresses().isEmpty()

@@ -2,7 +2,10 @@ package io.aplomb.doctor.check;
 
 import java.util.Locale;
 
-/** All problems that the doctor can detect. Each one's {@link #id} appears in docs/guides/doctor.md and is the prefix of its message keys. */
+/**
+ * All problems that the doctor can detect. Each one's {@link #id} appears in docs/guides/doctor.md
+ * and is the prefix of its message keys.
+ */
 public enum Problem {
     // Machine
     CLOCK_UNSYNCHRONISED(Severity.WARNING),

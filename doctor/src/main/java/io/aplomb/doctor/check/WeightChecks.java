@@ -14,12 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Checks that VRRP tracking weights actually move a virtual IP on failure. The other routers' priorities come from their configurations, if given, and from their adverts. */
+/**
+ * Checks that VRRP tracking weights actually move a virtual IP on failure. The other routers'
+ * priorities come from their configurations, if given, and from their adverts.
+ */
 public final class WeightChecks {
     private WeightChecks() {}
 
     /** Returns the problems of all files, in file order. */
-    public static List<DetectedProblem> of(List<RouterFile> files, List<ReceivedAdvert> adverts, boolean french) {
+    public static List<DetectedProblem> of(
+            List<RouterFile> files, List<ReceivedAdvert> adverts, boolean french) {
         List<DetectedProblem> found = new ArrayList<>();
         for (RouterFile file : files) {
             VrrpConfig config = file.config();
@@ -34,7 +38,10 @@ public final class WeightChecks {
         return found;
     }
 
-    /** Returns whether to report the advice. One router of every pair has the lower priority, which is an error only if it is configured as MASTER. */
+    /**
+     * Returns whether to report the advice. One router of every pair has the lower priority, which
+     * is an error only if it is configured as MASTER.
+     */
     private static boolean matters(VrrpConfig config, Advice advice) {
         return advice.topic() != Advice.Topic.NEVER_PREFERRED
                 || config.instance(advice.router())
@@ -42,7 +49,8 @@ public final class WeightChecks {
                         .isPresent();
     }
 
-    private static DetectedProblem toProblem(RouterFile file, VrrpConfig config, Advice advice, boolean french) {
+    private static DetectedProblem toProblem(
+            RouterFile file, VrrpConfig config, Advice advice, boolean french) {
         Severity severity =
                 switch (advice.severity()) {
                     case ERROR -> Severity.ERROR;

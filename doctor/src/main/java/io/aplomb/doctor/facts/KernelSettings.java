@@ -2,7 +2,10 @@ package io.aplomb.doctor.facts;
 
 import java.util.Map;
 
-/** Sysctl values by name, such as {@code net.ipv4.ip_nonlocal_bind}. Settings that the kernel lacks are absent. */
+/**
+ * Sysctl values by name, such as {@code net.ipv4.ip_nonlocal_bind}. Settings that the kernel lacks
+ * are absent.
+ */
 public record KernelSettings(Map<String, String> settings) {
     public KernelSettings {
         settings = Map.copyOf(settings);

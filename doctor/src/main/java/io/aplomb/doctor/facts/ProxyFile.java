@@ -5,7 +5,10 @@ import io.aplomb.base.Diagnostic;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A parsed load balancer configuration. @param files its files, in order @param config null if it is invalid */
+/**
+ * A parsed load balancer configuration. @param files its files, in order @param config null if it
+ * is invalid
+ */
 public record ProxyFile(
         List<String> files, @Nullable ProxyConfig config, List<Diagnostic> diagnostics) {
     public ProxyFile {

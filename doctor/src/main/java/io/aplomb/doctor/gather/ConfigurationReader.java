@@ -44,7 +44,8 @@ public final class ConfigurationReader {
             Pattern.compile("(?m)^\\s*(vrrp_instance|virtual_server|global_defs|vrrp_script)\\b");
     private static final Pattern PROXIES =
             Pattern.compile("(?m)^\\s*(global|defaults|frontend|backend|listen)\\b[^{;]*$");
-    private static final Pattern PCS_COMMANDS = Pattern.compile("(?m)^\\s*(pcs|aplomb)\\s+\\w+\\s+\\w");
+    private static final Pattern PCS_COMMANDS =
+            Pattern.compile("(?m)^\\s*(pcs|aplomb)\\s+\\w+\\s+\\w");
 
     private final String host;
     private final FileResolver files;
@@ -59,7 +60,11 @@ public final class ConfigurationReader {
         this.local = local;
     }
 
-    /** Returns a reader for this machine's file system. @param host the machine's name @param local whether the configurations are meant for this machine, so that its programs, users and interfaces are checked */
+    /**
+     * Returns a reader for this machine's file system. @param host the machine's name @param local
+     * whether the configurations are meant for this machine, so that its programs, users and
+     * interfaces are checked
+     */
     public static ConfigurationReader ofMachine(String host, boolean local) {
         return new ConfigurationReader(
                 host, new DiskFiles(Path.of("").toAbsolutePath()), new KeepalivedDisk(), local);
@@ -79,7 +84,10 @@ public final class ConfigurationReader {
         }
     }
 
-    /** Reads the configurations of the running programs or, if none is running, those at the default locations. */
+    /**
+     * Reads the configurations of the running programs or, if none is running, those at the default
+     * locations.
+     */
     Configurations readActive(List<ProcessInfo> programs) {
         List<ProxyFile> proxies = new ArrayList<>();
         List<RouterFile> routers = new ArrayList<>();
@@ -92,7 +100,10 @@ public final class ConfigurationReader {
         return new Configurations(proxies, routers, List.of(), List.of());
     }
 
-    /** Verifies that all configurations could be read completely. @throws IOException listing each error with its position */
+    /**
+     * Verifies that all configurations could be read completely. @throws IOException listing each
+     * error with its position
+     */
     static void requireAll(Configurations read) throws IOException {
         for (Path defaultPath : List.of(HAPROXY, KEEPALIVED)) {
             if (!Files.notExists(defaultPath) && !Files.isReadable(defaultPath)) {
@@ -109,12 +120,13 @@ public final class ConfigurationReader {
         if (missing.hasErrors()) {
             throw new IOException(
                     ("cannot determine the required settings, because a configuration has"
- + " errors:%n%s")
+                                    + " errors:%n%s")
                             .formatted(missing.render().strip()));
         }
     }
 
-    private static Set<List<String>> named(List<ProcessInfo> programs, Part part, Path defaultPath) {
+    private static Set<List<String>> named(
+            List<ProcessInfo> programs, Part part, Path defaultPath) {
         Set<List<String>> named = new LinkedHashSet<>();
         for (ProcessInfo program : programs) {
             if (program.part() == part && !program.files().isEmpty()) {
@@ -127,7 +139,10 @@ public final class ConfigurationReader {
         return named;
     }
 
-    /** Reads the given files, detecting the type of each. @throws UnknownFileException if a file is of no known type */
+    /**
+     * Reads the given files, detecting the type of each. @throws UnknownFileException if a file is
+     * of no known type
+     */
     public Configurations read(List<Path> paths, OffsetDateTime now)
             throws IOException, UnknownFileException {
         List<ProxyFile> proxies = new ArrayList<>();
@@ -149,8 +164,8 @@ public final class ConfigurationReader {
             } else {
                 throw new UnknownFileException(
                         ("%s: unknown type of configuration; expected haproxy.cfg,"
- + " keepalived.conf, a cluster's XML (aplomb cluster cib) or a script"
- + " of pcs commands")
+                                        + " keepalived.conf, a cluster's XML (aplomb cluster cib) or a script"
+                                        + " of pcs commands")
                                 .formatted(name));
             }
         }
@@ -171,7 +186,10 @@ public final class ConfigurationReader {
                 .toList();
     }
 
-    /** Reads a load balancer configuration. @param variables variables available to it in addition to this process's environment */
+    /**
+     * Reads a load balancer configuration. @param variables variables available to it in addition
+     * to this process's environment
+     */
     private ProxyFile proxy(List<String> names, Map<String, String> variables) {
         List<ConfigSource> sources = new ArrayList<>();
         Map<String, String> environment = new HashMap<>(System.getenv());

@@ -38,7 +38,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Collects the facts about this machine. This takes several seconds, because it waits for VRRP adverts. */
+/**
+ * Collects the facts about this machine. This takes several seconds, because it waits for VRRP
+ * adverts.
+ */
 public final class FactGatherer {
     private static final Path LOGS = Path.of("/var/log");
 
@@ -49,7 +52,10 @@ public final class FactGatherer {
     private final String version;
     private final Path state;
 
-    /** @param machine the machine's name in the cluster @param version the Aplomb version @param state the state directory of the cluster daemon */
+    /**
+     * @param machine the machine's name in the cluster @param version the Aplomb version @param
+     *     state the state directory of the cluster daemon
+     */
     public FactGatherer(String machine, String version, Path state) {
         this.machine = machine;
         this.version = version;
@@ -70,7 +76,10 @@ public final class FactGatherer {
         }
     }
 
-    /** Collects all facts visible to this user. @param cib the CIB of the local cluster; empty if there is none */
+    /**
+     * Collects all facts visible to this user. @param cib the CIB of the local cluster; empty if
+     * there is none
+     */
     public MachineFacts gather(Optional<Element> cib) {
         long startNs = System.nanoTime();
         List<ProcessInfo> programs = orElse(ProgramTable::read, List.of());
@@ -96,7 +105,11 @@ public final class FactGatherer {
                 configurations);
     }
 
-    /** Collects the facts from which the operating system settings are derived. Omits the slow ones: adverts, name lookups, certificates and disks. @throws IOException if anything cannot be read, since an unknown requirement would be mistaken for an absent one */
+    /**
+     * Collects the facts from which the operating system settings are derived. Omits the slow ones:
+     * adverts, name lookups, certificates and disks. @throws IOException if anything cannot be
+     * read, since an unknown requirement would be mistaken for an absent one
+     */
     public MachineFacts gatherForChanges(Optional<Element> cib) throws IOException {
         if (Files.isDirectory(state) && !Files.isReadable(state)) {
             throw new IOException("cannot read " + state + " as this user");
@@ -107,7 +120,7 @@ public final class FactGatherer {
         if (cib.isEmpty() && !members.isEmpty()) {
             throw new IOException(
                     "this machine belongs to a cluster, but its daemon does not respond:"
- + " see 'aplomb cluster status'");
+                            + " see 'aplomb cluster status'");
         }
         Configurations configurations = configurations(programs, members, cib);
         ConfigurationReader.requireAll(configurations);

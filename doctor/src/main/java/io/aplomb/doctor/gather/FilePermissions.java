@@ -20,7 +20,9 @@ final class FilePermissions {
             return true;
         }
         Path real = file.toRealPath();
-        for (Path directory = real.getParent(); directory != null; directory = directory.getParent()) {
+        for (Path directory = real.getParent();
+                directory != null;
+                directory = directory.getParent()) {
             if (!allows(user, directory, ENTER)) {
                 return false;
             }
@@ -28,7 +30,8 @@ final class FilePermissions {
         return allows(user, real, READ);
     }
 
-    private static boolean allows(UserDatabase.User user, Path path, int permission) throws IOException {
+    private static boolean allows(UserDatabase.User user, Path path, int permission)
+            throws IOException {
         int mode = (int) Files.getAttribute(path, "unix:mode");
         int shift =
                 Files.getAttribute(path, "unix:uid").equals(user.id())

@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Parser for the output of {@code nft -j list ruleset} (libnftables-json(5)). Unsupported expressions become unknown conditions. */
+/**
+ * Parser for the output of {@code nft -j list ruleset} (libnftables-json(5)). Unsupported
+ * expressions become unknown conditions.
+ */
 final class FirewallReader {
     /** The families that see IPv4 packets; IPv6-only chains are irrelevant. */
     private static final Set<String> FAMILIES = Set.of("ip", "inet");
@@ -81,7 +84,8 @@ final class FirewallReader {
         return new Chain(
                 text(definition, "family") + " " + text(definition, "table"),
                 text(definition, "name"),
-                text(definition, "hook").equals("input") && FAMILIES.contains(text(definition, "family")),
+                text(definition, "hook").equals("input")
+                        && FAMILIES.contains(text(definition, "family")),
                 text(definition, "policy").equals("drop") ? Verdict.DROP : Verdict.ACCEPT,
                 rules.getOrDefault(qualifiedName(definition, "name"), List.of()));
     }
@@ -180,7 +184,8 @@ final class FirewallReader {
                 List<Range> ranges = new ArrayList<>();
                 values.get().forEach(value -> range(value).ifPresent(ranges::add));
                 yield ranges.size() == names.size()
-                        ? new Condition.Port(attribute.equals("th") ? "" : attribute, ranges, negated)
+                        ? new Condition.Port(
+                                attribute.equals("th") ? "" : attribute, ranges, negated)
                         : new Condition.Other();
             }
             case "state" -> new Condition.State(names, negated);

@@ -70,7 +70,10 @@ final class LocalFacts {
     private static final int WRITE_BYTES = 4096;
     private static final double NS_PER_MS = 1e6;
 
-    /** The JDK throws an exception with this message if there are no addresses, which is not an error here. */
+    /**
+     * The JDK throws an exception with this message if there are no addresses, which is not an
+     * error here.
+     */
     private static final String NO_ADDRESSES = "No network interfaces configured";
 
     private LocalFacts() {}
@@ -112,7 +115,10 @@ final class LocalFacts {
         return new KernelSettings(settings);
     }
 
-    /** Returns the file of a sysctl. Interface names may contain dots, which must not become path separators. */
+    /**
+     * Returns the file of a sysctl. Interface names may contain dots, which must not become path
+     * separators.
+     */
     private static Path setting(String name) {
         String[] parts = name.split("\\.");
         boolean ofInterface = name.startsWith("net.ipv4.conf.") && parts.length > 5;
@@ -172,14 +178,18 @@ final class LocalFacts {
         return new Lookup(name, addresses, (long) ((System.nanoTime() - startNs) / NS_PER_MS));
     }
 
-    /** Examines the file system of a directory, or of its nearest existing ancestor. @param measureWrites whether to measure the write latency */
+    /**
+     * Examines the file system of a directory, or of its nearest existing ancestor. @param
+     * measureWrites whether to measure the write latency
+     */
     static Disk disk(Path directory, boolean measureWrites) throws IOException {
         Path existing = directory;
         while (!Files.isDirectory(existing) && existing.getParent() != null) {
             existing = existing.getParent();
         }
         FileStore store = Files.getFileStore(existing);
-        boolean measured = measureWrites && existing.equals(directory) && Files.isWritable(directory);
+        boolean measured =
+                measureWrites && existing.equals(directory) && Files.isWritable(directory);
         return new Disk(
                 directory.toString(),
                 store.getTotalSpace(),
@@ -208,7 +218,8 @@ final class LocalFacts {
     static HostEnvironment surroundings() {
         Set<String> units = new TreeSet<>();
         try (Stream<Path> wants = Files.list(UNITS)) {
-            for (Path directory : wants.filter(each -> each.toString().endsWith(".wants")).toList()) {
+            for (Path directory :
+                    wants.filter(each -> each.toString().endsWith(".wants")).toList()) {
                 for (String name : COMPETING_UNITS) {
                     Path unit = directory.resolve(name + ".service");
                     if (Files.isRegularFile(unit) && !startsAplomb(unit)) {
@@ -222,7 +233,10 @@ final class LocalFacts {
         return new HostEnvironment(List.copyOf(units), protectionsOff());
     }
 
-    /** Returns whether a unit starts Aplomb, which a distribution's unit can do through a link with the old name. */
+    /**
+     * Returns whether a unit starts Aplomb, which a distribution's unit can do through a link with
+     * the old name.
+     */
     private static boolean startsAplomb(Path unit) throws IOException {
         for (String line : Files.readAllLines(unit)) {
             if (line.startsWith("ExecStart=")) {

@@ -17,7 +17,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Computes the cluster configuration that a script of pcs commands would produce, without side effects. Agents that are not installed are accepted as named. */
+/**
+ * Computes the cluster configuration that a script of pcs commands would produce, without side
+ * effects. Agents that are not installed are accepted as named.
+ */
 final class PcsScript {
     private static final String ERROR = "Error: ";
     private static final String ERROR_SUMMARY = "Error: Errors have occurred";
@@ -46,7 +49,8 @@ final class PcsScript {
 
     private void line(int number, String line) {
         List<String> arguments = new ArrayList<>(ShellTokenizer.of(line));
-        boolean isCommand = arguments.size() > 1 && List.of("pcs", "aplomb").contains(arguments.removeFirst());
+        boolean isCommand =
+                arguments.size() > 1 && List.of("pcs", "aplomb").contains(arguments.removeFirst());
         if (!isCommand) {
             return;
         }

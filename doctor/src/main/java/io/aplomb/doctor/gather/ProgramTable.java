@@ -39,12 +39,21 @@ final class ProgramTable {
         return programs;
     }
 
-    /** Returns the process if it is relevant and runs on this machine. <p>Locality is checked last, so that a process that exits during the examination, and whose files can no longer be resolved, is omitted. */
+    /**
+     * Returns the process if it is relevant and runs on this machine.
+     *
+     * <p>Locality is checked last, so that a process that exits during the examination, and whose
+     * files can no longer be resolved, is omitted.
+     */
     static Optional<ProcessInfo> local(RunningProcess process) {
         return program(process).filter(each -> isLocal(each.pid()));
     }
 
-    /** Returns whether a process shares this network namespace; others belong to a container or lab. Compares the inode of {@code net/dev}, which every user can read, whereas only root can read other users' {@code ns/net}. */
+    /**
+     * Returns whether a process shares this network namespace; others belong to a container or lab.
+     * Compares the inode of {@code net/dev}, which every user can read, whereas only root can read
+     * other users' {@code ns/net}.
+     */
     private static boolean isLocal(int pid) {
         try {
             return network(Integer.toString(pid)).equals(network("self"));
@@ -60,7 +69,8 @@ final class ProgramTable {
     private static Optional<ProcessInfo> program(RunningProcess process) {
         List<String> arguments = process.commandLine();
         int jar = arguments.indexOf("-jar");
-        boolean own = arguments.stream().anyMatch(argument -> argument.startsWith(LAUNCHER_PROPERTY));
+        boolean own =
+                arguments.stream().anyMatch(argument -> argument.startsWith(LAUNCHER_PROPERTY));
         if (own && jar > 0 && jar + 2 < arguments.size()) {
             List<String> rest = arguments.subList(jar + 2, arguments.size());
             Part part =
@@ -91,20 +101,27 @@ final class ProgramTable {
                 unit(text(pid, "cgroup")));
     }
 
-    /** Returns the files given with {@code -f}, resolved against the process's working directory. */
+    /**
+     * Returns the files given with {@code -f}, resolved against the process's working directory.
+     */
     private static List<String> files(int pid, Part part, List<String> arguments) {
         Path directory = directory(pid);
         List<String> files = new ArrayList<>();
         for (int i = 1; i < arguments.size(); i++) {
             String argument = arguments.get(i);
-            if ((argument.equals("-f") || argument.equals("--use-file")) && i + 1 < arguments.size()) {
+            if ((argument.equals("-f") || argument.equals("--use-file"))
+                    && i + 1 < arguments.size()) {
                 files.add(directory.resolve(arguments.get(++i)).toString());
             } else if (part == Part.VRRP && argument.startsWith("--use-file=")) {
-                files.add(directory.resolve(argument.substring(argument.indexOf('=') + 1)).toString());
+                files.add(
+                        directory
+                                .resolve(argument.substring(argument.indexOf('=') + 1))
+                                .toString());
             } else if (part == Part.VRRP && argument.startsWith("-f")) {
                 files.add(directory.resolve(argument.substring(2)).toString());
             } else if (part == Part.PROXY && argument.equals("--")) {
-                arguments.subList(i + 1, arguments.size())
+                arguments
+                        .subList(i + 1, arguments.size())
                         .forEach(file -> files.add(directory.resolve(file).toString()));
                 break;
             }

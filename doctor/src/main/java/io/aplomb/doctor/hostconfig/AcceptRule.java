@@ -6,7 +6,10 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** An accept rule in a packet filter chain, written as {@code inet filter input tcp 80}. @param chain the family, table and chain @param port the protocol and port */
+/**
+ * An accept rule in a packet filter chain, written as {@code inet filter input tcp 80}. @param
+ * chain the family, table and chain @param port the protocol and port
+ */
 record AcceptRule(String chain, String port) {
     private static final int CHAIN_TOKENS = 3;
 
@@ -34,7 +37,10 @@ record AcceptRule(String chain, String port) {
                 .formatted(chain, match, DesiredHostState.RULE_COMMENT_PREFIX, port);
     }
 
-    /** Returns an nft script for boot time. It first creates the tables and chains, because a missing one would make nft reject the machine's whole ruleset. */
+    /**
+     * Returns an nft script for boot time. It first creates the tables and chains, because a
+     * missing one would make nft reject the machine's whole ruleset.
+     */
     static String script(Collection<String> lines) {
         Set<String> commands = new LinkedHashSet<>();
         for (String line : lines) {

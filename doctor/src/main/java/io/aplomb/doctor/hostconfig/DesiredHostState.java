@@ -33,7 +33,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the operating system settings that a machine needs for high availability. Has no side effects. <p>Settings that Aplomb applied earlier are not treated as pre-existing, so the same configurations always give the same result. */
+/**
+ * Computes the operating system settings that a machine needs for high availability. Has no side
+ * effects.
+ *
+ * <p>Settings that Aplomb applied earlier are not treated as pre-existing, so the same
+ * configurations always give the same result.
+ */
 final class DesiredHostState {
     static final String KERNEL = "/etc/sysctl.d/60-aplomb.conf";
     static final String HOSTS = "/etc/hosts";
@@ -69,22 +75,34 @@ final class DesiredHostState {
 
     private record Setting(String value, String reason) {}
 
-    /** The desired state, and the steps left to the operator. @param texts the content of each item; null if it must not exist @param manualSteps commands for a firewall that another tool manages @param missingAddresses this machine's cluster addresses that no interface has */
+    /**
+     * The desired state, and the steps left to the operator. @param texts the content of each item;
+     * null if it must not exist @param manualSteps commands for a firewall that another tool
+     * manages @param missingAddresses this machine's cluster addresses that no interface has
+     */
     record Result(
             Map<HostItem, @Nullable String> texts,
             List<String> manualSteps,
             List<String> missingAddresses) {}
 
     private DesiredHostState(
-            MachineFacts facts, HostOverrides overrides, Function<HostItem, @Nullable String> currentContent) {
+            MachineFacts facts,
+            HostOverrides overrides,
+            Function<HostItem, @Nullable String> currentContent) {
         this.facts = facts;
         this.configurations = facts.configurations();
         this.overrides = overrides;
         this.currentContent = currentContent;
     }
 
-    /** Computes the desired state. @param currentContent returns an item's current content, or null if it does not exist */
-    static Result of(MachineFacts facts, HostOverrides overrides, Function<HostItem, @Nullable String> currentContent) {
+    /**
+     * Computes the desired state. @param currentContent returns an item's current content, or null
+     * if it does not exist
+     */
+    static Result of(
+            MachineFacts facts,
+            HostOverrides overrides,
+            Function<HostItem, @Nullable String> currentContent) {
         DesiredHostState system = new DesiredHostState(facts, overrides, currentContent);
         system.kernel();
         system.limits();
@@ -107,15 +125,22 @@ final class DesiredHostState {
         // Drop derived settings that this kernel lacks. Explicit overrides are kept, and fail with
         // an error.
         settings.keySet().removeIf(name -> currentContent.apply(HostItem.setting(name)) == null);
-        overrides.settings()
-                .forEach((name, value) -> set(name, value.replaceAll("\\s+", " "), "requested in system.conf"));
+        overrides
+                .settings()
+                .forEach(
+                        (name, value) ->
+                                set(
+                                        name,
+                                        value.replaceAll("\\s+", " "),
+                                        "requested in system.conf"));
         StringBuilder text = new StringBuilder(FILE_HEADER);
         settings.forEach(
                 (name, setting) ->
                         text.append(
                                 "# %s%n%s = %s%n".formatted(setting.reason, name, setting.value)));
         desired.put(HostItem.file(KERNEL), settings.isEmpty() ? null : text.toString());
-        settings.forEach((name, setting) -> desired.put(HostItem.setting(name), setting.value + "\n"));
+        settings.forEach(
+                (name, setting) -> desired.put(HostItem.setting(name), setting.value + "\n"));
     }
 
     private void set(String name, String value, String reason) {
@@ -277,7 +302,10 @@ final class DesiredHostState {
                 .toList();
     }
 
-    /** Puts the cluster members at the top of /etc/hosts, because the first match wins and installers add 127.0.1.1. */
+    /**
+     * Puts the cluster members at the top of /etc/hosts, because the first match wins and
+     * installers add 127.0.1.1.
+     */
     private void hosts() {
         String rest = MarkedBlock.without(text(HOSTS));
         List<String> lines = new ArrayList<>();
@@ -305,7 +333,8 @@ final class DesiredHostState {
     }
 
     private void firewall() {
-        Firewall others = facts.firewall().without(rule -> rule.comment().startsWith(RULE_COMMENT_PREFIX));
+        Firewall others =
+                facts.firewall().without(rule -> rule.comment().startsWith(RULE_COMMENT_PREFIX));
         List<RequiredPort> requiredPorts =
                 new ArrayList<>(RequiredPorts.of(configurations, facts.card().machine()));
         requiredPorts.addAll(overrides.openPorts());

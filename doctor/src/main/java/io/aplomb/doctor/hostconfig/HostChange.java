@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The change of one item from its current to its desired content. @param before the current content; null if the item does not exist @param after the new content; null to remove the item */
+/**
+ * The change of one item from its current to its desired content. @param before the current
+ * content; null if the item does not exist @param after the new content; null to remove the item
+ */
 record HostChange(HostItem item, @Nullable String before, @Nullable String after) {
 
     private static final String DEV_NULL = "/dev/null";

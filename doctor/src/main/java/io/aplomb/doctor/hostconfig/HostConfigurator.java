@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Configures this machine's operating system, for the command line and for other machines. Thread-safe; operations are serialized. */
+/**
+ * Configures this machine's operating system, for the command line and for other machines.
+ * Thread-safe; operations are serialized.
+ */
 public final class HostConfigurator {
     /** The name of the RPC service that other machines call. */
     public static final String SERVICE = "system";
@@ -39,7 +42,9 @@ public final class HostConfigurator {
     private final HostItems items;
     private final SystemChanges changes;
 
-    /** @param machine this machine's name in the cluster @param version the Aplomb version */
+    /**
+     * @param machine this machine's name in the cluster @param version the Aplomb version
+     */
     public HostConfigurator(Map<String, String> environment, String machine, String version) {
         Path state = StateDirectory.of(environment).path();
         this.environment = Map.copyOf(environment);
@@ -55,7 +60,12 @@ public final class HostConfigurator {
         return List.of(SERVICE, verb, french ? FRENCH : ENGLISH);
     }
 
-    /** Handles a request from the command line or another machine. @param arguments {@code diff}, {@code apply} or {@code undo}, then {@code en} or {@code fr} @return the text to show; for {@code diff}, empty if nothing needs to change @throws IOException with a message for the operator */
+    /**
+     * Handles a request from the command line or another machine. @param arguments {@code diff},
+     * {@code apply} or {@code undo}, then {@code en} or {@code fr} @return the text to show; for
+     * {@code diff}, empty if nothing needs to change @throws IOException with a message for the
+     * operator
+     */
     public synchronized String handle(List<String> arguments) throws IOException {
         boolean french = arguments.contains(FRENCH);
         return switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
@@ -66,7 +76,11 @@ public final class HostConfigurator {
         };
     }
 
-    /** Applies exactly the changes that the operator confirms. @param confirmation receives the diff; not called if there is nothing to change @throws IOException with a message for the operator */
+    /**
+     * Applies exactly the changes that the operator confirms. @param confirmation receives the
+     * diff; not called if there is nothing to change @throws IOException with a message for the
+     * operator
+     */
     synchronized void offer(Predicate<String> confirmation) throws IOException {
         List<HostChange> plan = changes.plan(desired().texts());
         if (!plan.isEmpty() && confirmation.test(HostChange.diff(plan))) {
@@ -95,7 +109,10 @@ public final class HostConfigurator {
         }
     }
 
-    /** Returns this machine's cluster node name; empty if it is not in a cluster, or its name is overridden for Aplomb only. */
+    /**
+     * Returns this machine's cluster node name; empty if it is not in a cluster, or its name is
+     * overridden for Aplomb only.
+     */
     private String nodeName() throws IOException {
         return environment.getOrDefault(EventJournal.NODE, "").isEmpty()
                 ? ClusterIdentity.load(StateDirectory.of(environment).path())
@@ -137,7 +154,10 @@ public final class HostConfigurator {
             return manualSteps(desired, french) + SystemMessage.NOTHING_TO_CHANGE.in(french) + "\n";
         }
         changes.apply(plan, now());
-        return HostChange.diff(plan) + manualSteps(desired, french) + SystemMessage.DONE.in(french) + "\n";
+        return HostChange.diff(plan)
+                + manualSteps(desired, french)
+                + SystemMessage.DONE.in(french)
+                + "\n";
     }
 
     private String undo(boolean french) throws IOException {
@@ -165,9 +185,17 @@ public final class HostConfigurator {
     private static String manualSteps(DesiredHostState.Result desired, boolean french) {
         StringBuilder text = new StringBuilder();
         desired.manualSteps()
-                .forEach(each -> text.append(SystemMessage.BY_HAND.in(french)).append(each).append('\n'));
+                .forEach(
+                        each ->
+                                text.append(SystemMessage.BY_HAND.in(french))
+                                        .append(each)
+                                        .append('\n'));
         desired.missingAddresses()
-                .forEach(each -> text.append(SystemMessage.ADDRESS.in(french)).append(each).append('\n'));
+                .forEach(
+                        each ->
+                                text.append(SystemMessage.ADDRESS.in(french))
+                                        .append(each)
+                                        .append('\n'));
         return text.toString();
     }
 }

@@ -37,9 +37,11 @@ record HostOverrides(
         List<String> hosts,
         Set<String> users) {
 
-    static final HostOverrides NONE = new HostOverrides("", Map.of(), List.of(), List.of(), Set.of());
+    static final HostOverrides NONE =
+            new HostOverrides("", Map.of(), List.of(), List.of(), Set.of());
 
-    private static final Set<String> KEYWORDS = Set.of("hostname", "sysctl", "open", "host", "user");
+    private static final Set<String> KEYWORDS =
+            Set.of("hostname", "sysctl", "open", "host", "user");
     private static final Pattern SETTING = Pattern.compile("([\\w.*/-]+)\\s*=\\s*(\\S.*)");
     private static final Pattern OPENING = Pattern.compile("(tcp|udp)\\s+([1-9]\\d{0,4})");
     private static final Pattern HOST = Pattern.compile("(\\S+)((\\s+[\\w.-]+)+)");
@@ -61,7 +63,9 @@ record HostOverrides(
 
     /** Returns a copy with the given host name, unless one is already set. */
     HostOverrides withHostName(String defaultName) {
-        return hostName.isEmpty() ? new HostOverrides(defaultName, settings, openPorts, hosts, users) : this;
+        return hostName.isEmpty()
+                ? new HostOverrides(defaultName, settings, openPorts, hosts, users)
+                : this;
     }
 
     /** Parses the file and reports each error, with its position, to the diagnostics. */

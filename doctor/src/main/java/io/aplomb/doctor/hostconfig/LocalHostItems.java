@@ -34,7 +34,9 @@ final class LocalHostItems implements HostItems {
 
     private final Path root;
 
-    /** @param root normally {@code /}; another directory works only for files and sysctls */
+    /**
+     * @param root normally {@code /}; another directory works only for files and sysctls
+     */
     LocalHostItems(Path root) {
         this.root = root;
     }
@@ -131,7 +133,9 @@ final class LocalHostItems implements HostItems {
         Path real = Files.exists(file) ? file.toRealPath() : file;
         if (Files.exists(real)) {
             for (String attribute : Set.of("unix:mode", "unix:uid", "unix:gid")) {
-                Path _ = Files.setAttribute(temporary, attribute, Files.getAttribute(real, attribute));
+                Path _ =
+                        Files.setAttribute(
+                                temporary, attribute, Files.getAttribute(real, attribute));
             }
         } else {
             Path _ =

@@ -3,7 +3,10 @@ package io.aplomb.doctor.hostconfig;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Maintains a block of Aplomb's lines, between two marker lines, in a file that belongs to something else. */
+/**
+ * Maintains a block of Aplomb's lines, between two marker lines, in a file that belongs to
+ * something else.
+ */
 final class MarkedBlock {
     private static final String BEGIN =
             "# begin of what 'aplomb system apply' has written; 'aplomb system undo' takes it back";

@@ -9,7 +9,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Applies changes to the operating system and undoes them. An interrupted run, even after a power failure, can be completed by repeating it, or undone. */
+/**
+ * Applies changes to the operating system and undoes them. An interrupted run, even after a power
+ * failure, can be completed by repeating it, or undone.
+ */
 final class SystemChanges {
     private final HostItems items;
     private final UndoLog undo;
@@ -19,14 +22,19 @@ final class SystemChanges {
         this.undo = undo;
     }
 
-    /** The result of an undo. @param changes the changes made @param kept items left alone because they have been modified since @param refused the errors of items that could not be restored; the undo can be retried */
+    /**
+     * The result of an undo. @param changes the changes made @param kept items left alone because
+     * they have been modified since @param refused the errors of items that could not be restored;
+     * the undo can be retried
+     */
     record UndoResult(List<HostChange> changes, List<HostItem> kept, List<String> refused) {}
 
     /** Returns the necessary changes; empty if everything is as desired. */
     List<HostChange> plan(Map<HostItem, @Nullable String> desired) throws IOException {
         List<HostChange> changes = new ArrayList<>();
         for (Map.Entry<HostItem, @Nullable String> each : desired.entrySet()) {
-            HostChange change = new HostChange(each.getKey(), items.read(each.getKey()), each.getValue());
+            HostChange change =
+                    new HostChange(each.getKey(), items.read(each.getKey()), each.getValue());
             if (!change.isNoOp()) {
                 changes.add(change);
             }
@@ -34,7 +42,10 @@ final class SystemChanges {
         return changes;
     }
 
-    /** Applies the changes. If one fails, all are rolled back. @param at the timestamp to record @throws IOException with a message for the operator */
+    /**
+     * Applies the changes. If one fails, all are rolled back. @param at the timestamp to
+     * record @throws IOException with a message for the operator
+     */
     void apply(List<HostChange> changes, String at) throws IOException {
         Entry entry = undo.begin(changes, at);
         try {

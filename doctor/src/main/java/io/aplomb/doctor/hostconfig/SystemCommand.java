@@ -36,7 +36,10 @@ public final class SystemCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /** @param self this machine's name in the cluster @param french whether to print French messages @param in the source of confirmations */
+    /**
+     * @param self this machine's name in the cluster @param french whether to print French
+     *     messages @param in the source of confirmations
+     */
     public SystemCommand(
             HostConfigurator system,
             String self,
@@ -70,9 +73,9 @@ public final class SystemCommand {
         command.usageMessage()
                 .description(
                         "Configures the operating system for high availability: kernel"
- + " settings, limits, host names, firewall rules and users. 'diff'"
- + " shows the changes, 'apply' makes them, 'undo' reverts the last"
- + " apply.");
+                                + " settings, limits, host names, firewall rules and users. 'diff'"
+                                + " shows the changes, 'apply' makes them, 'undo' reverts the last"
+                                + " apply.");
         command.addPositional(
                 PositionalParamSpec.builder()
                         .index("0")
@@ -116,7 +119,12 @@ public final class SystemCommand {
         return code;
     }
 
-    /** Shows what {@code aplomb system apply} would change on this machine, and applies it if the operator confirms. Prints to standard error, since standard output may be parsed by a program. @param confirmed whether the operator has already confirmed @return false if the changes could not be applied */
+    /**
+     * Shows what {@code aplomb system apply} would change on this machine, and applies it if the
+     * operator confirms. Prints to standard error, since standard output may be parsed by a
+     * program. @param confirmed whether the operator has already confirmed @return false if the
+     * changes could not be applied
+     */
     public boolean offer(boolean confirmed) {
         try {
             system.offer(diff -> confirm(diff, confirmed));

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Undo records for {@code aplomb system apply}: one file per run, written before the first change. An interrupted run is merged with the next one. */
+/**
+ * Undo records for {@code aplomb system apply}: one file per run, written before the first change.
+ * An interrupted run is merged with the next one.
+ */
 final class UndoLog {
     /** The number of runs that can be undone; older records are deleted. */
     private static final int KEPT = 20;

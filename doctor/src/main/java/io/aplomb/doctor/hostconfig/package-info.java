@@ -1,4 +1,7 @@
-/** {@code aplomb system}, which shows, applies and undoes the operating system settings needed for high availability. */
+/**
+ * {@code aplomb system}, which shows, applies and undoes the operating system settings needed for
+ * high availability.
+ */
 @NullMarked
 package io.aplomb.doctor.hostconfig;
 

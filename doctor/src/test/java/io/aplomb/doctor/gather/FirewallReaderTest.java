@@ -32,7 +32,8 @@ final class FirewallReaderTest {
     }
 
     private static boolean isClosed(Firewall firewall, String protocol, int port) {
-        return !PacketPath.blockingChains(firewall, new RequiredPort(protocol, port, "somebody")).isEmpty();
+        return !PacketPath.blockingChains(firewall, new RequiredPort(protocol, port, "somebody"))
+                .isEmpty();
     }
 
     @Test

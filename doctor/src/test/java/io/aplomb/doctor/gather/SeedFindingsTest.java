@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Checks configurations that beginners copy from courses: each platform's files must give exactly the findings listed in {@code seeds/expected.txt}. */
+/**
+ * Checks configurations that beginners copy from courses: each platform's files must give exactly
+ * the findings listed in {@code seeds/expected.txt}.
+ */
 final class SeedFindingsTest {
     private static final OffsetDateTime NOW = OffsetDateTime.parse("2026-12-19T01:00:00Z");
 

@@ -19,8 +19,10 @@ final class UnreadableFactsTest {
 
     @Test
     void proxyWithInvalidConfiguration_errorNamesThePosition() throws Exception {
-        Path file = Files.writeString(directory.resolve("a.cfg"), "listen web\n    bind nowhere:x\n");
-        ProcessInfo proxy = new ProcessInfo(1, "java", Part.PROXY, List.of(file.toString()), 9, 9, 0, "");
+        Path file =
+                Files.writeString(directory.resolve("a.cfg"), "listen web\n    bind nowhere:x\n");
+        ProcessInfo proxy =
+                new ProcessInfo(1, "java", Part.PROXY, List.of(file.toString()), 9, 9, 0, "");
 
         assertThatThrownBy(() -> requireAll(proxy))
                 .isInstanceOf(IOException.class)

@@ -127,7 +127,8 @@ final class SystemChangesTest {
                 .containsEntry(HostItem.file(DesiredHostState.HOST_NAME_FILE), "lb1.example.org\n")
                 .containsEntry(HostItem.account("checks"), "checks\n")
                 .containsEntry(
-                        HostItem.openings(), "inet filter input tcp 80\ninet filter input udp 514\n");
+                        HostItem.openings(),
+                        "inet filter input tcp 80\ninet filter input udp 514\n");
         assertThat(machine.texts.get(HOSTS)).contains("10.0.0.9 backup\n");
         assertThat(plan()).isEmpty();
 

@@ -2,7 +2,13 @@ package io.aplomb.base;
 
 import org.jspecify.annotations.Nullable;
 
-/** Immutable error, warning or notice about a configuration file, with its position and an optional suggested fix. @param position the first character that the diagnostic refers to @param width the number of characters it refers to, or 0 for the whole line @param sourceLine the original text of the line, or null if unavailable @param suggestion a complete sentence such as {@code did you mean 'bind'?}, or null */
+/**
+ * Immutable error, warning or notice about a configuration file, with its position and an optional
+ * suggested fix. @param position the first character that the diagnostic refers to @param width the
+ * number of characters it refers to, or 0 for the whole line @param sourceLine the original text of
+ * the line, or null if unavailable @param suggestion a complete sentence such as {@code did you
+ * mean 'bind'?}, or null
+ */
 public record Diagnostic(
         Severity severity,
         SourcePosition position,
@@ -49,15 +55,15 @@ public record Diagnostic(
     }
 
     /**
- * Formats the diagnostic as lines separated by LF, without a trailing newline:
- *
- * <pre>
- * haproxy.cfg:12:5: error: unknown keyword 'bnid' in 'frontend' section
- *     bnid :80
- *     ^~~~
- *   did you mean 'bind'?
- * </pre>
- */
+     * Formats the diagnostic as lines separated by LF, without a trailing newline:
+     *
+     * <pre>
+     * haproxy.cfg:12:5: error: unknown keyword 'bnid' in 'frontend' section
+     *     bnid :80
+     *     ^~~~
+     *   did you mean 'bind'?
+     * </pre>
+     */
     public String render() {
         StringBuilder out = new StringBuilder();
         out.append(position).append(": ").append(severity.label()).append(": ").append(message);
@@ -83,7 +89,9 @@ public record Diagnostic(
         out.repeat('~', Math.max(0, tail));
     }
 
-    /** Replaces control characters, which would misalign the caret or move the terminal's cursor. */
+    /**
+     * Replaces control characters, which would misalign the caret or move the terminal's cursor.
+     */
     private static String printable(String text) {
         StringBuilder out = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {

@@ -10,7 +10,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Collector for the diagnostics of one parse, in the order reported. Attaches the source line to each diagnostic. Not thread-safe. <p>After {@value #MAX_DIAGNOSTICS} diagnostics, further ones are only counted, so that malicious input cannot exhaust memory. */
+/**
+ * Collector for the diagnostics of one parse, in the order reported. Attaches the source line to
+ * each diagnostic. Not thread-safe.
+ *
+ * <p>After {@value #MAX_DIAGNOSTICS} diagnostics, further ones are only counted, so that malicious
+ * input cannot exhaust memory.
+ */
 public final class Diagnostics {
 
     public static final int MAX_DIAGNOSTICS = 1000;
@@ -51,9 +57,14 @@ public final class Diagnostics {
         add(attachExcerpt(Diagnostic.notice(position, message), width));
     }
 
-    /** Adds a diagnostic, attaching an excerpt if it has none and its file is registered. Drops duplicates, because several parsers may inspect the same tokens. */
+    /**
+     * Adds a diagnostic, attaching an excerpt if it has none and its file is registered. Drops
+     * duplicates, because several parsers may inspect the same tokens.
+     */
     public void add(Diagnostic diagnostic) {
-        DuplicateKey key = new DuplicateKey(diagnostic.severity(), diagnostic.position(), diagnostic.message());
+        DuplicateKey key =
+                new DuplicateKey(
+                        diagnostic.severity(), diagnostic.position(), diagnostic.message());
         if (seen.size() < MAX_DIAGNOSTICS && !seen.add(key)) {
             return;
         }
@@ -92,7 +103,9 @@ public final class Diagnostics {
     public String render() {
         String text = retained.stream().map(d -> d.render() + "\n").collect(Collectors.joining());
         int total = counts.values().stream().mapToInt(Integer::intValue).sum();
-        return total > retained.size() ? text + "... and " + (total - retained.size()) + " more\n" : text;
+        return total > retained.size()
+                ? text + "... and " + (total - retained.size()) + " more\n"
+                : text;
     }
 
     private Diagnostic attachExcerpt(Diagnostic diagnostic, int width) {

@@ -8,7 +8,10 @@ public enum Severity {
     ERROR,
     /** The configuration is accepted, but should be corrected. */
     WARNING,
-    /** The configuration is valid and the imitated product accepts it silently, but it is probably not what the operator intended. Never causes rejection. */
+    /**
+     * The configuration is valid and the imitated product accepts it silently, but it is probably
+     * not what the operator intended. Never causes rejection.
+     */
     ADVICE,
     /** Information that requires no change. */
     NOTICE;

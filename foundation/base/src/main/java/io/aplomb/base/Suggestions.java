@@ -4,7 +4,13 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Spelling suggestions for mistyped keywords and names. <p>Uses the optimal string alignment distance (Damerau-Levenshtein in which no substring is edited twice): a deletion, an insertion, a substitution and a transposition of adjacent characters each cost 1. */
+/**
+ * Spelling suggestions for mistyped keywords and names.
+ *
+ * <p>Uses the optimal string alignment distance (Damerau-Levenshtein in which no substring is
+ * edited twice): a deletion, an insertion, a substitution and a transposition of adjacent
+ * characters each cost 1.
+ */
 public final class Suggestions {
 
     /** Longer input is unlikely to be a mistyped keyword and is not compared. */
@@ -12,7 +18,10 @@ public final class Suggestions {
 
     private Suggestions() {}
 
-    /** Returns the closest candidate within the allowed distance: one edit for up to 4 characters and one more for each further 4, at most 4. Ignores case and breaks ties alphabetically. */
+    /**
+     * Returns the closest candidate within the allowed distance: one edit for up to 4 characters
+     * and one more for each further 4, at most 4. Ignores case and breaks ties alphabetically.
+     */
     public static Optional<String> nearest(String word, Collection<String> candidates) {
         if (word.isEmpty() || word.length() > MAX_WORD_CHARS) {
             return Optional.empty();
@@ -38,7 +47,10 @@ public final class Suggestions {
         return Optional.ofNullable(nearest);
     }
 
-    /** Returns a hint for an unknown word: {@code did you mean 'web1'?}, or the list of known values if none is close. */
+    /**
+     * Returns a hint for an unknown word: {@code did you mean 'web1'?}, or the list of known values
+     * if none is close.
+     */
     public static String advice(String word, Collection<String> known) {
         return nearest(word, known)
                 .map(near -> "did you mean '" + near + "'?")

@@ -2,7 +2,10 @@ package io.aplomb.http;
 
 import java.util.Locale;
 
-/** Operations that keep the authority of a request target consistent with the Host field (RFC 9112 section 3.2.2). */
+/**
+ * Operations that keep the authority of a request target consistent with the Host field (RFC 9112
+ * section 3.2.2).
+ */
 public final class Authority {
     private Authority() {}
 
@@ -14,7 +17,10 @@ public final class Authority {
                 : "";
     }
 
-    /** Copies an edited Host field into the target's authority, if the target has one. @return false if the target cannot be updated */
+    /**
+     * Copies an edited Host field into the target's authority, if the target has one. @return false
+     * if the target cannot be updated
+     */
     public static boolean syncWithHost(HttpHead head) {
         if (head.start.authorityLength == 0) {
             return true;

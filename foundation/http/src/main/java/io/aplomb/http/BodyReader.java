@@ -3,7 +3,11 @@ package io.aplomb.http;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** Reader that finds the end of a message body in a byte stream, for any framing (RFC 9112 sections 6.3 and 8). One instance is reused for each direction of a connection. Confined to one event loop. */
+/**
+ * Reader that finds the end of a message body in a byte stream, for any framing (RFC 9112 sections
+ * 6.3 and 8). One instance is reused for each direction of a connection. Confined to one event
+ * loop.
+ */
 public final class BodyReader {
     /** Returned for a body that violates its framing. */
     public static final int ERROR = ChunkedDecoder.ERROR;
@@ -13,7 +17,10 @@ public final class BodyReader {
     private long remaining;
     private long consumedBytes;
 
-    /** Starts a new body. @param length the body length in bytes, used for {@link BodyKind#LENGTH} only */
+    /**
+     * Starts a new body. @param length the body length in bytes, used for {@link BodyKind#LENGTH}
+     * only
+     */
     public void start(BodyKind bodyKind, long length, Compliance compliance) {
         if (bodyKind == BodyKind.LENGTH && length < 0) {
             throw new IllegalArgumentException("length " + length);
@@ -33,7 +40,10 @@ public final class BodyReader {
         }
     }
 
-    /** Returns the trailer lines of a finished body, each with its CRLF, or an empty string if none were retained. */
+    /**
+     * Returns the trailer lines of a finished body, each with its CRLF, or an empty string if none
+     * were retained.
+     */
     public String trailers() {
         return kind == BodyKind.CHUNKED ? chunks.trailers() : "";
     }
@@ -42,7 +52,10 @@ public final class BodyReader {
         return kind;
     }
 
-    /** Returns whether the last byte of the body has been seen. Always false for bodies that end when the connection closes. */
+    /**
+     * Returns whether the last byte of the body has been seen. Always false for bodies that end
+     * when the connection closes.
+     */
     public boolean isFinished() {
         return switch (kind) {
             case NONE -> true;
@@ -67,7 +80,11 @@ public final class BodyReader {
         };
     }
 
-    /** Returns the size of the body read so far, as the dialect counts it (see {@link HtxSizes}). @param majorVersion the HTTP version of the received message; only HTTP/1 counts an end mark when there are no trailers */
+    /**
+     * Returns the size of the body read so far, as the dialect counts it (see {@link
+     * HtxSizes}). @param majorVersion the HTTP version of the received message; only HTTP/1 counts
+     * an end mark when there are no trailers
+     */
     public long countedBytes(Dialect dialect, int majorVersion) {
         return kind == BodyKind.CHUNKED && dialect == Dialect.HAPROXY
                 ? chunks.htxBytes(majorVersion == 1)
@@ -84,26 +101,40 @@ public final class BodyReader {
         return kind == BodyKind.CHUNKED ? chunks.violation() : null;
     }
 
-    /** Validates the buffered part of a body before any of it is consumed. The next {@link #scan} resumes where this call stopped. @return false if the body is malformed */
+    /**
+     * Validates the buffered part of a body before any of it is consumed. The next {@link #scan}
+     * resumes where this call stopped. @return false if the body is malformed
+     */
     public boolean lookAhead(ByteBuf in) {
         return kind != BodyKind.CHUNKED || chunks.lookAhead(in);
     }
 
-    /** Scans the readable bytes without consuming them, for forwarding the body unchanged. @return the number of bytes that belong to this body, exactly which the caller must consume before the next call, or {@link #ERROR} if the body is malformed */
+    /**
+     * Scans the readable bytes without consuming them, for forwarding the body unchanged. @return
+     * the number of bytes that belong to this body, exactly which the caller must consume before
+     * the next call, or {@link #ERROR} if the body is malformed
+     */
     public int scan(ByteBuf in) {
         int count = kind == BodyKind.CHUNKED ? chunks.scan(in) : scanUnchunked(in);
         consumedBytes += Math.max(0, count);
         return count;
     }
 
-    /** Consumes framing up to the next payload, for forwarding only the payload. @return the number of payload bytes at the reader index, which the caller must consume before the next call; 0 if the input is exhausted or the body is finished; {@link #ERROR} if the body is malformed */
+    /**
+     * Consumes framing up to the next payload, for forwarding only the payload. @return the number
+     * of payload bytes at the reader index, which the caller must consume before the next call; 0
+     * if the input is exhausted or the body is finished; {@link #ERROR} if the body is malformed
+     */
     public int nextData(ByteBuf in) {
         int count = kind == BodyKind.CHUNKED ? chunks.nextData(in) : scanUnchunked(in);
         consumedBytes += Math.max(0, count);
         return count;
     }
 
-    /** Returns how many upcoming bytes can be forwarded without inspection. This is 0 for a chunked body and excludes the last byte, which {@link #scan} needs to detect the end. */
+    /**
+     * Returns how many upcoming bytes can be forwarded without inspection. This is 0 for a chunked
+     * body and excludes the last byte, which {@link #scan} needs to detect the end.
+     */
     public long opaqueBytes() {
         return switch (kind) {
             case NONE, CHUNKED -> 0;
@@ -112,7 +143,9 @@ public final class BodyReader {
         };
     }
 
-    /** Accounts for {@link #opaqueBytes} that were forwarded without passing through this reader. */
+    /**
+     * Accounts for {@link #opaqueBytes} that were forwarded without passing through this reader.
+     */
     public void skip(int count) {
         if (count > opaqueBytes()) {
             throw new IllegalArgumentException(count + " bytes of " + opaqueBytes());
@@ -133,7 +166,8 @@ public final class BodyReader {
                 yield count;
             }
             case UNTIL_CLOSE, TUNNEL -> available;
-            case CHUNKED -> throw new IllegalStateException("a chunked body requires the chunk decoder");
+            case CHUNKED ->
+                    throw new IllegalStateException("a chunked body requires the chunk decoder");
         };
     }
 }

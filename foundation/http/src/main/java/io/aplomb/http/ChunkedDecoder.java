@@ -4,7 +4,8 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Incremental decoder for a chunked body (RFC 9112 section 7.1). One instance is reused for each direction of a connection, and it buffers no payload. Confined to one event loop.
+ * Incremental decoder for a chunked body (RFC 9112 section 7.1). One instance is reused for each
+ * direction of a connection, and it buffers no payload. Confined to one event loop.
  *
  * <p>There are two modes, which must not be mixed within one body. {@link #scan} counts the bytes
  * of the body, including framing, so that the caller can forward them unchanged. {@link #nextData}
@@ -60,7 +61,11 @@ public final class ChunkedDecoder {
     /** Limits a chunk to 2^60 bytes; more digits could overflow a long. */
     private static final int MAX_SIZE_DIGITS = 15;
 
-    /** Maximum number of bytes by which size lines may exceed their allowance of {@link #LINE_ALLOWANCE_BYTES} plus twice the payload. Stops a sender from keeping the proxy busy with chunk extensions alone. */
+    /**
+     * Maximum number of bytes by which size lines may exceed their allowance of {@link
+     * #LINE_ALLOWANCE_BYTES} plus twice the payload. Stops a sender from keeping the proxy busy
+     * with chunk extensions alone.
+     */
     private static final int MAX_EXCESS_BYTES = 16384;
 
     private static final int LINE_ALLOWANCE_BYTES = 16;
@@ -106,7 +111,10 @@ public final class ChunkedDecoder {
         trailers = new StringBuilder();
     }
 
-    /** Returns the retained trailer lines, each with its CRLF. They are complete once the body is finished. */
+    /**
+     * Returns the retained trailer lines, each with its CRLF. They are complete once the body is
+     * finished.
+     */
     public String trailers() {
         return trailers == null ? "" : trailers.toString();
     }
@@ -120,7 +128,10 @@ public final class ChunkedDecoder {
         return violation;
     }
 
-    /** Returns the HTX size so far (see {@link HtxSizes}), assuming one space after each trailer's colon. */
+    /**
+     * Returns the HTX size so far (see {@link HtxSizes}), assuming one space after each trailer's
+     * colon.
+     */
     long htxBytes(boolean alwaysMarksEnd) {
         boolean marked = state == State.FINISHED && (alwaysMarksEnd || trailerCount > 0);
         // The CR of the last line accounts for the end mark.
@@ -132,7 +143,11 @@ public final class ChunkedDecoder {
         return payloadBytes;
     }
 
-    /** Scans the readable bytes without consuming them. @return the number of bytes that belong to this body, exactly which the caller must consume before the next call, or {@link #ERROR} if the body is malformed */
+    /**
+     * Scans the readable bytes without consuming them. @return the number of bytes that belong to
+     * this body, exactly which the caller must consume before the next call, or {@link #ERROR} if
+     * the body is malformed
+     */
     public int scan(ByteBuf in) {
         int count = lookAhead(in) ? aheadBytes : ERROR;
         aheadBytes = 0;
@@ -158,14 +173,20 @@ public final class ChunkedDecoder {
         return state != State.FAILED;
     }
 
-    /** Restarts after a look-ahead, because removing the framing requires parsing those bytes again. */
+    /**
+     * Restarts after a look-ahead, because removing the framing requires parsing those bytes again.
+     */
     private void discardLookAhead() {
         if (aheadBytes > 0) {
             start(compliance);
         }
     }
 
-    /** Consumes framing up to the next payload. @return the number of payload bytes at the reader index, which the caller must consume before the next call; 0 if the input is exhausted or the body is finished; {@link #ERROR} if the body is malformed */
+    /**
+     * Consumes framing up to the next payload. @return the number of payload bytes at the reader
+     * index, which the caller must consume before the next call; 0 if the input is exhausted or the
+     * body is finished; {@link #ERROR} if the body is malformed
+     */
     public int nextData(ByteBuf in) {
         discardLookAhead();
         int at = in.readerIndex();
@@ -193,7 +214,10 @@ public final class ChunkedDecoder {
         return count;
     }
 
-    /** Parses framing up to payload, the end of the body or the end of input. Returns the next index, or a negative value on error. */
+    /**
+     * Parses framing up to payload, the end of the body or the end of input. Returns the next
+     * index, or a negative value on error.
+     */
     private int parseFraming(ByteBuf in, int from, int end) {
         int at = from;
         while (at < end && state != State.DATA && state != State.FINISHED) {
@@ -347,7 +371,10 @@ public final class ChunkedDecoder {
                 : null;
     }
 
-    /** Compares only length and hash, because the name is not stored and rejecting a collision is harmless. */
+    /**
+     * Compares only length and hash, because the name is not stored and rejecting a collision is
+     * harmless.
+     */
     private boolean isForbidden(FieldName name) {
         return nameLength == name.lowerCase.length && nameHash == name.hashCode();
     }

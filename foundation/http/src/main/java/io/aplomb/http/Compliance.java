@@ -5,6 +5,9 @@ public enum Compliance {
     /** The default: rejects anything that two implementations could interpret differently. */
     STRICT,
 
-    /** Accepts invalid but unambiguous messages, like HAProxy's {@code option accept-invalid-http-request} and {@code accept-invalid-http-response} (manual section 4.2). */
+    /**
+     * Accepts invalid but unambiguous messages, like HAProxy's {@code option
+     * accept-invalid-http-request} and {@code accept-invalid-http-response} (manual section 4.2).
+     */
     RELAXED
 }

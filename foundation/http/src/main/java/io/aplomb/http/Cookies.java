@@ -3,7 +3,15 @@ package io.aplomb.http;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Cursor that finds and edits one cookie in the {@code Cookie} fields of a request or the {@code Set-Cookie} fields of a response. It parses them like HAProxy's cookie persistence (manual section 4.2, {@code cookie}; RFC 6265 section 4): names are case-sensitive, whitespace around {@code =} is ignored, and a value ends at an unquoted {@code ;} or {@code ,}. <p>After a successful {@code find}, the other methods refer to the cookie found until other code edits the head. Reusable; not thread-safe. */
+/**
+ * Cursor that finds and edits one cookie in the {@code Cookie} fields of a request or the {@code
+ * Set-Cookie} fields of a response. It parses them like HAProxy's cookie persistence (manual
+ * section 4.2, {@code cookie}; RFC 6265 section 4): names are case-sensitive, whitespace around
+ * {@code =} is ignored, and a value ends at an unquoted {@code ;} or {@code ,}.
+ *
+ * <p>After a successful {@code find}, the other methods refer to the cookie found until other code
+ * edits the head. Reusable; not thread-safe.
+ */
 public final class Cookies {
     /** Unlike Set-Cookie, this field holds a list of cookies (RFC 2965). */
     private static final FieldName SET_COOKIE2 = FieldName.of("Set-Cookie2");
@@ -40,7 +48,9 @@ public final class Cookies {
 
     /** Finds the first response cookie with the given name, starting at a field index. */
     public boolean findInResponse(HttpHead response, byte[] name, int firstField) {
-        for (int i = nextSetCookieField(response, firstField); i >= 0; i = nextSetCookieField(response, i + 1)) {
+        for (int i = nextSetCookieField(response, firstField);
+                i >= 0;
+                i = nextSetCookieField(response, i + 1)) {
             scanAt = response.valueOffset(i);
             int end = scanAt + response.valueLength(i);
             while (nextPair(response.array(), end)) {
@@ -54,7 +64,10 @@ public final class Cookies {
         return false;
     }
 
-    /** Returns the index of the first Set-Cookie or Set-Cookie2 field at or after {@code firstField}, or -1. */
+    /**
+     * Returns the index of the first Set-Cookie or Set-Cookie2 field at or after {@code
+     * firstField}, or -1.
+     */
     public static int nextSetCookieField(HttpHead response, int firstField) {
         int plain = response.indexOf(FieldName.SET_COOKIE, firstField);
         int list = response.indexOf(SET_COOKIE2, firstField);
@@ -104,7 +117,9 @@ public final class Cookies {
         return text(head, valueOffset, valueOffset + valueLength);
     }
 
-    /** Returns the first {@code name=value} pair of a field that starts with the prefix, or null. */
+    /**
+     * Returns the first {@code name=value} pair of a field that starts with the prefix, or null.
+     */
     public @Nullable String pairStartingWith(HttpHead head, int field, String prefix) {
         scanAt = head.valueOffset(field);
         int end = scanAt + head.valueLength(field);
@@ -120,7 +135,9 @@ public final class Cookies {
         return null;
     }
 
-    /** Replaces the value of the current cookie, preserving its attributes and the other cookies. */
+    /**
+     * Replaces the value of the current cookie, preserving its attributes and the other cookies.
+     */
     public boolean replaceValue(HttpHead head, String value) {
         int start = head.valueOffset(fieldIndex);
         int end = start + head.valueLength(fieldIndex);
@@ -188,7 +205,10 @@ public final class Cookies {
         return true;
     }
 
-    /** Advances to the next {@code name=value} pair from {@link #scanAt}. A name without a value is not a cookie. */
+    /**
+     * Advances to the next {@code name=value} pair from {@link #scanAt}. A name without a value is
+     * not a cookie.
+     */
     private boolean nextPair(byte[] bytes, int end) {
         int at = scanAt;
         while (at < end && (HttpChars.isBlank(bytes[at]) || isSeparator(bytes[at]))) {
@@ -273,6 +293,8 @@ public final class Cookies {
     }
 
     private static int nextField(HttpHead head, int from) {
-        return head.isRequest() ? head.indexOf(FieldName.COOKIE, from) : nextSetCookieField(head, from);
+        return head.isRequest()
+                ? head.indexOf(FieldName.COOKIE, from)
+                : nextSetCookieField(head, from);
     }
 }

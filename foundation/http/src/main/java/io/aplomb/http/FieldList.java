@@ -3,7 +3,13 @@ package io.aplomb.http;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 
-/** Ordered list of the fields of one head, stored as offsets into its {@link HeadBytes}. <p>Each field is a row of {@link #STRIDE} ints. {@link #LINE_END} is the end of the field's line if the line is exactly {@code name ":" SP value CRLF}, and 0 otherwise. Adjacent lines of that form are encoded with a single copy. */
+/**
+ * Ordered list of the fields of one head, stored as offsets into its {@link HeadBytes}.
+ *
+ * <p>Each field is a row of {@link #STRIDE} ints. {@link #LINE_END} is the end of the field's line
+ * if the line is exactly {@code name ":" SP value CRLF}, and 0 otherwise. Adjacent lines of that
+ * form are encoded with a single copy.
+ */
 final class FieldList {
     static final int STRIDE = 6;
     static final int NAME = 0;
@@ -113,7 +119,10 @@ final class FieldList {
         return true;
     }
 
-    /** Appends a continuation line to the last field, overwriting the gap with spaces. Returns false for a framing field, whose value has already been interpreted. */
+    /**
+     * Appends a continuation line to the last field, overwriting the gap with spaces. Returns false
+     * for a framing field, whose value has already been interpreted.
+     */
     boolean extendLast(int from, int end) {
         int row = (count - 1) * STRIDE;
         if (FramingFields.isFraming(
@@ -178,7 +187,10 @@ final class FieldList {
         fillRow(row, name, nameLength, value, valueLength, signature, lineEnd);
     }
 
-    /** Writes all field lines. @param pendingStart the start of a preceding unwritten run (the start line), or -1 @param pendingEnd the end of that run */
+    /**
+     * Writes all field lines. @param pendingStart the start of a preceding unwritten run (the start
+     * line), or -1 @param pendingEnd the end of that run
+     */
     void encodeTo(ByteBuf out, int pendingStart, int pendingEnd) {
         byte[] source = bytes.array;
         int runStart = pendingStart;

@@ -3,7 +3,11 @@ package io.aplomb.http;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** Field name prepared for fast lookup, with lower-case bytes and a signature (RFC 9110 section 5.1). Create one per configured name and reuse it. Equality ignores ASCII case; {@link #toString} returns the original spelling, which is also written on the wire. Immutable. */
+/**
+ * Field name prepared for fast lookup, with lower-case bytes and a signature (RFC 9110 section
+ * 5.1). Create one per configured name and reuse it. Equality ignores ASCII case; {@link #toString}
+ * returns the original spelling, which is also written on the wire. Immutable.
+ */
 public final class FieldName {
     public static final FieldName ACCEPT_ENCODING = of("Accept-Encoding");
     public static final FieldName AGE = of("Age");
@@ -57,7 +61,10 @@ public final class FieldName {
         this.hash = text.toLowerCase(Locale.ROOT).hashCode();
     }
 
-    /** Creates a field name. @throws IllegalArgumentException if the name is not a token; check untrusted text with {@link #isValid} first */
+    /**
+     * Creates a field name. @throws IllegalArgumentException if the name is not a token; check
+     * untrusted text with {@link #isValid} first
+     */
     public static FieldName of(String name) {
         if (!isValid(name)) {
             throw new IllegalArgumentException("not a field name: \"" + name + "\"");
@@ -65,12 +72,18 @@ public final class FieldName {
         return new FieldName(name);
     }
 
-    /** Returns whether the text is a valid field name, that is, a non-empty token (RFC 9110 section 5.6.2). */
+    /**
+     * Returns whether the text is a valid field name, that is, a non-empty token (RFC 9110 section
+     * 5.6.2).
+     */
     public static boolean isValid(String name) {
         return HttpChars.isToken(name);
     }
 
-    /** Combines the length with the first, middle and last letters, ignoring case. This is almost as selective as hashing every byte, which would dominate the cost of parsing a name. */
+    /**
+     * Combines the length with the first, middle and last letters, ignoring case. This is almost as
+     * selective as hashing every byte, which would dominate the cost of parsing a name.
+     */
     static int signature(byte[] bytes, int offset, int length) {
         return length << 24
                 ^ HttpChars.LOWER[bytes[offset] & 0xff] << 16

@@ -16,7 +16,8 @@ final class FieldParser {
     FieldParser(HeadParser parser, HeadLimits limits) {
         this.parser = parser;
         this.maxFields = limits.maxFields();
-        this.nameTable = limits.dialect() == Dialect.HAPROXY ? HttpChars.LOWER_TOKEN : HttpChars.TOKEN;
+        this.nameTable =
+                limits.dialect() == Dialect.HAPROXY ? HttpChars.LOWER_TOKEN : HttpChars.TOKEN;
     }
 
     /** Returns whether the last line parsed was the empty line. */
@@ -76,7 +77,8 @@ final class FieldParser {
         head.fields.addRow(
                 from, colon - from, value, valueEnd - value, signature, exact ? next : 0);
         Violation found =
-                FramingFields.recordField(head, bytes, from, colon - from, signature, value, valueEnd);
+                FramingFields.recordField(
+                        head, bytes, from, colon - from, signature, value, valueEnd);
         return found == null ? next : parser.fail(found);
     }
 
@@ -147,7 +149,10 @@ final class FieldParser {
         return (b >= 0 && b < ' ') || b == 0x7f;
     }
 
-    /** Appends an obs-fold continuation to the previous value, replacing the line end with spaces (RFC 9112 section 5.2). */
+    /**
+     * Appends an obs-fold continuation to the previous value, replacing the line end with spaces
+     * (RFC 9112 section 5.2).
+     */
     private int parseFold(HttpHead head, byte[] bytes, int from, int end) {
         Violation fold = head.isRequest() ? Violation.OBS_FOLD : Violation.OBS_FOLD_IN_RESPONSE;
         if (parser.refuses(fold, head)) {

@@ -2,7 +2,11 @@ package io.aplomb.http;
 
 import io.aplomb.base.Check;
 
-/** Rules that derive the body framing from a parsed head (RFC 9112 section 6.3; comments cite its numbered rules). They use the values recorded during parsing ({@link HttpHead#contentLength()}, {@link HttpHead#isChunked()}), so later field edits do not affect the result. */
+/**
+ * Rules that derive the body framing from a parsed head (RFC 9112 section 6.3; comments cite its
+ * numbered rules). They use the values recorded during parsing ({@link HttpHead#contentLength()},
+ * {@link HttpHead#isChunked()}), so later field edits do not affect the result.
+ */
 public final class Framing {
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int NO_CONTENT = 204;
@@ -18,7 +22,10 @@ public final class Framing {
         return request.contentLength() > 0 ? BodyKind.LENGTH : BodyKind.NONE; // rules 6 and 7
     }
 
-    /** Returns the framing of a response body. @param requestMethod the method of the corresponding request */
+    /**
+     * Returns the framing of a response body. @param requestMethod the method of the corresponding
+     * request
+     */
     public static BodyKind ofResponse(HttpHead response, HttpMethod requestMethod) {
         int status = response.status();
         if (status == SWITCHING_PROTOCOLS) {
@@ -44,7 +51,9 @@ public final class Framing {
         };
     }
 
-    /** Reverts edits to the framing fields, because the body is forwarded with its original framing. */
+    /**
+     * Reverts edits to the framing fields, because the body is forwarded with its original framing.
+     */
     public static void restoreFields(HttpHead head) {
         restore(head, FieldName.TRANSFER_ENCODING, head.isChunked() ? "chunked" : "");
         // A zero Content-Length on a request without a body is harmless, and some servers require
@@ -68,7 +77,10 @@ public final class Framing {
         Check.state(value.isEmpty() || head.fields.append(name, value), "room for framing");
     }
 
-    /** Sets the framing fields and flags of a locally built head. @param lengthBytes the body length, or -1 for chunked */
+    /**
+     * Sets the framing fields and flags of a locally built head. @param lengthBytes the body
+     * length, or -1 for chunked
+     */
     public static void declare(HttpHead head, long lengthBytes) {
         head.contentLength = lengthBytes;
         if (lengthBytes < 0) {

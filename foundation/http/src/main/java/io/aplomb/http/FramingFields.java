@@ -2,7 +2,10 @@ package io.aplomb.http;
 
 import org.jspecify.annotations.Nullable;
 
-/** Interpreter for the fields that frame or route a message. Records their meaning in the head during parsing. */
+/**
+ * Interpreter for the fields that frame or route a message. Records their meaning in the head
+ * during parsing.
+ */
 final class FramingFields {
     private static final byte[] CHUNKED = lower("chunked");
     private static final byte[] CLOSE = lower("close");
@@ -75,7 +78,8 @@ final class FramingFields {
         return null;
     }
 
-    private static @Nullable Violation recordExpect(HttpHead head, byte[] bytes, int from, int end) {
+    private static @Nullable Violation recordExpect(
+            HttpHead head, byte[] bytes, int from, int end) {
         head.flags |= is(bytes, from, end, CONTINUE) ? HttpHead.EXPECT_100 : HttpHead.EXPECT_OTHER;
         return null;
     }
@@ -102,7 +106,10 @@ final class FramingFields {
         return null;
     }
 
-    /** Parses Content-Length (RFC 9110 section 8.6), including the repeated values that RFC 9112 section 6.3 rule 5 allows merging. */
+    /**
+     * Parses Content-Length (RFC 9110 section 8.6), including the repeated values that RFC 9112
+     * section 6.3 rule 5 allows merging.
+     */
     private static @Nullable Violation recordContentLength(
             HttpHead head, byte[] bytes, int from, int end) {
         int at = from;
@@ -129,7 +136,10 @@ final class FramingFields {
         return null;
     }
 
-    /** Parses Transfer-Encoding (RFC 9112 section 6.1). Its lines form one list, so the head holds the state between calls. */
+    /**
+     * Parses Transfer-Encoding (RFC 9112 section 6.1). Its lines form one list, so the head holds
+     * the state between calls.
+     */
     private static @Nullable Violation recordTransferEncoding(
             HttpHead head, byte[] bytes, int from, int end) {
         head.flags |= HttpHead.TRANSFER_ENCODING;

@@ -2,12 +2,20 @@ package io.aplomb.http;
 
 import java.util.Arrays;
 
-/** Append-only buffer of one head: the received bytes, followed by those added by edits. Offsets into it stay valid. */
+/**
+ * Append-only buffer of one head: the received bytes, followed by those added by edits. Offsets
+ * into it stay valid.
+ */
 final class HeadBytes {
-    /** Kept small because every connection and HTTP/2 stream allocates two heads, even if unused. */
+    /**
+     * Kept small because every connection and HTTP/2 stream allocates two heads, even if unused.
+     */
     private static final int INITIAL_CAPACITY_BYTES = 128;
 
-    /** Edits leave unused bytes behind, so the array may grow to this multiple of the head size limit. */
+    /**
+     * Edits leave unused bytes behind, so the array may grow to this multiple of the head size
+     * limit.
+     */
     private static final int DEAD_BYTES_FACTOR = 7;
 
     byte[] array = new byte[INITIAL_CAPACITY_BYTES];

@@ -26,7 +26,8 @@ final class HeadChecks {
         return found;
     }
 
-    private static @Nullable Violation unlessTolerated(HeadParser parser, HttpHead head, Violation found) {
+    private static @Nullable Violation unlessTolerated(
+            HeadParser parser, HttpHead head, Violation found) {
         return parser.refuses(found, head) ? found : null;
     }
 
@@ -117,7 +118,11 @@ final class HeadChecks {
         return null;
     }
 
-    /** Removes the framing of a CONNECT request, which has no content (RFC 9110 section 9.3.6): the bytes that follow belong to the tunnel. The connection must close if the tunnel is refused, so that the declared body is not parsed as a request. */
+    /**
+     * Removes the framing of a CONNECT request, which has no content (RFC 9110 section 9.3.6): the
+     * bytes that follow belong to the tunnel. The connection must close if the tunnel is refused,
+     * so that the declared body is not parsed as a request.
+     */
     private static void dropFraming(HttpHead head) {
         head.flags |= HttpHead.MUST_CLOSE;
         head.flags &= ~(HttpHead.CHUNKED | HttpHead.TRANSFER_ENCODING);
@@ -140,7 +145,10 @@ final class HeadChecks {
                 : null;
     }
 
-    /** Leaves a single Content-Length without leading zeros, which no recipient can read as octal or as a list. */
+    /**
+     * Leaves a single Content-Length without leading zeros, which no recipient can read as octal or
+     * as a list.
+     */
     private static void normalizeContentLength(HttpHead head) {
         int first = head.indexOf(FieldName.CONTENT_LENGTH, 0);
         for (int i = head.indexOf(FieldName.CONTENT_LENGTH, first + 1);

@@ -3,7 +3,20 @@ package io.aplomb.http;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** Incremental parser for message heads (RFC 9112 sections 2 to 6). Each direction of a connection has one. Confined to that connection's event loop. <h2>Algorithm</h2> The parser copies bytes once into the {@link HttpHead} and parses each line while searching for its end. If the input ends inside a line, it parses only that line again, and only after its LF has arrived. The search for the LF resumes where it stopped, so a slowly arriving head costs no more than one that arrives whole. Framing information is recorded as the fields are parsed. <p>Input is consumed only when a head is complete. Between calls, the caller may append to the input or compact it, but must not consume any of it. Invalid input never causes an exception. */
+/**
+ * Incremental parser for message heads (RFC 9112 sections 2 to 6). Each direction of a connection
+ * has one. Confined to that connection's event loop.
+ *
+ * <h2>Algorithm</h2>
+ *
+ * The parser copies bytes once into the {@link HttpHead} and parses each line while searching for
+ * its end. If the input ends inside a line, it parses only that line again, and only after its LF
+ * has arrived. The search for the LF resumes where it stopped, so a slowly arriving head costs no
+ * more than one that arrives whole. Framing information is recorded as the fields are parsed.
+ *
+ * <p>Input is consumed only when a head is complete. Between calls, the caller may append to the
+ * input or compact it, but must not consume any of it. Invalid input never causes an exception.
+ */
 public final class HeadParser {
     /** Result of {@link #parse}. */
     public enum Result {
@@ -11,7 +24,10 @@ public final class HeadParser {
         NEED_MORE,
         /** The head is filled and its bytes are consumed; the parser is ready for the next head. */
         COMPLETE,
-        /** The head is invalid (see {@link #violation()}); the connection cannot be read any further. */
+        /**
+         * The head is invalid (see {@link #violation()}); the connection cannot be read any
+         * further.
+         */
         ERROR
     }
 
@@ -37,7 +53,10 @@ public final class HeadParser {
     /** Start offset of the current line. */
     private int lineStart;
 
-    /** Offset up to which the current line, from {@link #lineStart}, is known to contain no CR or LF. */
+    /**
+     * Offset up to which the current line, from {@link #lineStart}, is known to contain no CR or
+     * LF.
+     */
     private int searched;
 
     private HeadParser(
@@ -54,7 +73,10 @@ public final class HeadParser {
         return new HeadParser(true, false, limits, compliance);
     }
 
-    /** Creates a parser for HTTP/2 requests translated to HTTP/1.1 syntax with the version {@code HTTP/2.0}. */
+    /**
+     * Creates a parser for HTTP/2 requests translated to HTTP/1.1 syntax with the version {@code
+     * HTTP/2.0}.
+     */
     public static HeadParser ofTranslatedRequests(HeadLimits limits, Compliance compliance) {
         return new HeadParser(true, true, limits, compliance);
     }
@@ -73,7 +95,10 @@ public final class HeadParser {
         return lineStart;
     }
 
-    /** Returns whether part of a head has arrived. A client that times out in this state gets a 408 response. */
+    /**
+     * Returns whether part of a head has arrived. A client that times out in this state gets a 408
+     * response.
+     */
     public boolean isInsideHead() {
         return started && (startLineDone || searched > lineStart);
     }
@@ -84,7 +109,11 @@ public final class HeadParser {
         started = false;
     }
 
-    /** Continues parsing. @param in the input, which must start at the head's first byte until {@link Result#COMPLETE} @param head the destination, which must be the same object until then; cleared at the start of each head */
+    /**
+     * Continues parsing. @param in the input, which must start at the head's first byte until
+     * {@link Result#COMPLETE} @param head the destination, which must be the same object until
+     * then; cleared at the start of each head
+     */
     public Result parse(ByteBuf in, HttpHead head) {
         if (!started) {
             startHead(head);
@@ -123,7 +152,9 @@ public final class HeadParser {
         int copiedBytes = bytes.length;
         int step = Math.max(FIRST_COPY_BYTES, copiedBytes);
         int count =
-                Math.min(in.readableBytes() - copiedBytes, Math.min(step, limits.maxHeadBytes() - copiedBytes));
+                Math.min(
+                        in.readableBytes() - copiedBytes,
+                        Math.min(step, limits.maxHeadBytes() - copiedBytes));
         if (count <= 0 || !bytes.reserve(count)) {
             return false;
         }
@@ -159,7 +190,10 @@ public final class HeadParser {
         return MORE;
     }
 
-    /** Resumes the search for the line end. Returns true once an LF, or the byte after a CR, has arrived. */
+    /**
+     * Resumes the search for the line end. Returns true once an LF, or the byte after a CR, has
+     * arrived.
+     */
     private boolean findLineEnd(byte[] bytes, int end) {
         int at = searched;
         while (at < end && bytes[at] != '\n' && bytes[at] != '\r') {
@@ -224,7 +258,10 @@ public final class HeadParser {
         return FAILED;
     }
 
-    /** Returns whether the violation is rejected. Records it in the parser if so, and in the head if it is tolerated. */
+    /**
+     * Returns whether the violation is rejected. Records it in the parser if so, and in the head if
+     * it is tolerated.
+     */
     boolean refuses(Violation found, HttpHead head) {
         if (found.isRefusedBy(compliance, limits.dialect())) {
             violation = found;

@@ -12,7 +12,10 @@ final class HttpChars {
     static final VarHandle LONG_LE =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    /** Maps a token character (RFC 9110 section 5.6.2) to its lower-case form, and any other byte to 0. */
+    /**
+     * Maps a token character (RFC 9110 section 5.6.2) to its lower-case form, and any other byte to
+     * 0.
+     */
     static final byte[] LOWER_TOKEN = new byte[256];
 
     /** Maps a token character to itself, and any other byte to 0. */
@@ -21,7 +24,10 @@ final class HttpChars {
     /** ASCII lower case of every byte. */
     static final byte[] LOWER = new byte[256];
 
-    /** Maps a byte to its {@code TARGET_*} class, which is non-zero if it needs special handling in a request target. */
+    /**
+     * Maps a byte to its {@code TARGET_*} class, which is non-zero if it needs special handling in
+     * a request target.
+     */
     static final byte[] TARGET = new byte[256];
 
     static final byte TARGET_OK = 0;
@@ -73,7 +79,15 @@ final class HttpChars {
         return b == ' ' || b == '\t';
     }
 
-    /** Returns the index of the first control character other than HTAB in {@code [from, end)}, or {@code end}. Reads eight bytes at a time, so it may read up to {@link #SLACK} bytes past {@code end}. <p>A byte below 0x20 sets its high bit in {@code word - 0x20..}, and a byte 0x7f sets it in {@code (word ^ 0x7f..) - 0x01..}. Borrows start only at such bytes, so the lowest match is exact. */
+    /**
+     * Returns the index of the first control character other than HTAB in {@code [from, end)}, or
+     * {@code end}. Reads eight bytes at a time, so it may read up to {@link #SLACK} bytes past
+     * {@code end}.
+     *
+     * <p>A byte below 0x20 sets its high bit in {@code word - 0x20..}, and a byte 0x7f sets it in
+     * {@code (word ^ 0x7f..) - 0x01..}. Borrows start only at such bytes, so the lowest match is
+     * exact.
+     */
     static int findControl(byte[] bytes, int from, int end) {
         int i = from;
         while (i < end) {
@@ -95,7 +109,15 @@ final class HttpChars {
         return end;
     }
 
-    /** Returns the index of the first byte in {@code [from, end)} that is neither a letter nor a hyphen, or {@code end}. This is the end of most field names. Reads past the end like {@link #findControl}. <p>With the high bits cleared, no sum carries into the next byte, so the high bit of {@code byte + (0x80 - bound)} shows whether the byte is at or above the bound. @param lower whether to lowercase the skipped letters in place */
+    /**
+     * Returns the index of the first byte in {@code [from, end)} that is neither a letter nor a
+     * hyphen, or {@code end}. This is the end of most field names. Reads past the end like {@link
+     * #findControl}.
+     *
+     * <p>With the high bits cleared, no sum carries into the next byte, so the high bit of {@code
+     * byte + (0x80 - bound)} shows whether the byte is at or above the bound. @param lower whether
+     * to lowercase the skipped letters in place
+     */
     static int skipLettersAndHyphens(byte[] bytes, int from, int end, boolean lower) {
         for (int i = from; i < end; i += 8) {
             long word = (long) LONG_LE.get(bytes, i);
@@ -145,7 +167,10 @@ final class HttpChars {
         return !text.isEmpty();
     }
 
-    /** Returns whether ISO 8859-1 text is allowed in a field value or reason phrase (RFC 9110 section 5.5). */
+    /**
+     * Returns whether ISO 8859-1 text is allowed in a field value or reason phrase (RFC 9110
+     * section 5.5).
+     */
     static boolean isFieldContent(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

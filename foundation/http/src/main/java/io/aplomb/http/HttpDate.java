@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 
-/** Formatter and parser for HTTP dates (RFC 9110 section 5.6.7). An instance caches the text of the last second it formatted. Instances are not thread-safe. */
+/**
+ * Formatter and parser for HTTP dates (RFC 9110 section 5.6.7). An instance caches the text of the
+ * last second it formatted. Instances are not thread-safe.
+ */
 public final class HttpDate {
     private static final DateTimeFormatter IMF_FIXDATE = pattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'");
     private static final DateTimeFormatter ASCTIME = pattern("EEE MMM ppd HH:mm:ss uuuu");
@@ -41,7 +44,11 @@ public final class HttpDate {
         return IMF_FIXDATE.format(LocalDateTime.ofEpochSecond(epochSecond, 0, ZoneOffset.UTC));
     }
 
-    /** Parses the three formats that a recipient must accept, and the dashed format of cookies. @param nowEpochSecond the reference time for two-digit years @return the epoch second, or empty if the text is not a date */
+    /**
+     * Parses the three formats that a recipient must accept, and the dashed format of
+     * cookies. @param nowEpochSecond the reference time for two-digit years @return the epoch
+     * second, or empty if the text is not a date
+     */
     public static OptionalLong parse(String text, long nowEpochSecond) {
         for (DateTimeFormatter form :
                 List.of(IMF_FIXDATE, COOKIE, ASCTIME, rfc850(nowEpochSecond))) {

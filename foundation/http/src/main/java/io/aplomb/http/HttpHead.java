@@ -5,7 +5,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 
-/** Mutable head of an HTTP/1.x message: the start line and ordered fields, stored as offsets into a private copy of the bytes (RFC 9112 sections 3 to 5). {@link HeadParser} and the {@code start} methods refill the same object, so a message allocates nothing once the arrays have grown. <p>Confined to the event loop of its connection. Strings are ISO 8859-1, one char per byte. <p>Edits append bytes and update offsets. They return false and change nothing if the text contains CR, LF, NUL or a char above 255, or if the head would exceed {@link HeadLimits#maxEncodedBytes()}; HAProxy calls this a rewrite failure. The framing properties ({@link #contentLength()}, {@link #isChunked()}, {@link #hasCloseOption()} and so on) describe the message as received and are not affected by edits. */
+/**
+ * Mutable head of an HTTP/1.x message: the start line and ordered fields, stored as offsets into a
+ * private copy of the bytes (RFC 9112 sections 3 to 5). {@link HeadParser} and the {@code start}
+ * methods refill the same object, so a message allocates nothing once the arrays have grown.
+ *
+ * <p>Confined to the event loop of its connection. Strings are ISO 8859-1, one char per byte.
+ *
+ * <p>Edits append bytes and update offsets. They return false and change nothing if the text
+ * contains CR, LF, NUL or a char above 255, or if the head would exceed {@link
+ * HeadLimits#maxEncodedBytes()}; HAProxy calls this a rewrite failure. The framing properties
+ * ({@link #contentLength()}, {@link #isChunked()}, {@link #hasCloseOption()} and so on) describe
+ * the message as received and are not affected by edits.
+ */
 public final class HttpHead {
     static final int CLOSE = 1;
     static final int KEEP_ALIVE = 1 << 1;
@@ -58,7 +70,10 @@ public final class HttpHead {
         return bytes.maxHeadBytes();
     }
 
-    /** Lowers the size limit for later edits by the given number of bytes; 0 restores the full limit. */
+    /**
+     * Lowers the size limit for later edits by the given number of bytes; 0 restores the full
+     * limit.
+     */
     public void reserveBytes(int reservedBytes) {
         editLimitBytes = maxEncodedBytes() - reservedBytes;
     }
@@ -74,7 +89,11 @@ public final class HttpHead {
         tolerated = 0;
     }
 
-    /** Resets the head to a locally generated request without fields. @throws IllegalArgumentException if the method is not a token or the target has whitespace or control characters */
+    /**
+     * Resets the head to a locally generated request without fields. @throws
+     * IllegalArgumentException if the method is not a token or the target has whitespace or control
+     * characters
+     */
     public void startRequest(String method, String target, int minorVersion) {
         reset();
         start.initRequest(minorVersion);
@@ -83,7 +102,11 @@ public final class HttpHead {
         }
     }
 
-    /** Resets the head to a locally generated response without fields. @throws IllegalArgumentException if the status does not have three digits or the reason has control characters */
+    /**
+     * Resets the head to a locally generated response without fields. @throws
+     * IllegalArgumentException if the status does not have three digits or the reason has control
+     * characters
+     */
     public void startResponse(int minorVersion, int status, String reason) {
         reset();
         start.initResponse(minorVersion);
@@ -103,7 +126,10 @@ public final class HttpHead {
         return start.minorVersion;
     }
 
-    /** Returns 2 for a message received over HTTP/2, otherwise 1. The head is always encoded as HTTP/1.x. */
+    /**
+     * Returns 2 for a message received over HTTP/2, otherwise 1. The head is always encoded as
+     * HTTP/1.x.
+     */
     public int majorVersion() {
         return start.majorVersion;
     }
@@ -137,7 +163,10 @@ public final class HttpHead {
         return text(start.targetOffset, start.targetLength);
     }
 
-    /** Returns the path, from the first slash up to the {@code ?}. It is empty for {@code *} and CONNECT. */
+    /**
+     * Returns the path, from the first slash up to the {@code ?}. It is empty for {@code *} and
+     * CONNECT.
+     */
     public String path() {
         return text(start.pathOffset, start.pathLength);
     }
@@ -152,7 +181,10 @@ public final class HttpHead {
         return text(queryOffset(), queryLength());
     }
 
-    /** Returns the {@code host[:port]} of an absolute-form or authority-form target, or an empty string. */
+    /**
+     * Returns the {@code host[:port]} of an absolute-form or authority-form target, or an empty
+     * string.
+     */
     public String authority() {
         return text(start.authorityOffset, start.authorityLength);
     }
@@ -293,7 +325,10 @@ public final class HttpHead {
                 && HttpChars.equalsIgnoreCase(bytes.array, valueOffset(index), lowerCase);
     }
 
-    /** Returns the array that all offsets refer to. The caller must not modify it, nor use it after the next edit, parse or reset, which may replace it. */
+    /**
+     * Returns the array that all offsets refer to. The caller must not modify it, nor use it after
+     * the next edit, parse or reset, which may replace it.
+     */
     public byte[] array() {
         return bytes.array;
     }
@@ -339,7 +374,8 @@ public final class HttpHead {
     public boolean set(FieldName name, String value) {
         int before = fields.count;
         int previous = indexOf(name);
-        int growth = value.length() + (previous < 0 ? name.wire.length + 4 : -valueLength(previous));
+        int growth =
+                value.length() + (previous < 0 ? name.wire.length + 4 : -valueLength(previous));
         if (!fits(growth) || !HttpChars.isFieldContent(value) || !fields.append(name, value)) {
             return false;
         }
@@ -377,7 +413,10 @@ public final class HttpHead {
         flags &= ~UPGRADE;
     }
 
-    /** Rewrites each field name with its spelling from the map, or in lower case if it has none. @param spellings the spellings, keyed by lower-case name */
+    /**
+     * Rewrites each field name with its spelling from the map, or in lower case if it has
+     * none. @param spellings the spellings, keyed by lower-case name
+     */
     public void adjustNameCase(Map<String, String> spellings) {
         for (int i = 0; i < fields.count; i++) {
             String lower = name(i).toLowerCase(Locale.ROOT);
@@ -431,17 +470,25 @@ public final class HttpHead {
         return (flags & OTHER_OPTION) != 0;
     }
 
-    /** Returns whether the message requests or accepts a protocol upgrade (RFC 9110 section 7.8). */
+    /**
+     * Returns whether the message requests or accepts a protocol upgrade (RFC 9110 section 7.8).
+     */
     public boolean isUpgrade() {
         return (flags & (UPGRADE | UPGRADE_OPTION)) == (UPGRADE | UPGRADE_OPTION);
     }
 
-    /** Returns whether the client waits for {@code 100 Continue}. Always false for HTTP/1.0 (RFC 9110 section 10.1.1). */
+    /**
+     * Returns whether the client waits for {@code 100 Continue}. Always false for HTTP/1.0 (RFC
+     * 9110 section 10.1.1).
+     */
     public boolean expectsContinue() {
         return (flags & EXPECT_100) != 0 && start.minorVersion >= 1;
     }
 
-    /** Returns whether the connection may carry another message after this one (RFC 9112 section 9.3). */
+    /**
+     * Returns whether the connection may carry another message after this one (RFC 9112 section
+     * 9.3).
+     */
     public boolean isPersistent() {
         if ((flags & (CLOSE | MUST_CLOSE)) != 0) {
             return false;

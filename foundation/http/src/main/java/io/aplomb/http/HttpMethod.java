@@ -2,7 +2,11 @@ package io.aplomb.http;
 
 import java.nio.charset.StandardCharsets;
 
-/** Request methods that the proxy distinguishes (RFC 9110 section 9; PATCH is from RFC 5789). Methods are case-sensitive. Any other token maps to {@link #OTHER}, and the {@link HttpHead} keeps its text. */
+/**
+ * Request methods that the proxy distinguishes (RFC 9110 section 9; PATCH is from RFC 5789).
+ * Methods are case-sensitive. Any other token maps to {@link #OTHER}, and the {@link HttpHead}
+ * keeps its text.
+ */
 public enum HttpMethod {
     GET(true, true),
     HEAD(true, true),
@@ -28,7 +32,10 @@ public enum HttpMethod {
         return safe;
     }
 
-    /** Returns whether repeating the request has no additional effect, so that it may be retried (RFC 9110 section 9.2.2). */
+    /**
+     * Returns whether repeating the request has no additional effect, so that it may be retried
+     * (RFC 9110 section 9.2.2).
+     */
     public boolean isIdempotent() {
         return idempotent;
     }

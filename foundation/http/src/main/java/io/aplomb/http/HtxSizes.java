@@ -1,6 +1,9 @@
 package io.aplomb.http;
 
-/** Size calculations for HTX, HAProxy's internal message format, which has no separators or chunk framing. HAProxy's logs, statistics and stick tables count these sizes in HTTP mode. */
+/**
+ * Size calculations for HTX, HAProxy's internal message format, which has no separators or chunk
+ * framing. HAProxy's logs, statistics and stick tables count these sizes in HTTP mode.
+ */
 public final class HtxSizes {
     /** Size of the marker that ends the fields or the trailers. */
     public static final int END_MARK_BYTES = 1;
@@ -42,7 +45,10 @@ public final class HtxSizes {
         return (line.startsWith("HTTP/") ? START_PREFIX_BYTES : 0) + line.length() - ": ".length();
     }
 
-    /** Returns the size to count for a head: its HTX size in the HAProxy dialect, otherwise its wire size. */
+    /**
+     * Returns the size to count for a head: its HTX size in the HAProxy dialect, otherwise its wire
+     * size.
+     */
     public static int countedBytes(HttpHead head) {
         return head.dialect() == Dialect.HAPROXY ? ofHead(head) : head.encodedBytes();
     }

@@ -2,13 +2,20 @@ package io.aplomb.http;
 
 import org.jspecify.annotations.Nullable;
 
-/** Percent-encoding (RFC 3986 section 2.1), compatible with HAProxy's {@code url_dec} and {@code url_enc}. */
+/**
+ * Percent-encoding (RFC 3986 section 2.1), compatible with HAProxy's {@code url_dec} and {@code
+ * url_enc}.
+ */
 public final class PercentCoding {
     private static final String DIGITS = "0123456789ABCDEF";
 
     private PercentCoding() {}
 
-    /** Decodes ISO 8859-1 text. @param inForm whether {@code +} means a space throughout; otherwise it does only after a {@code ?} @return null if a percent sign is not followed by two hexadecimal digits */
+    /**
+     * Decodes ISO 8859-1 text. @param inForm whether {@code +} means a space throughout; otherwise
+     * it does only after a {@code ?} @return null if a percent sign is not followed by two
+     * hexadecimal digits
+     */
     public static @Nullable String decode(String text, boolean inForm) {
         if (text.indexOf('%') < 0 && text.indexOf('+') < 0) {
             return text;

@@ -3,7 +3,11 @@ package io.aplomb.http;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 
-/** Request line or status line of one head (RFC 9112 sections 3 and 4), stored as offsets into its {@link HeadBytes}. The target is always contiguous: {@code [scheme "://" authority] path ["?" query]}. */
+/**
+ * Request line or status line of one head (RFC 9112 sections 3 and 4), stored as offsets into its
+ * {@link HeadBytes}. The target is always contiguous: {@code [scheme "://" authority] path ["?"
+ * query]}.
+ */
 final class StartLine {
     private static final int VERSION_BYTES = 8;
     private static final byte[] VERSION_1_0 = "HTTP/1.0".getBytes(StandardCharsets.ISO_8859_1);
@@ -14,7 +18,10 @@ final class StartLine {
     int majorVersion;
     int minorVersion;
 
-    /** Range of the received line, including CRLF, if it can be forwarded unchanged; otherwise rawEnd is 0. */
+    /**
+     * Range of the received line, including CRLF, if it can be forwarded unchanged; otherwise
+     * rawEnd is 0.
+     */
     int rawStart;
 
     int rawEnd;
@@ -162,7 +169,10 @@ final class StartLine {
         return true;
     }
 
-    /** Builds a new target from the old bytes before the path, the text, and the old bytes from {@code keepFrom} on. */
+    /**
+     * Builds a new target from the old bytes before the path, the text, and the old bytes from
+     * {@code keepFrom} on.
+     */
     private boolean rebuild(String text, int keepFrom) {
         if (!bytes.reserve(targetLength + text.length())) {
             return false;

@@ -7,7 +7,10 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** Parser for the request line (RFC 9112 section 3) and the status line (section 4). Each method returns the index after the line, {@link HeadParser#MORE} or {@link HeadParser#FAILED}. */
+/**
+ * Parser for the request line (RFC 9112 section 3) and the status line (section 4). Each method
+ * returns the index after the line, {@link HeadParser#MORE} or {@link HeadParser#FAILED}.
+ */
 final class StartLineParser {
     private static final VarHandle INT_LE =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
@@ -122,7 +125,9 @@ final class StartLineParser {
         return at;
     }
 
-    /** Parses an HTTP/0.9 request, which HAProxy converts to HTTP/1.0 if configured to accept it. */
+    /**
+     * Parses an HTTP/0.9 request, which HAProxy converts to HTTP/1.0 if configured to accept it.
+     */
     private int withoutVersion(HttpHead head, byte[] bytes, int at, int end) {
         if (parser.refuses(Violation.VERSION_MISSING, head)) {
             return FAILED;
@@ -141,7 +146,10 @@ final class StartLineParser {
         return parseLineEnd(head, bytes, at + VERSION_BYTES, end, exact && minor <= 1);
     }
 
-    /** Returns the minor version, {@link #VERSION_2_0}, {@link HeadParser#MORE} or {@link HeadParser#FAILED}. */
+    /**
+     * Returns the minor version, {@link #VERSION_2_0}, {@link HeadParser#MORE} or {@link
+     * HeadParser#FAILED}.
+     */
     private int parseVersion(byte[] bytes, int at, int end) {
         if (at + VERSION_BYTES >= end) {
             boolean lineEnded = HttpChars.indexOf(bytes, at, end, '\n') >= 0;

@@ -1,6 +1,9 @@
 package io.aplomb.http;
 
-/** Reason phrases of HAProxy 2.6, as observed in its responses. Some differ from RFC 9110 section 15, but users' logs and scripts depend on them. */
+/**
+ * Reason phrases of HAProxy 2.6, as observed in its responses. Some differ from RFC 9110 section
+ * 15, but users' logs and scripts depend on them.
+ */
 public final class StatusText {
     private StatusText() {}
 

@@ -2,13 +2,20 @@ package io.aplomb.http;
 
 import org.jspecify.annotations.Nullable;
 
-/** Parsing of the four request-target forms (RFC 9112 section 3.2) and validation of authorities (RFC 3986 section 3.2). */
+/**
+ * Parsing of the four request-target forms (RFC 9112 section 3.2) and validation of authorities
+ * (RFC 3986 section 3.2).
+ */
 final class TargetForm {
     private static final int MAX_PORT = 65535;
 
     private TargetForm() {}
 
-    /** Locates the authority, path and query in the target of a start line. @param queryMark the index of the first {@code ?} in the target, or -1 @return whether the target has one of the four forms */
+    /**
+     * Locates the authority, path and query in the target of a start line. @param queryMark the
+     * index of the first {@code ?} in the target, or -1 @return whether the target has one of the
+     * four forms
+     */
     static boolean locate(StartLine line, byte[] bytes, int queryMark) {
         int offset = line.targetOffset;
         int end = offset + line.targetLength;
@@ -58,14 +65,21 @@ final class TargetForm {
         }
         for (int i = from + 1; i < end; i++) {
             byte b = bytes[i];
-            if (!HttpChars.isLetter(b) && !HttpChars.isDigit(b) && b != '+' && b != '-' && b != '.') {
+            if (!HttpChars.isLetter(b)
+                    && !HttpChars.isDigit(b)
+                    && b != '+'
+                    && b != '-'
+                    && b != '.') {
                 return false;
             }
         }
         return true;
     }
 
-    /** Returns the index after the last {@code @} of an authority, or its start (RFC 3986 section 3.2.1). */
+    /**
+     * Returns the index after the last {@code @} of an authority, or its start (RFC 3986 section
+     * 3.2.1).
+     */
     static int hostStart(byte[] bytes, int from, int end) {
         for (int i = end - 1; i >= from; i--) {
             if (bytes[i] == '@') {
@@ -75,7 +89,10 @@ final class TargetForm {
         return from;
     }
 
-    /** Returns the index of the port's colon in {@code host[:port]}, or {@code end} if there is none. */
+    /**
+     * Returns the index of the port's colon in {@code host[:port]}, or {@code end} if there is
+     * none.
+     */
     static int portColon(byte[] bytes, int from, int end) {
         int i = end;
         while (i > from && HttpChars.isDigit(bytes[i - 1])) {
@@ -84,7 +101,10 @@ final class TargetForm {
         return i > from && bytes[i - 1] == ':' ? i - 1 : end;
     }
 
-    /** Returns whether the range is empty or matches {@code uri-host [":" port]} (RFC 9110 section 7.2). */
+    /**
+     * Returns whether the range is empty or matches {@code uri-host [":" port]} (RFC 9110 section
+     * 7.2).
+     */
     static boolean isHostAndPort(byte[] bytes, int from, int end) {
         int hostEnd = portColon(bytes, from, end);
         if (hostEnd < end && port(bytes, hostEnd + 1, end) > MAX_PORT) {
@@ -115,7 +135,10 @@ final class TargetForm {
         return true;
     }
 
-    /** Parses a port. Returns 0 for an empty range, and a value above 65535 for a port that is too large. */
+    /**
+     * Parses a port. Returns 0 for an empty range, and a value above 65535 for a port that is too
+     * large.
+     */
     private static int port(byte[] bytes, int from, int end) {
         int port = 0;
         for (int i = from; i < end && port <= MAX_PORT; i++) {
@@ -149,7 +172,8 @@ final class TargetForm {
             return false;
         }
         for (int i = 0; i < nameEnd - from; i++) {
-            if (HttpChars.LOWER[bytes[from + i] & 0xff] != HttpChars.LOWER[bytes[hostFrom + i] & 0xff]) {
+            if (HttpChars.LOWER[bytes[from + i] & 0xff]
+                    != HttpChars.LOWER[bytes[hostFrom + i] & 0xff]) {
                 return false;
             }
         }

@@ -25,12 +25,17 @@ public final class Upgrades {
         return head.isUpgrade() && ListValue.has(head, FieldName.UPGRADE, "websocket");
     }
 
-    /** Returns whether the message lists cleartext HTTP/2, whose tunnel would let requests bypass all rules. */
+    /**
+     * Returns whether the message lists cleartext HTTP/2, whose tunnel would let requests bypass
+     * all rules.
+     */
     private static boolean isH2c(HttpHead head) {
         return ListValue.has(head, FieldName.UPGRADE, "h2c");
     }
 
-    /** Removes {@code h2c} from the protocols that a request offers. Returns false if none remains. */
+    /**
+     * Removes {@code h2c} from the protocols that a request offers. Returns false if none remains.
+     */
     public static boolean removeH2c(HttpHead request) {
         if (isH2c(request)) {
             List<String> others =
@@ -70,7 +75,10 @@ public final class Upgrades {
         return response.firstValue(WEBSOCKET_ACCEPT).equals(acceptOf(key));
     }
 
-    /** Returns whether this is a WebSocket request without a key, which HTTP/1.1 requires and HTTP/2 omits. */
+    /**
+     * Returns whether this is a WebSocket request without a key, which HTTP/1.1 requires and HTTP/2
+     * omits.
+     */
     public static boolean lacksKey(HttpHead request) {
         return isWebSocket(request) && !request.contains(WEBSOCKET_KEY);
     }

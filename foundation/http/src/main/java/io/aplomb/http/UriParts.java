@@ -1,6 +1,13 @@
 package io.aplomb.http;
 
-/** Components of a request target or URI reference (RFC 9112 section 3.2, RFC 3986 section 3), for configuration values and redirects. For a received target, use {@link HttpHead}. @param scheme the scheme without {@code ://}, or empty @param authority the {@code host[:port]} of an absolute target, or empty @param path the text from the first slash up to the {@code ?}; {@code *} for the asterisk-form @param query the text after the {@code ?} @param hasQuery whether there is a {@code ?} */
+/**
+ * Components of a request target or URI reference (RFC 9112 section 3.2, RFC 3986 section 3), for
+ * configuration values and redirects. For a received target, use {@link HttpHead}. @param scheme
+ * the scheme without {@code ://}, or empty @param authority the {@code host[:port]} of an absolute
+ * target, or empty @param path the text from the first slash up to the {@code ?}; {@code *} for the
+ * asterisk-form @param query the text after the {@code ?} @param hasQuery whether there is a {@code
+ * ?}
+ */
 public record UriParts(
         String scheme, String authority, String path, String query, boolean hasQuery) {
     /** Splits a target. Never fails: text without a scheme is treated as a path. */

@@ -6,7 +6,12 @@ import org.jspecify.annotations.Nullable;
 public final class UrlParameters {
     private UrlParameters() {}
 
-    /** Returns the undecoded value of a parameter. Names are case-sensitive. @param pathAndQuery the text to search; parameters start after the first delimiter @param delimiter the character that starts the parameters, {@code ?} by default; {@code &}, {@code ;} or this character separates them @return null if the parameter is absent */
+    /**
+     * Returns the undecoded value of a parameter. Names are case-sensitive. @param pathAndQuery the
+     * text to search; parameters start after the first delimiter @param delimiter the character
+     * that starts the parameters, {@code ?} by default; {@code &}, {@code ;} or this character
+     * separates them @return null if the parameter is absent
+     */
     public static @Nullable String first(String pathAndQuery, String name, char delimiter) {
         int start = pathAndQuery.indexOf(delimiter);
         return start < 0 ? null : firstIn(pathAndQuery, start + 1, name, delimiter);

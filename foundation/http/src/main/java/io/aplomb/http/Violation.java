@@ -1,6 +1,10 @@
 package io.aplomb.http;
 
-/** Protocol violations, each with its RFC section, a description, and its treatment in each {@link Compliance} mode. The proxy answers a rejected request with {@link #status()} and closes the connection. It replaces a rejected response with a 502 (RFC 9112 sections 9.2 and 11.2). */
+/**
+ * Protocol violations, each with its RFC section, a description, and its treatment in each {@link
+ * Compliance} mode. The proxy answers a rejected request with {@link #status()} and closes the
+ * connection. It replaces a rejected response with a 502 (RFC 9112 sections 9.2 and 11.2).
+ */
 public enum Violation {
     // Start line of a request.
     METHOD_INVALID(Scope.REQUEST, "RFC 9112 3.1", "The method is not a token.", Rule.NEVER),
@@ -89,10 +93,7 @@ public enum Violation {
             Rule.NEVER),
     FIELD_NAME_EMPTY(Scope.BOTH, "RFC 9112 5.1", "A field has no name.", Rule.NEVER),
     FIELD_NAME_INVALID(
-            Scope.BOTH,
-            "RFC 9110 5.1",
-            "A field name has a non-token character.",
-            Rule.RELAXED),
+            Scope.BOTH, "RFC 9110 5.1", "A field name has a non-token character.", Rule.RELAXED),
     FIELD_NAME_CONTROL_CHARACTER(
             Scope.BOTH, "RFC 9110 5.1", "A field name has a control character.", Rule.NEVER),
     FIELD_WITHOUT_COLON(Scope.BOTH, "RFC 9112 5", "A field line has no colon.", Rule.NEVER),
@@ -196,8 +197,7 @@ public enum Violation {
     // Chunked bodies.
     CHUNK_SIZE_INVALID(
             Scope.BOTH, "RFC 9112 7.1", "A chunk size is not a hexadecimal number.", Rule.NEVER),
-    CHUNK_SIZE_TOO_LARGE(
-            Scope.BOTH, "RFC 9112 7.1", "A chunk size is too large.", Rule.NEVER),
+    CHUNK_SIZE_TOO_LARGE(Scope.BOTH, "RFC 9112 7.1", "A chunk size is too large.", Rule.NEVER),
     CHUNK_SIZE_TRAILING_SPACE(
             Scope.BOTH,
             "RFC 9112 7.1",

@@ -24,7 +24,8 @@ class BytesTest {
                     for (; stop < end && isLetterOrHyphen(bytes[stop]); stop++) {
                         expected[stop] = lower ? HttpChars.LOWER[bytes[stop]] : bytes[stop];
                     }
-                    assertThat(HttpChars.skipLettersAndHyphens(bytes, 1, end, lower)).isEqualTo(stop);
+                    assertThat(HttpChars.skipLettersAndHyphens(bytes, 1, end, lower))
+                            .isEqualTo(stop);
                     assertThat(Arrays.mismatch(bytes, expected)).isNegative();
                 }
             }

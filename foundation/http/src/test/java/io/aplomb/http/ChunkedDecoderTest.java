@@ -29,7 +29,9 @@ class ChunkedDecoderTest {
         assertThat(decoder.payloadBytes()).isEqualTo(6);
     }
 
-    /** Decodes a random body, split at random offsets, and compares it with the original payload. */
+    /**
+     * Decodes a random body, split at random offsets, and compares it with the original payload.
+     */
     @Test
     void randomBody_inRandomPieces_decodesToItsPayload() {
         for (int seed = 0; seed < ROUNDS; seed++) {

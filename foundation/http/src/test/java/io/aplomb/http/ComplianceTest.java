@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that every {@link Violation} has sample messages, and that each mode treats them as specified. */
+/**
+ * Checks that every {@link Violation} has sample messages, and that each mode treats them as
+ * specified.
+ */
 class ComplianceTest {
     /** Longer messages are split only at selected offsets. */
     private static final int SPLIT_EVERYWHERE_BYTES = 200;
@@ -175,7 +178,10 @@ class ComplianceTest {
         assertSameAtEverySplit(row.first(), Compliance.STRICT, row.message());
     }
 
-    /** A message that relaxed mode tolerates is forwarded in a form that strict mode accepts or rejects by name. */
+    /**
+     * A message that relaxed mode tolerates is forwarded in a form that strict mode accepts or
+     * rejects by name.
+     */
     @ParameterizedTest
     @MethodSource("violations")
     void message_tolerated_isEncodedStably(Row row) {

@@ -40,7 +40,8 @@ final class HeadInvariants {
         }
     }
 
-    private void checkSplit(byte[] message, int splitAt, HeadParser whole, Result result, int consumed) {
+    private void checkSplit(
+            byte[] message, int splitAt, HeadParser whole, Result result, int consumed) {
         HeadParser parser = parser(HeadLimits.DEFAULT);
         HttpHead other = new HttpHead();
         ByteBuf in = Unpooled.buffer();

@@ -5,7 +5,10 @@ import io.netty.buffer.PooledByteBufAllocator;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 
-/** Benchmark that prints the CPU time and allocation for parsing a head, and for forwarding it with typical proxy edits. A sanity check for one machine, not suitable for comparing machines. */
+/**
+ * Benchmark that prints the CPU time and allocation for parsing a head, and for forwarding it with
+ * typical proxy edits. A sanity check for one machine, not suitable for comparing machines.
+ */
 final class HeadParserBenchmark {
     private static final int WARM_UP = 200_000;
 

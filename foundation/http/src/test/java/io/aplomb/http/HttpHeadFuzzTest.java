@@ -3,7 +3,13 @@ package io.aplomb.http;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.util.Arrays;
 
-/** Fuzz target for the message parsers. Every build replays the committed inputs; to search for new ones, set the environment variable {@code JAZZER_FUZZ=1} and run this class alone. <p>The first input byte selects the message kind and mode, the second the split offset, and the rest is the message. */
+/**
+ * Fuzz target for the message parsers. Every build replays the committed inputs; to search for new
+ * ones, set the environment variable {@code JAZZER_FUZZ=1} and run this class alone.
+ *
+ * <p>The first input byte selects the message kind and mode, the second the split offset, and the
+ * rest is the message.
+ */
 class HttpHeadFuzzTest {
     private static final int RELAXED = 1;
     private static final int RESPONSE = 2;

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Reader for the message tables in the test resources. The first lines of each table explain its notation. */
+/**
+ * Reader for the message tables in the test resources. The first lines of each table explain its
+ * notation.
+ */
 final class MessageTable {
     /** One row of three cells, with the message in wire format. */
     record Row(String first, String second, String message) {

@@ -14,7 +14,12 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 
-/** Unix stream sockets in the abstract namespace (unix(7)). <p>Names are zero-padded to the full length of {@code sun_path}, as with HAProxy's {@code abns@}. Neither the JDK nor Netty supports such addresses. Thread-safe. */
+/**
+ * Unix stream sockets in the abstract namespace (unix(7)).
+ *
+ * <p>Names are zero-padded to the full length of {@code sun_path}, as with HAProxy's {@code abns@}.
+ * Neither the JDK nor Netty supports such addresses. Thread-safe.
+ */
 public final class AbstractSockets {
 
     private static final int AF_UNIX = 1;
@@ -45,7 +50,11 @@ public final class AbstractSockets {
         }
     }
 
-    /** Returns a new non-blocking, close-on-exec socket connected to the name. Does not block, because a unix socket connects or fails immediately. @throws SystemCallException with EAGAIN if the listener's backlog is full */
+    /**
+     * Returns a new non-blocking, close-on-exec socket connected to the name. Does not block,
+     * because a unix socket connects or fails immediately. @throws SystemCallException with EAGAIN
+     * if the listener's backlog is full
+     */
     public static int connect(String name) throws SystemCallException {
         return openSocket("connect", CONNECT, name);
     }

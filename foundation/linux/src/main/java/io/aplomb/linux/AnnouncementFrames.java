@@ -3,7 +3,13 @@ package io.aplomb.linux;
 import io.aplomb.base.net.IpAddress;
 import java.nio.ByteBuffer;
 
-/** Encoder for the frames that announce an address to neighbours. <p>For IPv4 this is a gratuitous ARP request (RFC 5227 section 3), the form from which all stacks update their caches. For IPv6 it is an unsolicited neighbour advertisement to all nodes with the override flag (RFC 4861 sections 4.4 and 7.2.6). */
+/**
+ * Encoder for the frames that announce an address to neighbours.
+ *
+ * <p>For IPv4 this is a gratuitous ARP request (RFC 5227 section 3), the form from which all stacks
+ * update their caches. For IPv6 it is an unsolicited neighbour advertisement to all nodes with the
+ * override flag (RFC 4861 sections 4.4 and 7.2.6).
+ */
 final class AnnouncementFrames {
 
     static final int ETHERTYPE_ARP = 0x0806;
@@ -34,7 +40,11 @@ final class AnnouncementFrames {
 
     private AnnouncementFrames() {}
 
-    /** Returns the frame for an IPv4 or IPv6 address. @param mac the MAC address that now holds it @param router whether this machine forwards IPv6, which sets the advertisement's router flag */
+    /**
+     * Returns the frame for an IPv4 or IPv6 address. @param mac the MAC address that now holds
+     * it @param router whether this machine forwards IPv6, which sets the advertisement's router
+     * flag
+     */
     static byte[] frame(IpAddress address, byte[] mac, boolean router) {
         return address.v6()
                 ? neighbourAdvertisement(address, mac, router)
@@ -67,7 +77,9 @@ final class AnnouncementFrames {
         return frame;
     }
 
-    /** Returns the Internet checksum over the pseudo-header and the message (RFC 4443 section 2.3). */
+    /**
+     * Returns the Internet checksum over the pseudo-header and the message (RFC 4443 section 2.3).
+     */
     private static int checksum(byte[] frame, IpAddress source) {
         long sum = ADVERTISEMENT_BYTES + ICMPV6;
         sum += sumOf(source.toBytes(), 0) + sumOf(ALL_NODES.toBytes(), 0);

@@ -9,7 +9,13 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/** Timer based on CLOCK_BOOTTIME, which keeps running during suspend (timerfd_create(2)). A deadline that passes during suspend expires immediately on resume, whereas a wait based on {@link System#nanoTime} would still run for its remaining time. <p>Not thread-safe, except for {@link #nowNs}. */
+/**
+ * Timer based on CLOCK_BOOTTIME, which keeps running during suspend (timerfd_create(2)). A deadline
+ * that passes during suspend expires immediately on resume, whereas a wait based on {@link
+ * System#nanoTime} would still run for its remaining time.
+ *
+ * <p>Not thread-safe, except for {@link #nowNs}.
+ */
 public final class BootTimer implements Closeable {
 
     private static final int CLOCK_BOOTTIME = 7;
@@ -64,7 +70,10 @@ public final class BootTimer implements Closeable {
         return fd;
     }
 
-    /** Arms the timer, replacing the previous deadline. @param atNs deadline on the {@link #nowNs} clock; a past deadline expires immediately and {@link Long#MAX_VALUE} disarms the timer */
+    /**
+     * Arms the timer, replacing the previous deadline. @param atNs deadline on the {@link #nowNs}
+     * clock; a past deadline expires immediately and {@link Long#MAX_VALUE} disarms the timer
+     */
     public void set(long atNs) throws SystemCallException {
         if (atNs == deadlineNs) {
             return;

@@ -10,7 +10,11 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Classic BPF program that the kernel runs to filter a socket's incoming packets (Linux Documentation/networking/filter.rst). @param instructions the instructions in order; a jump offset is the number of instructions to skip */
+/**
+ * Classic BPF program that the kernel runs to filter a socket's incoming packets (Linux
+ * Documentation/networking/filter.rst). @param instructions the instructions in order; a jump
+ * offset is the number of instructions to skip
+ */
 public record BpfProgram(List<Instruction> instructions) {
 
     static final int SOL_SOCKET = 1;
@@ -42,7 +46,10 @@ public record BpfProgram(List<Instruction> instructions) {
         return new BpfProgram(List.of(new Instruction(RETURN, 0, 0, 0)));
     }
 
-    /** Returns a filter that accepts packets whose byte at {@code offset} past the IPv4 header equals {@code value}. */
+    /**
+     * Returns a filter that accepts packets whose byte at {@code offset} past the IPv4 header
+     * equals {@code value}.
+     */
     public static BpfProgram matchByteAfterIpv4Header(int offset, int value) {
         return new BpfProgram(
                 List.of(
@@ -58,7 +65,10 @@ public record BpfProgram(List<Instruction> instructions) {
         return equality(LOAD_BYTE, offset, value);
     }
 
-    /** Returns a filter that accepts packets whose big-endian 16 bits at {@code offset} equal {@code value}. */
+    /**
+     * Returns a filter that accepts packets whose big-endian 16 bits at {@code offset} equal {@code
+     * value}.
+     */
     public static BpfProgram matchShort(int offset, int value) {
         return equality(LOAD_HALF, offset, value);
     }
@@ -72,9 +82,18 @@ public record BpfProgram(List<Instruction> instructions) {
                         new Instruction(RETURN, 0, 0, 0)));
     }
 
-    /** Returns a filter that drops one packet type, accepts a second type only if a given byte matches, and accepts all other types. Types are in network order. @param typeOffset offset of the 16-bit type field @param droppedType the type to drop @param conditionalType the type that is accepted only if the byte matches */
+    /**
+     * Returns a filter that drops one packet type, accepts a second type only if a given byte
+     * matches, and accepts all other types. Types are in network order. @param typeOffset offset of
+     * the 16-bit type field @param droppedType the type to drop @param conditionalType the type
+     * that is accepted only if the byte matches
+     */
     public static BpfProgram excludeTypes(
-            int typeOffset, int droppedType, int conditionalType, int byteOffset, int expectedByte) {
+            int typeOffset,
+            int droppedType,
+            int conditionalType,
+            int byteOffset,
+            int expectedByte) {
         return new BpfProgram(
                 List.of(
                         new Instruction(LOAD_HALF, 0, 0, typeOffset),
@@ -86,10 +105,17 @@ public record BpfProgram(List<Instruction> instructions) {
                         new Instruction(RETURN, 0, 0, 0)));
     }
 
-    /** Packet type for {@link #equalPairs}. @param kind the 32-bit value that identifies the type, in network order @param pairOffset offset of the two adjacent 32-bit values to compare */
+    /**
+     * Packet type for {@link #equalPairs}. @param kind the 32-bit value that identifies the type,
+     * in network order @param pairOffset offset of the two adjacent 32-bit values to compare
+     */
     public record Pair(int kind, int pairOffset) {}
 
-    /** Returns a filter that accepts packets of the listed types whose two 32-bit values are equal, and all packets of one further type. @param typeOffset offset of the 32-bit type field @param acceptedType the type that is always accepted, in network order */
+    /**
+     * Returns a filter that accepts packets of the listed types whose two 32-bit values are equal,
+     * and all packets of one further type. @param typeOffset offset of the 32-bit type field @param
+     * acceptedType the type that is always accepted, in network order
+     */
     public static BpfProgram equalPairs(int typeOffset, int acceptedType, List<Pair> pairs) {
         List<Instruction> instructions = new ArrayList<>();
         instructions.add(new Instruction(LOAD_WORD, 0, 0, typeOffset));
@@ -110,7 +136,8 @@ public record BpfProgram(List<Instruction> instructions) {
 
     /** Encodes the program as {@code struct sock_fprog}. */
     MemorySegment encode(Arena arena) {
-        MemorySegment code = arena.allocate((long) INSTRUCTION_BYTES * instructions.size(), INSTRUCTION_BYTES);
+        MemorySegment code =
+                arena.allocate((long) INSTRUCTION_BYTES * instructions.size(), INSTRUCTION_BYTES);
         for (int i = 0; i < instructions.size(); i++) {
             Instruction instruction = instructions.get(i);
             long at = (long) i * INSTRUCTION_BYTES;

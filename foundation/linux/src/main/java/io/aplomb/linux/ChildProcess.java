@@ -20,7 +20,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** Child process started with posix_spawn(3) in its own session and process group, with no inherited descriptors and no blocked or ignored signals. Unlike {@link ProcessBuilder}, it needs no thread and no helper program, and its descendants can be signalled as a group. <p>Any thread may signal the child; a single thread must read its output and reap it. */
+/**
+ * Child process started with posix_spawn(3) in its own session and process group, with no inherited
+ * descriptors and no blocked or ignored signals. Unlike {@link ProcessBuilder}, it needs no thread
+ * and no helper program, and its descendants can be signalled as a group.
+ *
+ * <p>Any thread may signal the child; a single thread must read its output and reap it.
+ */
 public final class ChildProcess implements Closeable {
 
     /** Asks a process to terminate; the process may handle the signal. */
@@ -75,7 +81,10 @@ public final class ChildProcess implements Closeable {
     private static final MethodHandle ACTIONS_CHDIR =
             intFunction("posix_spawn_file_actions_addchdir_np", ADDRESS, ADDRESS);
 
-    /** Requires glibc 2.34. Without it, only the close-on-exec flag closes this process's descriptors in the child. */
+    /**
+     * Requires glibc 2.34. Without it, only the close-on-exec flag closes this process's
+     * descriptors in the child.
+     */
     private static final Optional<MethodHandle> ACTIONS_CLOSE_FROM =
             Libc.optionalIntFunction("posix_spawn_file_actions_addclosefrom_np", ADDRESS, JAVA_INT);
 
@@ -91,7 +100,12 @@ public final class ChildProcess implements Closeable {
         this.errorFd = errorFd;
     }
 
-    /** Specification of the program to start. @param executable path of the program @param arguments the complete argument vector, starting with the program name @param environment the complete environment @param directory the working directory @param logFile file to which the output is appended, or null to read it from {@link #outputFd} and {@link #errorFd} */
+    /**
+     * Specification of the program to start. @param executable path of the program @param arguments
+     * the complete argument vector, starting with the program name @param environment the complete
+     * environment @param directory the working directory @param logFile file to which the output is
+     * appended, or null to read it from {@link #outputFd} and {@link #errorFd}
+     */
     public record Command(
             String executable,
             List<String> arguments,
@@ -115,7 +129,10 @@ public final class ChildProcess implements Closeable {
         record Signalled(int signal) implements Termination {}
     }
 
-    /** Starts the program with an empty standard input, and returns after the exec. @throws SystemCallException with ENOENT, EACCES, ENOEXEC or EAGAIN, among others */
+    /**
+     * Starts the program with an empty standard input, and returns after the exec. @throws
+     * SystemCallException with ENOENT, EACCES, ENOEXEC or EAGAIN, among others
+     */
     public static ChildProcess start(Command command) throws SystemCallException {
         if (command.logFile() != null) {
             return new ChildProcess(
@@ -252,7 +269,10 @@ public final class ChildProcess implements Closeable {
         return errorFd;
     }
 
-    /** Signals the child's process group. The PID cannot be reused until the child is reaped. @return false if the whole group has exited or the child has been reaped */
+    /**
+     * Signals the child's process group. The PID cannot be reused until the child is
+     * reaped. @return false if the whole group has exited or the child has been reaped
+     */
     public synchronized boolean signal(int signal) throws SystemCallException {
         return !reaped && Processes.signal(-pid(), signal);
     }
@@ -270,7 +290,9 @@ public final class ChildProcess implements Closeable {
     /** Decodes a status like the macros of wait(2). */
     private static Termination decodeStatus(int status) {
         int signal = status & 0x7f;
-        return signal == 0 ? new Termination.Exited(status >> 8 & 0xff) : new Termination.Signalled(signal);
+        return signal == 0
+                ? new Termination.Exited(status >> 8 & 0xff)
+                : new Termination.Signalled(signal);
     }
 
     /** Closes the descriptors. Does not stop a running child; the caller should have reaped it. */

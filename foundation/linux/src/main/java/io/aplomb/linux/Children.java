@@ -13,7 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/** Registry of the child processes that this package started, which separates them from other children such as adopted orphans ({@link Processes#adoptOrphans}). <p>Thread-safe. */
+/**
+ * Registry of the child processes that this package started, which separates them from other
+ * children such as adopted orphans ({@link Processes#adoptOrphans}).
+ *
+ * <p>Thread-safe.
+ */
 public final class Children {
     private static final int P_ALL = 0;
     private static final int P_PID = 1;
@@ -33,7 +38,10 @@ public final class Children {
     /** PIDs of the children that this package started and has not reaped. */
     private static final Set<Integer> OWNED_PIDS = ConcurrentHashMap.newKeySet();
 
-    /** The read lock covers starting a child and registering its PID. The write lock covers listing and removing PIDs. */
+    /**
+     * The read lock covers starting a child and registering its PID. The write lock covers listing
+     * and removing PIDs.
+     */
     private static final ReadWriteLock PID_LOCK = new ReentrantReadWriteLock();
 
     private Children() {}
@@ -55,7 +63,10 @@ public final class Children {
         }
     }
 
-    /** Returns the PIDs of the children that this package started and has not reaped. Other code must not reap them, because their owners would lose the exit status. */
+    /**
+     * Returns the PIDs of the children that this package started and has not reaped. Other code
+     * must not reap them, because their owners would lose the exit status.
+     */
     public static Set<Integer> ownedPids() {
         PID_LOCK.writeLock().lock();
         try {
@@ -65,7 +76,11 @@ public final class Children {
         }
     }
 
-    /** Reaps a child that has exited, whether registered or not (waitpid(2)). @return the wait status, or empty if the child is still running @throws SystemCallException with ECHILD if the PID is not a child of this process */
+    /**
+     * Reaps a child that has exited, whether registered or not (waitpid(2)). @return the wait
+     * status, or empty if the child is still running @throws SystemCallException with ECHILD if the
+     * PID is not a child of this process
+     */
     static OptionalInt reap(int pid) throws SystemCallException {
         PID_LOCK.writeLock().lock();
         try (Arena arena = Arena.ofConfined()) {
@@ -89,7 +104,10 @@ public final class Children {
         int _ = await(P_PID, pid);
     }
 
-    /** Blocks until there is a child that has exited and has not been reaped (waitid(2)). The wait cannot be interrupted. @return the child's PID, or empty if this process has no children */
+    /**
+     * Blocks until there is a child that has exited and has not been reaped (waitid(2)). The wait
+     * cannot be interrupted. @return the child's PID, or empty if this process has no children
+     */
     public static OptionalInt awaitAnyExit() throws SystemCallException {
         try {
             return OptionalInt.of(await(P_ALL, 0));

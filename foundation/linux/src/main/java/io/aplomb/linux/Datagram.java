@@ -24,7 +24,10 @@ public final class Datagram {
         this.control = control;
     }
 
-    /** Returns the payload, including the IP header for raw IPv4 sockets. The caller must not modify it. */
+    /**
+     * Returns the payload, including the IP header for raw IPv4 sockets. The caller must not modify
+     * it.
+     */
     public byte[] bytes() {
         return bytes;
     }
@@ -34,7 +37,9 @@ public final class Datagram {
         return SocketAddresses.ipOf(sender);
     }
 
-    /** Returns the first int of the control message with this level and type, if present (cmsg(3)). */
+    /**
+     * Returns the first int of the control message with this level and type, if present (cmsg(3)).
+     */
     public OptionalInt controlInt(int level, int type) {
         byte[] value = control(level, type);
         return value.length < Integer.BYTES

@@ -11,7 +11,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.List;
 
-/** File descriptor passing over unix sockets (unix(7), SCM_RIGHTS), using the 64-bit struct layouts. Thread-safe. */
+/**
+ * File descriptor passing over unix sockets (unix(7), SCM_RIGHTS), using the 64-bit struct layouts.
+ * Thread-safe.
+ */
 public final class DescriptorPassing {
 
     /** The kernel's SCM_MAX_FD: the maximum number of descriptors per message. */
@@ -84,7 +87,10 @@ public final class DescriptorPassing {
         }
     }
 
-    /** Receives one message. An empty result means end of stream. @param descriptors collects the received close-on-exec descriptors, even if the call fails */
+    /**
+     * Receives one message. An empty result means end of stream. @param descriptors collects the
+     * received close-on-exec descriptors, even if the call fails
+     */
     public static byte[] receive(int socket, int limitBytes, List<Integer> descriptors)
             throws IOException {
         try (Arena arena = Arena.ofConfined()) {

@@ -19,7 +19,13 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/** Operations on numeric file descriptors, which the JDK does not expose but inherited sockets ({@code bind fd@N}) require. <p>Thread-safe. A failed call throws {@link SystemCallException}; {@code EINTR} is retried where that is safe. */
+/**
+ * Operations on numeric file descriptors, which the JDK does not expose but inherited sockets
+ * ({@code bind fd@N}) require.
+ *
+ * <p>Thread-safe. A failed call throws {@link SystemCallException}; {@code EINTR} is retried where
+ * that is safe.
+ */
 public final class Descriptors {
     private static final int F_DUPFD_CLOEXEC = 1030;
     private static final int F_GETFD = 1;
@@ -99,7 +105,10 @@ public final class Descriptors {
         return fcntl(fd, F_DUPFD_CLOEXEC, lowest);
     }
 
-    /** Duplicates {@code fd} to {@code target}, closing {@code target} first. The copy stays open across exec. */
+    /**
+     * Duplicates {@code fd} to {@code target}, closing {@code target} first. The copy stays open
+     * across exec.
+     */
     public static void dup2(int fd, int target) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -111,7 +120,10 @@ public final class Descriptors {
         }
     }
 
-    /** Closes {@code fd}. The descriptor is released even after an error other than EBADF (close(2)). */
+    /**
+     * Closes {@code fd}. The descriptor is released even after an error other than EBADF
+     * (close(2)).
+     */
     public static void close(int fd) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -123,7 +135,10 @@ public final class Descriptors {
         }
     }
 
-    /** Opens a FIFO for reading and writing, so that the call does not block and writes need no reader. Writing to a full FIFO fails with EAGAIN. */
+    /**
+     * Opens a FIFO for reading and writing, so that the call does not block and writes need no
+     * reader. Writing to a full FIFO fails with EAGAIN.
+     */
     public static int openPipe(String path) throws SystemCallException {
         return Libc.call(
                 "open " + path,
@@ -196,7 +211,10 @@ public final class Descriptors {
         return socketOption(fd, SO_ACCEPTCONN) != 0;
     }
 
-    /** Starts listening on a bound stream socket (listen(2)). @param backlog maximum number of connections waiting to be accepted */
+    /**
+     * Starts listening on a bound stream socket (listen(2)). @param backlog maximum number of
+     * connections waiting to be accepted
+     */
     public static void listen(int fd, int backlog) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -208,7 +226,10 @@ public final class Descriptors {
         }
     }
 
-    /** Makes a TCP socket refuse connections and release its port to other sockets until the next {@link #listen}. */
+    /**
+     * Makes a TCP socket refuse connections and release its port to other sockets until the next
+     * {@link #listen}.
+     */
     public static void stopListening(int fd) throws SystemCallException {
         int _ = Libc.call("shutdown", (_, state) -> (int) SHUTDOWN.invokeExact(state, fd, SHUT_RD));
     }
@@ -223,12 +244,17 @@ public final class Descriptors {
         }
     }
 
-    /** Returns the address family of a socket. Fails with ENOTSOCK if {@code fd} is not a socket. */
+    /**
+     * Returns the address family of a socket. Fails with ENOTSOCK if {@code fd} is not a socket.
+     */
     public static Family family(int fd) throws SystemCallException {
         return Family.of(ByteBuffer.wrap(socketName(fd)).order(ByteOrder.nativeOrder()).getShort());
     }
 
-    /** Returns the path to which a unix socket is bound. An abstract name starts with a NUL character. */
+    /**
+     * Returns the path to which a unix socket is bound. An abstract name starts with a NUL
+     * character.
+     */
     public static String unixName(int fd) throws SystemCallException {
         byte[] name = socketName(fd);
         return new String(name, Short.BYTES, name.length - Short.BYTES, StandardCharsets.UTF_8)
@@ -278,7 +304,10 @@ public final class Descriptors {
         }
     }
 
-    /** Reads at most {@code limitBytes}, blocking the calling thread. An empty array means end of file. */
+    /**
+     * Reads at most {@code limitBytes}, blocking the calling thread. An empty array means end of
+     * file.
+     */
     public static byte[] read(int fd, int limitBytes) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -318,7 +347,10 @@ public final class Descriptors {
         }
     }
 
-    /** Writes as much as fits to a non-blocking descriptor. @return the number of bytes written, or 0 if the write would block */
+    /**
+     * Writes as much as fits to a non-blocking descriptor. @return the number of bytes written, or
+     * 0 if the write would block
+     */
     public static int writeSome(int fd, byte[] bytes, int offset) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);

@@ -11,7 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Directory watcher that reports files closed after writing, moved or deleted (inotify(7)). Unlike {@code WatchService}, it reports a write only when the writer closes the file, so readers do not see partial content. Not thread-safe. */
+/**
+ * Directory watcher that reports files closed after writing, moved or deleted (inotify(7)). Unlike
+ * {@code WatchService}, it reports a write only when the writer closes the file, so readers do not
+ * see partial content. Not thread-safe.
+ */
 public final class DirectoryEvents implements Closeable {
 
     private static final int IN_CLOEXEC = 0x80000;
@@ -80,7 +84,11 @@ public final class DirectoryEvents implements Closeable {
         return fd;
     }
 
-    /** Starts watching the files in a directory. @return the watch descriptor that identifies the directory in events @throws SystemCallException with ENOENT, ENOTDIR, EACCES or ENOSPC, among others */
+    /**
+     * Starts watching the files in a directory. @return the watch descriptor that identifies the
+     * directory in events @throws SystemCallException with ENOENT, ENOTDIR, EACCES or ENOSPC, among
+     * others
+     */
     public int watch(String directory) throws SystemCallException {
         return Libc.call(
                 "inotify_add_watch " + directory,

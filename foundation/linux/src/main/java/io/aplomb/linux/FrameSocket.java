@@ -3,7 +3,10 @@ package io.aplomb.linux;
 import io.aplomb.base.net.IpAddress;
 import java.io.Closeable;
 
-/** Packet socket that sends gratuitous ARP and neighbour advertisements (packet(7)). Not thread-safe. Requires CAP_NET_RAW. */
+/**
+ * Packet socket that sends gratuitous ARP and neighbour advertisements (packet(7)). Not
+ * thread-safe. Requires CAP_NET_RAW.
+ */
 public final class FrameSocket implements Closeable {
 
     private static final byte[] BROADCAST = {-1, -1, -1, -1, -1, -1};
@@ -27,10 +30,14 @@ public final class FrameSocket implements Closeable {
         return new FrameSocket(socket);
     }
 
-    /** Announces that an address is now at this MAC address. @param router whether this machine forwards IPv6 */
+    /**
+     * Announces that an address is now at this MAC address. @param router whether this machine
+     * forwards IPv6
+     */
     public void announce(int linkIndex, IpAddress address, byte[] mac, boolean router)
             throws SystemCallException {
-        int etherType = address.v6() ? AnnouncementFrames.ETHERTYPE_IPV6 : AnnouncementFrames.ETHERTYPE_ARP;
+        int etherType =
+                address.v6() ? AnnouncementFrames.ETHERTYPE_IPV6 : AnnouncementFrames.ETHERTYPE_ARP;
         socket.send(
                 AnnouncementFrames.frame(address, mac, router),
                 SocketAddresses.packet(linkIndex, etherType, BROADCAST));

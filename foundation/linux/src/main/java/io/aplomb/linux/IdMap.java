@@ -4,7 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** UID or GID mapping of this process's user namespace (user_namespaces(7)). Normally all IDs are mapped, but a namespace created by an unprivileged user maps only one. Files of all other users, including root, then appear to belong to an unmapped ID. @param ranges one line per range: first ID inside the namespace, first ID outside, and length */
+/**
+ * UID or GID mapping of this process's user namespace (user_namespaces(7)). Normally all IDs are
+ * mapped, but a namespace created by an unprivileged user maps only one. Files of all other users,
+ * including root, then appear to belong to an unmapped ID. @param ranges one line per range: first
+ * ID inside the namespace, first ID outside, and length
+ */
 public record IdMap(String ranges) {
 
     /** Reads the UID map. */

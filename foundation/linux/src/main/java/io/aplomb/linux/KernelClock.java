@@ -11,7 +11,10 @@ public final class KernelClock {
     /** {@code struct timex} of 64-bit Linux. */
     private static final int TIMEX_BYTES = 208;
 
-    /** Offset of {@code status}, which follows {@code modes}, {@code offset}, {@code freq}, {@code maxerror} and {@code esterror}. */
+    /**
+     * Offset of {@code status}, which follows {@code modes}, {@code offset}, {@code freq}, {@code
+     * maxerror} and {@code esterror}.
+     */
     private static final int STATUS_OFFSET = 40;
 
     private static final int STA_UNSYNC = 0x0040;
@@ -20,7 +23,9 @@ public final class KernelClock {
 
     private KernelClock() {}
 
-    /** Returns whether a time daemon has recently synchronized the clock. Requires no privileges. */
+    /**
+     * Returns whether a time daemon has recently synchronized the clock. Requires no privileges.
+     */
     public static boolean isSynchronised() throws SystemCallException {
         int status =
                 Libc.call(

@@ -14,7 +14,13 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.util.Optional;
 
-/** Factory and call wrappers for C library downcall handles, each of which captures errno in the same call. <p>Handles are created on first use of their holder class, so a program that never spawns does not link {@code posix_spawn}. */
+/**
+ * Factory and call wrappers for C library downcall handles, each of which captures errno in the
+ * same call.
+ *
+ * <p>Handles are created on first use of their holder class, so a program that never spawns does
+ * not link {@code posix_spawn}.
+ */
 final class Libc {
     private static final Linker LINKER = Linker.nativeLinker();
     private static final SymbolLookup SYMBOLS = LINKER.defaultLookup();
@@ -25,7 +31,10 @@ final class Libc {
 
     private Libc() {}
 
-    /** Links a function that returns an int and sets errno. The handle takes the call state as its first argument. */
+    /**
+     * Links a function that returns an int and sets errno. The handle takes the call state as its
+     * first argument.
+     */
     static MethodHandle intFunction(String name, MemoryLayout... arguments) {
         return function(name, FunctionDescriptor.of(JAVA_INT, arguments));
     }
@@ -45,7 +54,10 @@ final class Libc {
         return function(name, FunctionDescriptor.of(ADDRESS, arguments));
     }
 
-    /** Links a variadic function such as {@code fcntl}, whose first {@code fixed} arguments are not variadic. */
+    /**
+     * Links a variadic function such as {@code fcntl}, whose first {@code fixed} arguments are not
+     * variadic.
+     */
     static MethodHandle variadicIntFunction(String name, int fixed, MemoryLayout... arguments) {
         return LINKER.downcallHandle(
                 SYMBOLS.findOrThrow(name),
@@ -66,7 +78,10 @@ final class Libc {
         return (int) ERRNO.get(callState, 0L);
     }
 
-    /** Returns the result of a C call, or throws an exception with its errno if the result is negative. */
+    /**
+     * Returns the result of a C call, or throws an exception with its errno if the result is
+     * negative.
+     */
     static int check(String call, int result, MemorySegment callState) throws SystemCallException {
         if (result < 0) {
             throw new SystemCallException(call, errno(callState));
@@ -79,7 +94,10 @@ final class Libc {
         int invoke(Arena arena, MemorySegment state) throws Throwable;
     }
 
-    /** Runs a call in a temporary arena, retrying on EINTR. @param name the C function, for the error message */
+    /**
+     * Runs a call in a temporary arena, retrying on EINTR. @param name the C function, for the
+     * error message
+     */
     static int call(String name, IntCall call) throws SystemCallException {
         while (true) {
             try {
@@ -104,7 +122,10 @@ final class Libc {
         }
     }
 
-    /** Wraps a throwable from a downcall handle. Handles throw no checked exceptions, so this indicates a bug in this module. */
+    /**
+     * Wraps a throwable from a downcall handle. Handles throw no checked exceptions, so this
+     * indicates a bug in this module.
+     */
     static AssertionError impossible(Throwable thrown) {
         return new AssertionError("a downcall handle threw", thrown);
     }

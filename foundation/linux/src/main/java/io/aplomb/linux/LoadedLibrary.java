@@ -10,7 +10,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Lookup of non-exported functions in a loaded shared library, using the symbol table of its file (elf(5), 64-bit, little-endian). Returns an address only if the code in memory is identical to the code in the file. Thread-safe. */
+/**
+ * Lookup of non-exported functions in a loaded shared library, using the symbol table of its file
+ * (elf(5), 64-bit, little-endian). Returns an address only if the code in memory is identical to
+ * the code in the file. Thread-safe.
+ */
 public final class LoadedLibrary {
     // Offsets in Elf64_Ehdr, Elf64_Shdr and Elf64_Sym.
     private static final int E_SHOFF = 0x28;
@@ -37,7 +41,11 @@ public final class LoadedLibrary {
         this.base = base;
     }
 
-    /** Returns the library, or empty if it is not loaded. @param name prefix of the file name under which it was loaded @param file the content of the library file, which is trusted as much as its code */
+    /**
+     * Returns the library, or empty if it is not loaded. @param name prefix of the file name under
+     * which it was loaded @param file the content of the library file, which is trusted as much as
+     * its code
+     */
     public static Optional<LoadedLibrary> find(String name, byte[] file) throws IOException {
         return Files.readAllLines(Path.of("/proc/self/maps"), StandardCharsets.ISO_8859_1).stream()
                 .filter(line -> line.contains("/" + name) && line.matches("\\S+ r... 0+ .*"))
@@ -47,7 +55,9 @@ public final class LoadedLibrary {
                 .findFirst();
     }
 
-    /** Returns the function's address, or empty if the symbol is missing or the table was stripped. */
+    /**
+     * Returns the function's address, or empty if the symbol is missing or the table was stripped.
+     */
     public Optional<MemorySegment> function(String name) {
         for (int index = 0; index < file.getChar(E_SHNUM); index++) {
             if (file.getInt(section(index) + SH_TYPE) == SHT_SYMTAB) {

@@ -9,7 +9,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 
-/** Check that an untrusted user cannot influence what a path resolves to through the file itself, a parent directory or a symbolic link (path_resolution(7)). If the check passes, that user cannot change the result later, so there is no race between checking and opening. @param untrustedUid the untrusted user's UID */
+/**
+ * Check that an untrusted user cannot influence what a path resolves to through the file itself, a
+ * parent directory or a symbolic link (path_resolution(7)). If the check passes, that user cannot
+ * change the result later, so there is no race between checking and opening. @param untrustedUid
+ * the untrusted user's UID
+ */
 public record PathTrustCheck(int untrustedUid) {
 
     /** The kernel's MAXSYMLINKS. */
@@ -21,10 +26,15 @@ public record PathTrustCheck(int untrustedUid) {
     private static final int LINK = 0120000;
     private static final int STICKY = 01000;
 
-    /** Write bits for group and others. Any group counts, because with an ACL the group bits are the mask for named users. */
+    /**
+     * Write bits for group and others. Any group counts, because with an ACL the group bits are the
+     * mask for named users.
+     */
     private static final int SHARED_WRITE = 0022;
 
-    /** Thrown if the untrusted user can modify a path component. The message names the component. */
+    /**
+     * Thrown if the untrusted user can modify a path component. The message names the component.
+     */
     public static final class UntrustedPathException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -51,7 +61,11 @@ public record PathTrustCheck(int untrustedUid) {
         }
     }
 
-    /** Returns the real path, with symbolic links resolved. @throws UntrustedPathException if the user could have redirected the path or can write to the target @throws java.nio.file.NoSuchFileException if the file does not exist and the user cannot create it */
+    /**
+     * Returns the real path, with symbolic links resolved. @throws UntrustedPathException if the
+     * user could have redirected the path or can write to the target @throws
+     * java.nio.file.NoSuchFileException if the file does not exist and the user cannot create it
+     */
     public Path resolve(Path path) throws IOException {
         Path real = follow(path);
         if (Node.at(real).isShared()) {
@@ -60,7 +74,10 @@ public record PathTrustCheck(int untrustedUid) {
         return real;
     }
 
-    /** Checks a temporary directory such as {@code /tmp}. @throws UntrustedPathException if the user could replace a file that another user creates there */
+    /**
+     * Checks a temporary directory such as {@code /tmp}. @throws UntrustedPathException if the user
+     * could replace a file that another user creates there
+     */
     public void checkTemporaryDirectory(Path directory) throws IOException {
         Path real = follow(directory);
         Node node = Node.at(real);
@@ -93,7 +110,11 @@ public record PathTrustCheck(int untrustedUid) {
         return current;
     }
 
-    /** Checks one path component. In a sticky directory such as {@code /tmp} the user cannot replace other users' entries, but may have created a file as a hard link. Only a subdirectory is certain to have been created by its owner. */
+    /**
+     * Checks one path component. In a sticky directory such as {@code /tmp} the user cannot replace
+     * other users' entries, but may have created a file as a hard link. Only a subdirectory is
+     * certain to have been created by its owner.
+     */
     private Node checkComponent(Path directory, Path entry) throws IOException {
         Node parent = requireOtherOwner(directory);
         if (parent.isShared()

@@ -12,7 +12,10 @@ import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Poller that blocks until a descriptor is readable, a timeout elapses or another thread wakes it (ppoll(2), eventfd(2)). Not thread-safe, except for {@link #wake}. */
+/**
+ * Poller that blocks until a descriptor is readable, a timeout elapses or another thread wakes it
+ * (ppoll(2), eventfd(2)). Not thread-safe, except for {@link #wake}.
+ */
 public final class Poller implements Closeable {
 
     private static final int EFD_CLOEXEC = 0x80000;
@@ -48,7 +51,11 @@ public final class Poller implements Closeable {
         Descriptors.write(wakeFd, ONE);
     }
 
-    /** Waits until a descriptor is readable, the timeout elapses or {@link #wake} is called. @param timeoutNs 0 to poll without blocking, negative to wait indefinitely @return the descriptors that are readable or have an error, in the order given */
+    /**
+     * Waits until a descriptor is readable, the timeout elapses or {@link #wake} is called. @param
+     * timeoutNs 0 to poll without blocking, negative to wait indefinitely @return the descriptors
+     * that are readable or have an error, in the order given
+     */
     public List<Integer> await(List<Integer> descriptors, long timeoutNs)
             throws SystemCallException {
         int count = descriptors.size() + 1;

@@ -5,7 +5,10 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import java.io.Closeable;
 import java.lang.invoke.MethodHandle;
 
-/** Process file descriptor (pidfd_open(2), Linux 5.3). It becomes readable for {@link Poller} when the process exits, and is not affected by PID reuse. Thread-safe. */
+/**
+ * Process file descriptor (pidfd_open(2), Linux 5.3). It becomes readable for {@link Poller} when
+ * the process exits, and is not affected by PID reuse. Thread-safe.
+ */
 public final class ProcessDescriptor implements Closeable {
 
     /** System call number, the same on all architectures. Older C libraries have no wrapper. */
@@ -22,7 +25,10 @@ public final class ProcessDescriptor implements Closeable {
         this.fd = fd;
     }
 
-    /** Opens a close-on-exec descriptor for a running process. @throws SystemCallException with ESRCH if the process does not exist, or ENOSYS before Linux 5.3 */
+    /**
+     * Opens a close-on-exec descriptor for a running process. @throws SystemCallException with
+     * ESRCH if the process does not exist, or ENOSYS before Linux 5.3
+     */
     public static ProcessDescriptor open(int pid) throws SystemCallException {
         int fd =
                 Libc.call(

@@ -20,7 +20,10 @@ public final class ProcessFlags {
         switchOn(PR_SET_DUMPABLE);
     }
 
-    /** Permanently prevents programs started by the calling platform thread from gaining privileges through setuid bits or file capabilities. */
+    /**
+     * Permanently prevents programs started by the calling platform thread from gaining privileges
+     * through setuid bits or file capabilities.
+     */
     public static void forbidNewPrivileges() throws SystemCallException {
         switchOn(PR_SET_NO_NEW_PRIVS);
     }

@@ -54,7 +54,10 @@ public final class ProcessTable {
         }
     }
 
-    /** Returns the initial environment of a process as {@code NAME=value} entries. The list is empty if the process has exited or belongs to another user. */
+    /**
+     * Returns the initial environment of a process as {@code NAME=value} entries. The list is empty
+     * if the process has exited or belongs to another user.
+     */
     public static List<String> environment(int pid) {
         try {
             return splitAtNul(text(pid, "environ"));
@@ -77,7 +80,9 @@ public final class ProcessTable {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** Splits NUL-terminated strings. A program that overwrites its arguments may omit the last NUL. */
+    /**
+     * Splits NUL-terminated strings. A program that overwrites its arguments may omit the last NUL.
+     */
     private static List<String> splitAtNul(String line) {
         if (line.isEmpty()) {
             return List.of();

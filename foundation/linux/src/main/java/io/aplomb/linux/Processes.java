@@ -23,7 +23,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Process, user and session operations that a daemon needs and the JDK lacks. <p>The JVM cannot fork, because only the forking thread would survive. A daemon is therefore a second process of the same executable, started by {@link #spawnSelf}. */
+/**
+ * Process, user and session operations that a daemon needs and the JDK lacks.
+ *
+ * <p>The JVM cannot fork, because only the forking thread would survive. A daemon is therefore a
+ * second process of the same executable, started by {@link #spawnSelf}.
+ */
 public final class Processes {
     private static final int PR_SET_CHILD_SUBREAPER = 36;
     private static final int ECHILD = 10;
@@ -92,7 +97,16 @@ public final class Processes {
         private Spawn() {}
     }
 
-    /** Starts this process's executable again in a new session, with the same arguments and with the initial environment plus {@code extraEnvironment}. The child inherits every descriptor that is not close-on-exec. <p>Arguments and environment are copied as raw bytes from {@code /proc/self/cmdline} and {@code environ}, so the locale cannot alter them. @param extraEnvironment {@code NAME=value} entries, which replace variables of the same name @return the child's PID @throws IOException if /proc is not readable, or a {@link SystemCallException} if the spawn fails */
+    /**
+     * Starts this process's executable again in a new session, with the same arguments and with the
+     * initial environment plus {@code extraEnvironment}. The child inherits every descriptor that
+     * is not close-on-exec.
+     *
+     * <p>Arguments and environment are copied as raw bytes from {@code /proc/self/cmdline} and
+     * {@code environ}, so the locale cannot alter them. @param extraEnvironment {@code NAME=value}
+     * entries, which replace variables of the same name @return the child's PID @throws IOException
+     * if /proc is not readable, or a {@link SystemCallException} if the spawn fails
+     */
     public static int spawnSelf(List<String> extraEnvironment) throws IOException {
         String executable = Files.readSymbolicLink(Path.of("/proc/self/exe")).toString();
         List<String> arguments = zeroTerminated(Path.of("/proc/self/cmdline"));
@@ -112,7 +126,12 @@ public final class Processes {
         return zeroTerminated(Path.of("/proc/self/environ"));
     }
 
-    /** Starts a program in a new session with no signals blocked. The child inherits every descriptor that is not close-on-exec. @param arguments the complete argument vector, starting with the program name; one character per byte (ISO 8859-1) @param environment {@code NAME=value} entries, one character per byte @return the child's PID */
+    /**
+     * Starts a program in a new session with no signals blocked. The child inherits every
+     * descriptor that is not close-on-exec. @param arguments the complete argument vector, starting
+     * with the program name; one character per byte (ISO 8859-1) @param environment {@code
+     * NAME=value} entries, one character per byte @return the child's PID
+     */
     public static int spawn(String executable, List<String> arguments, List<String> environment)
             throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
@@ -128,19 +147,31 @@ public final class Processes {
         }
     }
 
-    /** Like {@link #spawn}, but the child inherits only standard input, output and error, and no ignored signals. A long-lived child must not hold this process's descriptors, because the JDK's own process launch waits until all copies of an internal pipe are closed. Before glibc 2.34 the child does inherit them. @param standardInput the descriptor that the child reads from */
+    /**
+     * Like {@link #spawn}, but the child inherits only standard input, output and error, and no
+     * ignored signals. A long-lived child must not hold this process's descriptors, because the
+     * JDK's own process launch waits until all copies of an internal pipe are closed. Before glibc
+     * 2.34 the child does inherit them. @param standardInput the descriptor that the child reads
+     * from
+     */
     public static int spawnIsolated(
             String executable, List<String> arguments, List<String> environment, int standardInput)
             throws SystemCallException {
         return spawnIsolated(executable, arguments, environment, standardInput, STANDARD_OUTPUT);
     }
 
-    /** Returns whether the C library lets {@link #spawnIsolated} close all other descriptors in the child. */
+    /**
+     * Returns whether the C library lets {@link #spawnIsolated} close all other descriptors in the
+     * child.
+     */
     public static boolean canSpawnIsolated() {
         return Spawn.ACTIONS_CLOSE_FROM.isPresent();
     }
 
-    /** Like the other overload, but also redirects the child's standard output. @param standardOutput the descriptor that the child writes to */
+    /**
+     * Like the other overload, but also redirects the child's standard output. @param
+     * standardOutput the descriptor that the child writes to
+     */
     public static int spawnIsolated(
             String executable,
             List<String> arguments,
@@ -222,12 +253,18 @@ public final class Processes {
         }
     }
 
-    /** Blocks until a child spawned by this class exits, and reaps it (waitpid(2)). Fails with ECHILD if it has already been reaped. */
+    /**
+     * Blocks until a child spawned by this class exits, and reaps it (waitpid(2)). Fails with
+     * ECHILD if it has already been reaped.
+     */
     public static void await(int pid) throws SystemCallException {
         int _ = awaitStatus(pid);
     }
 
-    /** Like {@link #await}, and returns the exit status, or 128 plus the number of the terminating signal, as a shell does. */
+    /**
+     * Like {@link #await}, and returns the exit status, or 128 plus the number of the terminating
+     * signal, as a shell does.
+     */
     public static int awaitStatus(int pid) throws SystemCallException {
         Children.awaitExit(pid);
         int status = Children.reap(pid).orElseThrow();
@@ -235,7 +272,10 @@ public final class Processes {
         return signal == 0 ? status >> 8 & 0xff : SIGNALLED + signal;
     }
 
-    /** Makes this process, instead of PID 1, the parent of its orphaned descendants (PR_SET_CHILD_SUBREAPER in prctl(2)). The caller must then {@link #reap} them. */
+    /**
+     * Makes this process, instead of PID 1, the parent of its orphaned descendants
+     * (PR_SET_CHILD_SUBREAPER in prctl(2)). The caller must then {@link #reap} them.
+     */
     public static void adoptOrphans() throws SystemCallException {
         int _ =
                 Libc.call(
@@ -246,7 +286,10 @@ public final class Processes {
                                                 state, PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L));
     }
 
-    /** Reaps a child that has exited, without blocking (waitpid(2)). @return false if it is still running or is not a child of this process */
+    /**
+     * Reaps a child that has exited, without blocking (waitpid(2)). @return false if it is still
+     * running or is not a child of this process
+     */
     public static boolean reap(int pid) throws SystemCallException {
         try {
             return Children.reap(pid).isPresent();
@@ -258,7 +301,11 @@ public final class Processes {
         }
     }
 
-    /** Sends a signal (kill(2)). @param target a PID, or a negated process group ID @param signal the signal, or 0 to test only whether the target exists @return false if the target does not exist @throws SystemCallException with EPERM if not permitted */
+    /**
+     * Sends a signal (kill(2)). @param target a PID, or a negated process group ID @param signal
+     * the signal, or 0 to test only whether the target exists @return false if the target does not
+     * exist @throws SystemCallException with EPERM if not permitted
+     */
     public static boolean signal(int target, int signal) throws SystemCallException {
         try {
             int _ = Libc.call("kill", (_, state) -> (int) KILL.invokeExact(state, target, signal));
@@ -271,7 +318,10 @@ public final class Processes {
         }
     }
 
-    /** Makes this process the leader of a new session (setsid(2)). Fails with EPERM if it is already a process group leader. */
+    /**
+     * Makes this process the leader of a new session (setsid(2)). Fails with EPERM if it is already
+     * a process group leader.
+     */
     public static int setsid() throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);

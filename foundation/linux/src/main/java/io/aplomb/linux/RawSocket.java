@@ -30,7 +30,9 @@ public final class RawSocket implements Closeable {
     /** Room for the control data that callers request: hop limit and packet destination. */
     private static final int CONTROL_BYTES = 256;
 
-    /** Room for the largest IP packet that offloading produces, plus the frame and offload headers. */
+    /**
+     * Room for the largest IP packet that offloading produces, plus the frame and offload headers.
+     */
     private static final int RECEIVE_BYTES = 65_536 + 64;
 
     private static final MethodHandle SOCKET =
@@ -86,7 +88,11 @@ public final class RawSocket implements Closeable {
         return struct.varHandle(MemoryLayout.PathElement.groupElement(name));
     }
 
-    /** Opens a socket. @param family an address family such as AF_INET @param protocol a protocol of that family; for AF_PACKET, the EtherType in network order @throws SystemCallException with EPERM if the capability that the family requires is missing */
+    /**
+     * Opens a socket. @param family an address family such as AF_INET @param protocol a protocol of
+     * that family; for AF_PACKET, the EtherType in network order @throws SystemCallException with
+     * EPERM if the capability that the family requires is missing
+     */
     public static RawSocket open(int family, int type, int protocol) throws SystemCallException {
         int fd =
                 Libc.call(
@@ -203,7 +209,10 @@ public final class RawSocket implements Closeable {
                                                         socketAddress.length));
     }
 
-    /** Returns the next datagram, or empty if none is waiting. @throws SystemCallException with ENOBUFS if a netlink socket lost messages, among others */
+    /**
+     * Returns the next datagram, or empty if none is waiting. @throws SystemCallException with
+     * ENOBUFS if a netlink socket lost messages, among others
+     */
     public Optional<Datagram> receive() throws SystemCallException {
         NAME_BYTES.set(message, 0L, STORAGE_BYTES);
         CONTROL_LENGTH.set(message, 0L, (long) CONTROL_BYTES);

@@ -12,7 +12,12 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Access to the set of signals that this process ignores. <p>A shell starts background jobs with SIGINT ignored, and nohup ignores SIGHUP. The JVM then refuses to install a handler, but the proxy must still handle those signals, as HAProxy does. */
+/**
+ * Access to the set of signals that this process ignores.
+ *
+ * <p>A shell starts background jobs with SIGINT ignored, and nohup ignores SIGHUP. The JVM then
+ * refuses to install a handler, but the proxy must still handle those signals, as HAProxy does.
+ */
 public final class SignalDisposition {
     private static final MemorySegment SIG_DFL = MemorySegment.NULL;
     private static final MemorySegment SIG_IGN = MemorySegment.ofAddress(1);
@@ -26,7 +31,9 @@ public final class SignalDisposition {
         private Holder() {}
     }
 
-    /** Returns whether this process ignores the signal (1 to 64), or false if /proc is unreadable. */
+    /**
+     * Returns whether this process ignores the signal (1 to 64), or false if /proc is unreadable.
+     */
     public static boolean isIgnored(int signal) {
         try {
             for (String line : Files.readAllLines(Path.of("/proc/self/status"))) {
@@ -42,7 +49,9 @@ public final class SignalDisposition {
         }
     }
 
-    /** Restores the default disposition of an ignored signal, so that a handler can be installed. */
+    /**
+     * Restores the default disposition of an ignored signal, so that a handler can be installed.
+     */
     public static void restoreDefault(int signal) {
         set(signal, SIG_DFL);
     }

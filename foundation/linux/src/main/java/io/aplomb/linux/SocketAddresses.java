@@ -7,7 +7,10 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Codec for the kernel's {@code struct sockaddr_*}. Family and interface index are in host byte order; ports and addresses are in network order. */
+/**
+ * Codec for the kernel's {@code struct sockaddr_*}. Family and interface index are in host byte
+ * order; ports and addresses are in network order.
+ */
 public final class SocketAddresses {
 
     /** Unix domain sockets, unix(7). */
@@ -38,7 +41,10 @@ public final class SocketAddresses {
 
     private SocketAddresses() {}
 
-    /** Encodes a path as {@code sockaddr_un}. @throws IllegalArgumentException if it exceeds the kernel's limit of 107 bytes */
+    /**
+     * Encodes a path as {@code sockaddr_un}. @throws IllegalArgumentException if it exceeds the
+     * kernel's limit of 107 bytes
+     */
     public static byte[] unix(Path path) {
         byte[] text = path.toString().getBytes(StandardCharsets.UTF_8);
         Check.argument(text.length < UNIX_PATH_BYTES, "a path too long for a socket: " + path);
@@ -47,7 +53,10 @@ public final class SocketAddresses {
         return result;
     }
 
-    /** Encodes an address as {@code sockaddr_in} or {@code sockaddr_in6} with port 0. @param scope the interface index for a link-local IPv6 address, otherwise 0 */
+    /**
+     * Encodes an address as {@code sockaddr_in} or {@code sockaddr_in6} with port 0. @param scope
+     * the interface index for a link-local IPv6 address, otherwise 0
+     */
     public static byte[] inet(IpAddress address, int scope) {
         byte[] result = new byte[address.v6() ? INET6_BYTES : INET_BYTES];
         ByteBuffer out = wrap(result);
@@ -67,7 +76,10 @@ public final class SocketAddresses {
         return result;
     }
 
-    /** Encodes a {@code sockaddr_ll} for an EtherType on an interface. @param mac the destination, or empty when binding */
+    /**
+     * Encodes a {@code sockaddr_ll} for an EtherType on an interface. @param mac the destination,
+     * or empty when binding
+     */
     public static byte[] packet(int interfaceIndex, int etherType, byte[] mac) {
         byte[] result = new byte[PACKET_BYTES];
         ByteBuffer out = wrap(result).putShort((short) AF_PACKET);

@@ -8,7 +8,10 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/** Pipe that moves bytes between non-blocking sockets without copying them to user space (splice(2)). Never blocks. Not thread-safe. */
+/**
+ * Pipe that moves bytes between non-blocking sockets without copying them to user space
+ * (splice(2)). Never blocks. Not thread-safe.
+ */
 public final class SplicePipe implements AutoCloseable {
 
     private static final int SPLICE_F_MOVE = 1;
@@ -27,7 +30,10 @@ public final class SplicePipe implements AutoCloseable {
     private final MemorySegment state = Libc.callState(Arena.ofAuto());
     private int bufferedBytes;
 
-    /** Creates the pipe. @throws SystemCallException with EMFILE if the process cannot open two more descriptors */
+    /**
+     * Creates the pipe. @throws SystemCallException with EMFILE if the process cannot open two more
+     * descriptors
+     */
     public SplicePipe() throws SystemCallException {
         ends = Descriptors.pipe();
     }
@@ -41,7 +47,10 @@ public final class SplicePipe implements AutoCloseable {
         }
     }
 
-    /** Moves received data from a socket into the pipe. Returns the byte count, which is 0 if no data is available or the stream has ended. */
+    /**
+     * Moves received data from a socket into the pipe. Returns the byte count, which is 0 if no
+     * data is available or the stream has ended.
+     */
     public int fill(int socket, long maxBytes) throws SystemCallException {
         int moved = splice(socket, ends.writeFd(), Math.min(maxBytes, ALL_BYTES));
         bufferedBytes += moved;

@@ -2,7 +2,12 @@ package io.aplomb.linux;
 
 import java.io.IOException;
 
-/** Failure of a system call, with the call's name and its errno. <p>Numbers and names are those of Linux on x86-64 and arm64, which agree on all values listed here (errno(3)). */
+/**
+ * Failure of a system call, with the call's name and its errno.
+ *
+ * <p>Numbers and names are those of Linux on x86-64 and arm64, which agree on all values listed
+ * here (errno(3)).
+ */
 public final class SystemCallException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -61,12 +66,16 @@ public final class SystemCallException extends IOException {
         return errno;
     }
 
-    /** Returns the symbolic name, such as {@code "EBADF"}, or {@code "errno 123"} if it is unknown. */
+    /**
+     * Returns the symbolic name, such as {@code "EBADF"}, or {@code "errno 123"} if it is unknown.
+     */
     public String errnoName() {
         return name(errno);
     }
 
-    /** Returns a description in the style of strerror(3), such as {@code "Address already in use"}. */
+    /**
+     * Returns a description in the style of strerror(3), such as {@code "Address already in use"}.
+     */
     public String reason() {
         String description = text(errno);
         return Character.toUpperCase(description.charAt(0)) + description.substring(1);

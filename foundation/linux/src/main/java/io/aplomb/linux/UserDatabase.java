@@ -11,7 +11,10 @@ import java.lang.invoke.MethodHandle;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Lookup of users and groups by name through getpwnam(3) and getgrnam(3). Thread-safe. Calls may block on a directory server. */
+/**
+ * Lookup of users and groups by name through getpwnam(3) and getgrnam(3). Thread-safe. Calls may
+ * block on a directory server.
+ */
 public final class UserDatabase {
 
     /** Size of the buffer for an entry's strings, including a group's member list (getpwnam(3)). */
@@ -32,7 +35,10 @@ public final class UserDatabase {
 
     private UserDatabase() {}
 
-    /** Numeric IDs of a user. @param group ID of the user's primary group, whose name may differ from the user's */
+    /**
+     * Numeric IDs of a user. @param group ID of the user's primary group, whose name may differ
+     * from the user's
+     */
     public record User(int id, int group) {}
 
     /** Returns the user, or empty if it does not exist or the lookup fails. */

@@ -10,7 +10,13 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.OptionalInt;
 
-/** Watchdog device (hardware or the kernel's softdog) that resets the machine unless it is written to within a timeout (Linux Documentation/watchdog/watchdog-api). Opening the device starts the timer. Only {@link #disarm} stops it, and not even that if the driver has nowayout set. <p>Not thread-safe. */
+/**
+ * Watchdog device (hardware or the kernel's softdog) that resets the machine unless it is written
+ * to within a timeout (Linux Documentation/watchdog/watchdog-api). Opening the device starts the
+ * timer. Only {@link #disarm} stops it, and not even that if the driver has nowayout set.
+ *
+ * <p>Not thread-safe.
+ */
 public final class Watchdog implements Closeable {
 
     /** {@code _IOWR('W', 6, int)}. */
@@ -33,7 +39,12 @@ public final class Watchdog implements Closeable {
         this.timeoutS = timeoutS;
     }
 
-    /** Opens the device, which starts its timer, and requests a timeout. @param path such as {@code /dev/watchdog0} @param timeoutS the requested seconds; the device may use another value, see {@link #timeoutS} @throws SystemCallException with ENOENT if there is no driver, or EBUSY if another program has the device open */
+    /**
+     * Opens the device, which starts its timer, and requests a timeout. @param path such as {@code
+     * /dev/watchdog0} @param timeoutS the requested seconds; the device may use another value, see
+     * {@link #timeoutS} @throws SystemCallException with ENOENT if there is no driver, or EBUSY if
+     * another program has the device open
+     */
     public static Watchdog open(String path, int timeoutS) throws SystemCallException {
         int fd = Descriptors.openWrite(path);
         OptionalInt granted = ioctl(fd, WDIOC_SETTIMEOUT, timeoutS);
@@ -63,7 +74,10 @@ public final class Watchdog implements Closeable {
         Descriptors.write(fd, KEEP_ALIVE);
     }
 
-    /** Sends the magic close character, so that {@link #close} stops the timer if the driver allows it. */
+    /**
+     * Sends the magic close character, so that {@link #close} stops the timer if the driver allows
+     * it.
+     */
     public void disarm() throws SystemCallException {
         Descriptors.write(fd, MAGIC_CLOSE);
     }

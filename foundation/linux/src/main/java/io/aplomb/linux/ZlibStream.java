@@ -15,7 +15,10 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Raw deflate (RFC 1951) compressor based on the system's zlib. Unlike the JDK's deflater, its memory use is configurable. Confined to the thread that created it. */
+/**
+ * Raw deflate (RFC 1951) compressor based on the system's zlib. Unlike the JDK's deflater, its
+ * memory use is configurable. Confined to the thread that created it.
+ */
 public final class ZlibStream implements AutoCloseable {
 
     // Layout of z_stream (zlib.h) on 64-bit Linux.
@@ -43,7 +46,9 @@ public final class ZlibStream implements AutoCloseable {
     private final MemorySegment input = arena.allocate(BUFFER_BYTES);
     private final MemorySegment output = arena.allocate(BUFFER_BYTES);
 
-    /** Creates a stream with the parameters of {@code deflateInit2}. Requires {@link #isAvailable}. */
+    /**
+     * Creates a stream with the parameters of {@code deflateInit2}. Requires {@link #isAvailable}.
+     */
     public ZlibStream(int level, int windowBits, int memoryLevel) {
         int result =
                 call(
@@ -66,7 +71,9 @@ public final class ZlibStream implements AutoCloseable {
         return LIBRARY != null;
     }
 
-    /** Compresses the remaining data. Buffers passed to the consumer are valid only during its call. */
+    /**
+     * Compresses the remaining data. Buffers passed to the consumer are valid only during its call.
+     */
     public void write(ByteBuffer data, Consumer<ByteBuffer> out) {
         MemorySegment source = MemorySegment.ofBuffer(data);
         for (long at = 0; at < source.byteSize(); at += BUFFER_BYTES) {
@@ -100,7 +107,8 @@ public final class ZlibStream implements AutoCloseable {
             stream.set(ADDRESS, NEXT_OUT, output);
             stream.set(JAVA_INT, AVAIL_OUT, BUFFER_BYTES);
             Check.state(
-                    call(functions.deflate(), stream, flush) != Z_STREAM_ERROR, "zlib stream state is inconsistent");
+                    call(functions.deflate(), stream, flush) != Z_STREAM_ERROR,
+                    "zlib stream state is inconsistent");
             room = stream.get(JAVA_INT, AVAIL_OUT);
             out.accept(output.asSlice(0, BUFFER_BYTES - room).asByteBuffer());
         } while (room == 0);

@@ -26,7 +26,9 @@ class UserDatabaseTest {
     void groups_areThoseOfThisMachine() throws Exception {
         for (String line : Files.readAllLines(Path.of("/etc/group"))) {
             String[] fields = line.split(":");
-            assertThat(UserDatabase.group(fields[0])).as(line).hasValue(Integer.parseInt(fields[2]));
+            assertThat(UserDatabase.group(fields[0]))
+                    .as(line)
+                    .hasValue(Integer.parseInt(fields[2]));
         }
         assertThat(UserDatabase.group("no such group")).isEmpty();
     }

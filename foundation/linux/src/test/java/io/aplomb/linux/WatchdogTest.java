@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests of the writes to a watchdog, using a regular file so that no test can reset the machine. */
+/**
+ * Tests of the writes to a watchdog, using a regular file so that no test can reset the machine.
+ */
 class WatchdogTest {
     @TempDir private Path directory;
 

@@ -12,7 +12,10 @@ public enum IsolationMode {
     /** Namespaces created by this process, which has root's privileges. */
     HERE(List.of(), List.of()),
 
-    /** Namespaces created by a process that is root in an unprivileged user namespace. That process keeps the host's network; the machines have no access to it. */
+    /**
+     * Namespaces created by a process that is root in an unprivileged user namespace. That process
+     * keeps the host's network; the machines have no access to it.
+     */
     OWN_USERS(
             List.of("unshare", "--user", "--map-root-user"),
             List.of("--user", "--preserve-credentials")),
@@ -32,7 +35,10 @@ public enum IsolationMode {
         this.entryOptions = List.copyOf(entryOptions);
     }
 
-    /** Probes for a mode in which machines can have their own networks. @throws IOException with the reason, if there is none */
+    /**
+     * Probes for a mode in which machines can have their own networks. @throws IOException with the
+     * reason, if there is none
+     */
     public static IsolationMode find() throws IOException {
         String reason = "";
         for (IsolationMode mode : List.of(HERE, OWN_USERS)) {
@@ -45,8 +51,8 @@ public enum IsolationMode {
                 "this user may not create network namespaces here: "
                         + reason
                         + ". If the kernel denies this to unprivileged users (sysctl"
- + " kernel.apparmor_restrict_unprivileged_userns,"
- + " user.max_user_namespaces), run as root");
+                        + " kernel.apparmor_restrict_unprivileged_userns,"
+                        + " user.max_user_namespaces), run as root");
     }
 
     /** Returns the best available mode; {@link #LOOPBACK} always works. */
@@ -77,7 +83,8 @@ public enum IsolationMode {
     }
 
     private String probeError() throws IOException {
-        Process process = new ProcessBuilder(command(PROBE_COMMAND)).redirectErrorStream(true).start();
+        Process process =
+                new ProcessBuilder(command(PROBE_COMMAND)).redirectErrorStream(true).start();
         try (var output = process.getInputStream()) {
             String message = new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
             return process.waitFor() == 0 ? "" : message.isEmpty() ? "refused" : message;

@@ -34,9 +34,9 @@ import java.util.function.Consumer;
  * }
  * }</pre>
  *
- * <p>Requires CAP_SYS_ADMIN and CAP_NET_ADMIN, at least in a user namespace; see {@link IsolationMode}.
- * {@link #onLoopback} needs no privileges but has fewer features. All machines stop when the lab is
- * closed or this process exits. Thread-safe.
+ * <p>Requires CAP_SYS_ADMIN and CAP_NET_ADMIN, at least in a user namespace; see {@link
+ * IsolationMode}. {@link #onLoopback} needs no privileges but has fewer features. All machines stop
+ * when the lab is closed or this process exits. Thread-safe.
  */
 public final class Lab implements AutoCloseable {
     private static final Path APLOMB_LINKS = Path.of("root/usr/local/bin");
@@ -54,8 +54,14 @@ public final class Lab implements AutoCloseable {
         this.wiring = wiring;
     }
 
-    /** Settings for creating a lab. @param directory an empty directory that receives each machine's disk @param aplomb the Aplomb launcher to install on each machine @param layers directories whose {@code etc}, {@code usr} and so on are overlaid on the host's @param progress receives progress messages, one line at a time */
-    public record Settings(Path directory, Path aplomb, List<Path> layers, Consumer<String> progress) {
+    /**
+     * Settings for creating a lab. @param directory an empty directory that receives each machine's
+     * disk @param aplomb the Aplomb launcher to install on each machine @param layers directories
+     * whose {@code etc}, {@code usr} and so on are overlaid on the host's @param progress receives
+     * progress messages, one line at a time
+     */
+    public record Settings(
+            Path directory, Path aplomb, List<Path> layers, Consumer<String> progress) {
 
         /** Returns settings without extra layers or progress output. */
         public static Settings of(Path directory, Path aplomb) {
@@ -63,7 +69,10 @@ public final class Lab implements AutoCloseable {
         }
     }
 
-    /** Starts all machines and waits until every service is ready. @throws IOException if anything fails to start; the lab is then torn down */
+    /**
+     * Starts all machines and waits until every service is ready. @throws IOException if anything
+     * fails to start; the lab is then torn down
+     */
     public static Lab up(Topology topology, Settings settings) throws IOException {
         return new Lab(
                         withoutLoopback(topology),
@@ -71,7 +80,10 @@ public final class Lab implements AutoCloseable {
                 .start(settings);
     }
 
-    /** Starts the lab without networks: each machine gets loopback addresses, and services that need a real network are omitted. @param reason a message explaining why there are no networks */
+    /**
+     * Starts the lab without networks: each machine gets loopback addresses, and services that need
+     * a real network are omitted. @param reason a message explaining why there are no networks
+     */
     public static Lab onLoopback(Topology topology, Settings settings, String reason)
             throws IOException {
         LoopbackWiring wiring = LoopbackWiring.reserve(topology, reason);
@@ -137,7 +149,10 @@ public final class Lab implements AutoCloseable {
         return List.copyOf(machines.values());
     }
 
-    /** Returns the named machine. @throws IllegalArgumentException with a suggestion, if there is none */
+    /**
+     * Returns the named machine. @throws IllegalArgumentException with a suggestion, if there is
+     * none
+     */
     public LabMachine machine(String name) {
         LabMachine machine = machines.get(name);
         if (machine == null) {
@@ -171,14 +186,19 @@ public final class Lab implements AutoCloseable {
         recordFault("%s's cable of '%s' is out".formatted(machine.name(), networkName(network)));
     }
 
-    /** Drops frames from one machine to another on all networks. The reverse direction is unaffected. */
+    /**
+     * Drops frames from one machine to another on all networks. The reverse direction is
+     * unaffected.
+     */
     public void dropFrames(LabMachine from, LabMachine to) throws IOException {
         for (int network : from.networks()) {
             dropFrames(from, to, network);
         }
     }
 
-    /** Drops frames from one machine to another on one network. The reverse direction is unaffected. */
+    /**
+     * Drops frames from one machine to another on one network. The reverse direction is unaffected.
+     */
     public void dropFrames(LabMachine from, LabMachine to, int network) throws IOException {
         wiring.cables().dropFrames(network, from.number(), to.number());
         recordFault(
@@ -208,7 +228,10 @@ public final class Lab implements AutoCloseable {
         faults.clear();
     }
 
-    /** Returns the names of the machines that currently hold an address, either their own or a virtual IP. */
+    /**
+     * Returns the names of the machines that currently hold an address, either their own or a
+     * virtual IP.
+     */
     public List<String> holders(IpAddress address) throws IOException {
         return wiring.holders(address, machines());
     }
@@ -226,7 +249,10 @@ public final class Lab implements AutoCloseable {
         return wiring instanceof Wiring.Bridges;
     }
 
-    /** Returns the number of the named network. @throws IllegalArgumentException with a suggestion, if there is none */
+    /**
+     * Returns the number of the named network. @throws IllegalArgumentException with a suggestion,
+     * if there is none
+     */
     public int network(String name) {
         int number = List.copyOf(topology.networks().keySet()).indexOf(name);
         Check.argument(

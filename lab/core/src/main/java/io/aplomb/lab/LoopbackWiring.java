@@ -40,7 +40,10 @@ final class LoopbackWiring implements Wiring {
         this.topology = topology;
     }
 
-    /** Reserves loopback addresses for a topology. @param reason a message explaining why there are no networks */
+    /**
+     * Reserves loopback addresses for a topology. @param reason a message explaining why there are
+     * no networks
+     */
     static LoopbackWiring reserve(Topology original, String reason) throws IOException {
         LoopbackBlocks blocks = LoopbackBlocks.reserve(original.networks().values());
         LoopbackTopology plan = new LoopbackTopology(original, blocks.map());
@@ -100,7 +103,10 @@ final class LoopbackWiring implements Wiring {
         for (LabService service : machine.services().all()) {
             service.plan()
                     .ready()
-                    .ifPresent(ready -> listenAddresses.add(new InetSocketAddress(address, ready.port())));
+                    .ifPresent(
+                            ready ->
+                                    listenAddresses.add(
+                                            new InetSocketAddress(address, ready.port())));
         }
         return listenAddresses;
     }
@@ -127,8 +133,8 @@ final class LoopbackWiring implements Wiring {
     public Cables cables() throws IOException {
         throw new IOException(
                 "this lab is on loopback addresses, which have no cables: `aplomb lab"
- + " cut MACHINE` cuts one off from all others, and `aplomb lab pause`"
- + " suspends one");
+                        + " cut MACHINE` cuts one off from all others, and `aplomb lab pause`"
+                        + " suspends one");
     }
 
     @Override
@@ -139,7 +145,10 @@ final class LoopbackWiring implements Wiring {
             }
         }
         return machines.stream()
-                .filter(machine -> machine.services().all().stream().anyMatch(s -> listensOn(s, address)))
+                .filter(
+                        machine ->
+                                machine.services().all().stream()
+                                        .anyMatch(s -> listensOn(s, address)))
                 .map(LabMachine::name)
                 .toList();
     }

@@ -1,4 +1,7 @@
-/** Service monitoring modelled on Mon (mon(8)): check scheduling, result evaluation, alerting and availability. Performs no I/O: it takes the time and results, and returns effects. */
+/**
+ * Service monitoring modelled on Mon (mon(8)): check scheduling, result evaluation, alerting and
+ * availability. Performs no I/O: it takes the time and results, and returns effects.
+ */
 @NullMarked
 package io.aplomb.monitoring;
 

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests an administrator's handling of incidents through the console in a real browser, on a load balancer with two web servers and a monitor that watches them. */
+/**
+ * Tests an administrator's handling of incidents through the console in a real browser, on a load
+ * balancer with two web servers and a monitor that watches them.
+ */
 @Timeout(180)
 class AdministratorsDayTest {
 
@@ -193,7 +196,8 @@ class AdministratorsDayTest {
 
     private void readAvailability() {
         browser.press("Availability");
-        browser.until("availability rows", () -> browser.texts(".availabilities tbody tr").size() == 2);
+        browser.until(
+                "availability rows", () -> browser.texts(".availabilities tbody tr").size() == 2);
         assertThat(browser.text(".availabilities tbody tr")).contains("web/second");
         assertThat(browser.text(".availabilities td:nth-of-type(5)")).as("outages").isEqualTo("1");
     }

@@ -18,7 +18,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Enforces docs/ARCHITECTURE.md: dependencies point only downward, pure modules stay pure, and packages have no cycles. */
+/**
+ * Enforces docs/ARCHITECTURE.md: dependencies point only downward, pure modules stay pure, and
+ * packages have no cycles.
+ */
 class ArchitectureTest {
     private static final String ROOT = "io.aplomb.";
 

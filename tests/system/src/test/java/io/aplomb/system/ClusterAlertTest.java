@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the alerts when machines fail: a script is called once per event, from whichever machine, and a webhook once per root cause. */
+/**
+ * Tests the alerts when machines fail: a script is called once per event, from whichever machine,
+ * and a webhook once per root cause.
+ */
 @EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
 class ClusterAlertTest {
     private static final String SCRIPT = "/run/alert.sh";
@@ -94,8 +97,8 @@ class ClusterAlertTest {
         return calls;
     }
 
-    private static void killMachine(ClusterUnderLoad cluster, HookReceiver hooks, LabMachine machine)
-            throws Exception {
+    private static void killMachine(
+            ClusterUnderLoad cluster, HookReceiver hooks, LabMachine machine) throws Exception {
         ClusterLab lab = cluster.lab();
         long before = calls(lab).stream().mapToLong(Call::number).max().orElse(0);
         int posted = hooks.bodies().size();

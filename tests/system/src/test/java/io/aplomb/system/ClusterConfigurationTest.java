@@ -8,7 +8,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that the configuration is linearizable. Clients on all machines read and change it through the daemons' sockets while leaders are killed and partitioned, and the recorded history is then checked. Each step waits for an observable condition, so timing affects coverage but not correctness. */
+/**
+ * Tests that the configuration is linearizable. Clients on all machines read and change it through
+ * the daemons' sockets while leaders are killed and partitioned, and the recorded history is then
+ * checked. Each step waits for an observable condition, so timing affects coverage but not
+ * correctness.
+ */
 class ClusterConfigurationTest {
     @TempDir private Path directory;
 

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Applies a series of failures to one three-machine cluster under load. After each, every resource must be active exactly once and no change may be lost. */
+/**
+ * Applies a series of failures to one three-machine cluster under load. After each, every resource
+ * must be active exactly once and no change may be lost.
+ */
 @EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
 @TestInstance(Lifecycle.PER_CLASS)
 class ClusterFailureTest {

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests machines that join by themselves, networks that are added and removed, and recovery after losing the majority. */
+/**
+ * Tests machines that join by themselves, networks that are added and removed, and recovery after
+ * losing the majority.
+ */
 @EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
 class ClusterMembersTest {
     @TempDir private Path directory;
@@ -179,10 +182,12 @@ class ClusterMembersTest {
             Path dog = Files.createFile(lab.shared().resolve("dog"));
             lab.runOrFail(n1, "property", "set", "watchdog-device=" + dog, "lease-time=2s");
             lab.await(
-                    "both feed it", () -> lab.runOrFail(n1, "property").contains("have-watchdog: true"));
+                    "both feed it",
+                    () -> lab.runOrFail(n1, "property").contains("have-watchdog: true"));
             lab.runOrFail(n1, "property", "unset", "watchdog-device");
             lab.await(
-                    "have-watchdog is false", () -> lab.runOrFail(n1, "property").contains("have-watchdog: false"));
+                    "have-watchdog is false",
+                    () -> lab.runOrFail(n1, "property").contains("have-watchdog: false"));
             assertThat(Files.readString(dog)).contains("V");
         }
     }

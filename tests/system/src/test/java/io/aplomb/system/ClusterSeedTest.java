@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the unmodified scripts from the courses and the thesis, through links named like the programs they call, on machines with the same names. */
+/**
+ * Runs the unmodified scripts from the courses and the thesis, through links named like the
+ * programs they call, on machines with the same names.
+ */
 @EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
 class ClusterSeedTest {
     private static final Path SEEDS =
@@ -33,7 +36,8 @@ class ClusterSeedTest {
 
     private ClusterLab lab(String network, String first, String second) throws Exception {
         ClusterLab lab =
-                ClusterLab.boot(directory, Launcher.built(), List.of(first, second), List.of(network));
+                ClusterLab.boot(
+                        directory, Launcher.built(), List.of(first, second), List.of(network));
         for (LabMachine machine : lab.machines()) {
             lab.startDaemon(machine);
             Path socket = machine.directory().resolve("state/admin.sock");

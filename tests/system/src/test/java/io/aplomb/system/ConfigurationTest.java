@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code aplomb configuration} against a running load balancer, following its documentation page. */
+/**
+ * Tests {@code aplomb configuration} against a running load balancer, following its documentation
+ * page.
+ */
 @Timeout(240)
 class ConfigurationTest {
     private static final String PAGE = "docs/guides/configuration.md";

@@ -53,7 +53,8 @@ class DemoTest {
         Process demo = builder(System.getenv("PATH")).start();
         List<ProcessHandle> children;
         try (BufferedReader output = demo.inputReader()) {
-            assertThat(output.lines().anyMatch(line -> line.contains("tomcat2 has booted"))).isTrue();
+            assertThat(output.lines().anyMatch(line -> line.contains("tomcat2 has booted")))
+                    .isTrue();
             children = demo.descendants().toList();
         } finally {
             var _ = demo.destroyForcibly();

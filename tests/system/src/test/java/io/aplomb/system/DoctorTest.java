@@ -13,13 +13,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/guides/doctor.md, applying and undoing its fixes, on a machine with its own network and /etc. */
+/**
+ * Follows docs/guides/doctor.md, applying and undoing its fixes, on a machine with its own network
+ * and /etc.
+ */
 @Timeout(200)
 class DoctorTest {
     private static final String PAGE = "docs/guides/doctor.md";
     private static final int LIMIT_S = 180;
 
-    /** Lists the machine's files before and after. The shadow tools keep a backup of the file they last changed. */
+    /**
+     * Lists the machine's files before and after. The shadow tools keep a backup of the file they
+     * last changed.
+     */
     private static final String MACHINE =
             """
             hostname lb1

@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** Lab for the Module 16 exercise, with the files from docs/guides/vrrp.md: load balancers LB1 and LB2, two web servers and a client. */
+/**
+ * Lab for the Module 16 exercise, with the files from docs/guides/vrrp.md: load balancers LB1 and
+ * LB2, two web servers and a client.
+ */
 final class ExerciseLab implements Closeable {
     private static final String PAGE = "docs/guides/vrrp.md";
     private static final String ADDRESS = "192.168.1.100";
@@ -76,7 +79,8 @@ final class ExerciseLab implements Closeable {
                 at(100 + number),
                 List.of(
                         documentedFile("/etc/haproxy/haproxy.cfg", "LB1 and LB2: "),
-                        documentedFile("/etc/keepalived/keepalived.conf", "LB%d: ".formatted(number)),
+                        documentedFile(
+                                "/etc/keepalived/keepalived.conf", "LB%d: ".formatted(number)),
                         documentedFile("/etc/keepalived/notify.sh", "LB1 and LB2: ")),
                 List.of("haproxy", "keepalived"),
                 List.of(

@@ -23,13 +23,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the PHP configuration of docs/guides/load-balancer.md with a real {@code php-fpm}. Neither applications nor clients may see a difference from HAProxy. */
+/**
+ * Tests the PHP configuration of docs/guides/load-balancer.md with a real {@code php-fpm}. Neither
+ * applications nor clients may see a difference from HAProxy.
+ */
 @Timeout(120)
 class FastCgiTest {
 
     private static final String PAGE = "docs/guides/load-balancer.md";
 
-    /** Script that prints the request it received, except ports and the balancer's name, which necessarily differ. */
+    /**
+     * Script that prints the request it received, except ports and the balancer's name, which
+     * necessarily differ.
+     */
     private static final String INDEX =
             """
             <?php
@@ -180,8 +186,8 @@ class FastCgiTest {
         "GET, /index%0a.php, '', 500",
         "GET, /ping, '', 200",
     })
-    void request_getsTheSameResponseAsFromHaproxy(String method, String path, String body, int status)
-            throws Exception {
+    void request_getsTheSameResponseAsFromHaproxy(
+            String method, String path, String body, int status) throws Exception {
         Response response = send(aplombPort, method, path, body);
 
         assertThat(response.status()).isEqualTo(status);

@@ -71,7 +71,9 @@ class LabCommandTest {
         arguments.addAll(List.of("sh", "-c", command));
         Path printed = Files.createTempFile(directory, "said", ".txt");
         ProcessBuilder builder =
-                new ProcessBuilder(arguments).redirectErrorStream(true).redirectOutput(printed.toFile());
+                new ProcessBuilder(arguments)
+                        .redirectErrorStream(true)
+                        .redirectOutput(printed.toFile());
         builder.environment().put("PATH", directory + ":" + System.getenv("PATH"));
         builder.environment().put("APLOMB_LABS", labs().toString());
         Process process = builder.start();

@@ -31,7 +31,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Lab machines for virtual router tests. On the first network, machine 1 has the interface {@code eth0} with MAC 02:00:00:00:00:01 and the addresses 192.168.1.11 and fd00::11; machine 2 has those ending in 2, and so on. On the second network, machine 1 has {@code eth1} with 192.168.2.11. */
+/**
+ * Lab machines for virtual router tests. On the first network, machine 1 has the interface {@code
+ * eth0} with MAC 02:00:00:00:00:01 and the addresses 192.168.1.11 and fd00::11; machine 2 has those
+ * ending in 2, and so on. On the second network, machine 1 has {@code eth1} with 192.168.2.11.
+ */
 final class Lan implements AutoCloseable {
     private static final int SERVICE_PORT = 7777;
     private static final int RESPONSE_TIMEOUT_MS = 1_000;
@@ -44,7 +48,10 @@ final class Lan implements AutoCloseable {
         this(directory, machines, 1);
     }
 
-    /** Creates the machines. @param directory the directory for configurations and logs; all logs are shown if a wait times out */
+    /**
+     * Creates the machines. @param directory the directory for configurations and logs; all logs
+     * are shown if a wait times out
+     */
     Lan(Path directory, int machines, int cables) throws Exception {
         RequiredPrivileges.root();
         for (String tool : List.of("ip", "nsenter", "unshare")) {
@@ -125,13 +132,18 @@ final class Lan implements AutoCloseable {
                 directory.resolve(machine + "-vrrp.pid").toString());
     }
 
-    /** Reloads an Aplomb process with a new configuration by SIGHUP, and waits for the expected log line. */
+    /**
+     * Reloads an Aplomb process with a new configuration by SIGHUP, and waits for the expected log
+     * line.
+     */
     void reload(int machine, LabProcess process, String configuration, String expectedLine)
             throws Exception {
         long before = countLogLines(machine, expectedLine);
         var _ = Files.writeString(configuration(machine), configuration);
         process.signal(Signal.HUP);
-        await("machine " + machine + " logs " + expectedLine, () -> countLogLines(machine, expectedLine) > before);
+        await(
+                "machine " + machine + " logs " + expectedLine,
+                () -> countLogLines(machine, expectedLine) > before);
     }
 
     /** Returns the number of lines in a machine's log that contain the text. */
@@ -165,7 +177,9 @@ final class Lan implements AutoCloseable {
         return responseFrom(client, address, SERVICE_PORT, RESPONSE_TIMEOUT_MS);
     }
 
-    /** Connects from a machine and returns what the service sends, or an empty string on failure. */
+    /**
+     * Connects from a machine and returns what the service sends, or an empty string on failure.
+     */
     String responseFrom(int client, String address, int port, int limitMs) throws IOException {
         try (Socket socket = connect(client, address, port, limitMs)) {
             return new String(socket.getInputStream().readAllBytes(), US_ASCII).strip();
@@ -231,7 +245,10 @@ final class Lan implements AutoCloseable {
         return machine(machine).addresses().contains(IpAddress.parse(address));
     }
 
-    /** Waits until {@code holder} is the only one of the first {@code machines} machines with the address. */
+    /**
+     * Waits until {@code holder} is the only one of the first {@code machines} machines with the
+     * address.
+     */
     void awaitOnlyHolder(int holder, int machines, String address) throws Exception {
         await("machine " + holder + " holds " + address, () -> holds(holder, address));
         for (int machine = 1; machine <= machines; machine++) {

@@ -14,7 +14,10 @@ final class Launcher {
 
     private Launcher() {}
 
-    /** Returns the script, after updating its jar and training its AOT cache so that it starts quickly. */
+    /**
+     * Returns the script, after updating its jar and training its AOT cache so that it starts
+     * quickly.
+     */
     static synchronized Path built() {
         Path launcher = ready;
         if (launcher == null) {

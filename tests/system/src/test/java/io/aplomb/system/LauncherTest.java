@@ -48,7 +48,11 @@ class LauncherTest {
     void launcher_foundOnPath_works() throws Exception {
         var _ = Files.createSymbolicLink(directory.resolve("aplomb"), LAUNCHER);
         Result result =
-                run(Map.of("PATH", directory + ":/usr/bin:/bin"), "/bin/sh", "-c", "aplomb proxy -v");
+                run(
+                        Map.of("PATH", directory + ":/usr/bin:/bin"),
+                        "/bin/sh",
+                        "-c",
+                        "aplomb proxy -v");
         assertThat(result.out()).startsWith("Aplomb version ");
     }
 
@@ -164,7 +168,8 @@ class LauncherTest {
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Path copy = Files.createDirectories(directory.resolve("copy/build-tools"));
         for (String script : List.of("find-jdk.sh", "build-jar.sh")) {
-            String text = Files.readString(ProjectDirectory.root().resolve("build-tools/" + script));
+            String text =
+                    Files.readString(ProjectDirectory.root().resolve("build-tools/" + script));
             var _ =
                     Files.writeString(
                             copy.resolve(script), text.replace("/usr/lib/jvm", bin.toString()));

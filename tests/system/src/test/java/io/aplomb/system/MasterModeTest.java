@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests starting, controlling and replacing the proxy as a service manager or administrator does. */
+/**
+ * Tests starting, controlling and replacing the proxy as a service manager or administrator does.
+ */
 @Timeout(300)
 class MasterModeTest {
     @TempDir private Path directory;
@@ -200,7 +202,8 @@ class MasterModeTest {
         started.add(
                 builder.redirectErrorStream(true)
                         .redirectOutput(
-                                ProcessBuilder.Redirect.appendTo(directory.resolve("said").toFile()))
+                                ProcessBuilder.Redirect.appendTo(
+                                        directory.resolve("said").toFile()))
                         .start());
         return started.getLast();
     }

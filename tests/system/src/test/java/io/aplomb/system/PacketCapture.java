@@ -13,7 +13,10 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reader of a machine's packet capture, from the file that tcpdump is still writing (pcap-savefile(5)). */
+/**
+ * Reader of a machine's packet capture, from the file that tcpdump is still writing
+ * (pcap-savefile(5)).
+ */
 final class PacketCapture {
 
     /** Matches VRRP adverts, ARP and ICMPv6. */
@@ -104,7 +107,10 @@ final class PacketCapture {
         return announcements;
     }
 
-    /** Returns whether the packet is a neighbour advertisement with a link-layer address option (RFC 4861 section 4.4). */
+    /**
+     * Returns whether the packet is a neighbour advertisement with a link-layer address option (RFC
+     * 4861 section 4.4).
+     */
     private static boolean isNeighbourAdvertisement(byte[] packet) {
         return packet[6] == PROTOCOL_ICMPV6
                 && packet.length >= 72

@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Test fixture that runs {@code php-fpm} with a few workers on a unix socket, in the directory of its scripts. */
+/**
+ * Test fixture that runs {@code php-fpm} with a few workers on a unix socket, in the directory of
+ * its scripts.
+ */
 final class PhpApplication implements Closeable {
 
     private static final int LIMIT_S = 60;

@@ -26,7 +26,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the console on a cluster of two nodes, each with a load balancer and a virtual IP, and a witness without configuration. The console runs on the witness, shows all machines, and executes commands on them. */
+/**
+ * Tests the console on a cluster of two nodes, each with a load balancer and a virtual IP, and a
+ * witness without configuration. The console runs on the witness, shows all machines, and executes
+ * commands on them.
+ */
 @Timeout(300)
 class PlatformTest {
 
@@ -82,7 +86,8 @@ class PlatformTest {
 
             String home = locationOf(snapshot(controlSocket));
             String away = other(home);
-            ActionOutcome moved = post(controlSocket, "resources/d/move", "{\"toNode\":\"" + away + "\"}");
+            ActionOutcome moved =
+                    post(controlSocket, "resources/d/move", "{\"toNode\":\"" + away + "\"}");
             assertThat(moved.done()).as(moved.text()).isTrue();
             await(lab, controlSocket, "it moves", now -> locationOf(now).equals(away));
             assertThat(lab.runOrFail(first, "config", "history")).contains("admin@n1");
@@ -202,7 +207,10 @@ class PlatformTest {
     }
 
     private static void await(
-            ClusterLab lab, LabMachine controlSocket, String expected, Predicate<PlatformSnapshot> holds)
+            ClusterLab lab,
+            LabMachine controlSocket,
+            String expected,
+            Predicate<PlatformSnapshot> holds)
             throws Exception {
         lab.await(expected, () -> holds.test(snapshot(controlSocket)));
     }
@@ -241,12 +249,15 @@ class PlatformTest {
     }
 
     private static PlatformSnapshot snapshot(LabMachine controlSocket) throws IOException {
-        return PlatformJson.read(request(controlSocket, "platform", Optional.empty()), PlatformSnapshot.class);
+        return PlatformJson.read(
+                request(controlSocket, "platform", Optional.empty()), PlatformSnapshot.class);
     }
 
-    private static ActionOutcome post(LabMachine controlSocket, String path, String body) throws IOException {
+    private static ActionOutcome post(LabMachine controlSocket, String path, String body)
+            throws IOException {
         return PlatformJson.read(
-                request(controlSocket, path, Optional.of(body.isEmpty() ? "{}" : body)), ActionOutcome.class);
+                request(controlSocket, path, Optional.of(body.isEmpty() ? "{}" : body)),
+                ActionOutcome.class);
     }
 
     private static String request(LabMachine controlSocket, String path, Optional<String> body)
@@ -254,9 +265,13 @@ class PlatformTest {
         List<String> arguments = new ArrayList<>(List.of("curl", "-s", "--retry", "9"));
         arguments.addAll(List.of("--retry-connrefused", "--retry-delay", "1"));
         arguments.addAll(
-                List.of("-H", "Authorization: Bearer " + Files.readString(token(controlSocket)).strip()));
+                List.of(
+                        "-H",
+                        "Authorization: Bearer " + Files.readString(token(controlSocket)).strip()));
         body.ifPresent(
-                text -> arguments.addAll(List.of("-H", "Content-Type: application/json", "-d", text)));
+                text ->
+                        arguments.addAll(
+                                List.of("-H", "Content-Type: application/json", "-d", text)));
         arguments.add("http://127.0.0.1:" + CONSOLE_PORT + "/api/v1/" + path);
         return controlSocket.runChecked(arguments.toArray(String[]::new));
     }

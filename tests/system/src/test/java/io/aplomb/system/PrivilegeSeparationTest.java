@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the privileged process that accompanies a proxy with a {@code user}: what it provides and what it refuses. */
+/**
+ * Tests the privileged process that accompanies a proxy with a {@code user}: what it provides and
+ * what it refuses.
+ */
 @Timeout(300)
 class PrivilegeSeparationTest {
     private static final int USER = 65_534;
@@ -112,7 +115,10 @@ class PrivilegeSeparationTest {
         assertThat(send("reload")).startsWith("Success=0").contains("cannot read the map file");
 
         proxy.destroyForcibly();
-        Polling.await("the privileged process exits", () -> privilegedProcess.info().command().isEmpty(), this::output);
+        Polling.await(
+                "the privileged process exits",
+                () -> privilegedProcess.info().command().isEmpty(),
+                this::output);
     }
 
     @Test
@@ -135,7 +141,11 @@ class PrivilegeSeparationTest {
         link("own/planted.map", leaked);
         Files.writeString(list, leaked + "\n");
         Path trace = directory.resolve("trace");
-        assertThat(sendRequests(privilegedProcess, "files " + leaked, "$(>" + trace + ") `>" + trace + "`"))
+        assertThat(
+                        sendRequests(
+                                privilegedProcess,
+                                "files " + leaked,
+                                "$(>" + trace + ") `>" + trace + "`"))
                 .contains(pem("self-pkcs8"), "of another version")
                 .doesNotContain("/ loot");
         assertThat(trace).doesNotExist();
@@ -150,15 +160,25 @@ class PrivilegeSeparationTest {
                 .contains("no file was read as root: " + config + " belongs to the 'user'");
 
         privilegedProcess.destroyForcibly();
-        Polling.await("the privileged process exits", () -> privilegedProcess.info().command().isEmpty(), this::output);
-        assertThat(send("reload")).startsWith("Success=0").contains("the privileged process has exited");
+        Polling.await(
+                "the privileged process exits",
+                () -> privilegedProcess.info().command().isEmpty(),
+                this::output);
+        assertThat(send("reload"))
+                .startsWith("Success=0")
+                .contains("the privileged process has exited");
         assertThat(get(port)).contains("x-map: one");
     }
 
-    /** Sends these requests to a second instance of the privileged process and returns all its responses. */
-    private static String sendRequests(ProcessHandle privilegedProcess, String... lines) throws IOException {
+    /**
+     * Sends these requests to a second instance of the privileged process and returns all its
+     * responses.
+     */
+    private static String sendRequests(ProcessHandle privilegedProcess, String... lines)
+            throws IOException {
         String command =
-                Files.readString(Path.of("/proc/" + privilegedProcess.pid() + "/cmdline"), ISO_8859_1);
+                Files.readString(
+                        Path.of("/proc/" + privilegedProcess.pid() + "/cmdline"), ISO_8859_1);
         Descriptors.Pipe pipe = Descriptors.pipe();
         List<Integer> pair = DescriptorPassing.packetPair();
         int secondInstance =

@@ -164,7 +164,9 @@ class ProxyUnderLoadTest {
         wire.expectEnd();
     }
 
-    /** Starts an application server as a killable process and waits until it accepts connections. */
+    /**
+     * Starts an application server as a killable process and waits until it accepts connections.
+     */
     private static Process server(String name, int port) throws IOException, InterruptedException {
         Process process =
                 new ProcessBuilder(

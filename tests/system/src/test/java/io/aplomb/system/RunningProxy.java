@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Test fixture that runs {@code aplomb proxy} as a separate process, with a configuration written to a directory. */
+/**
+ * Test fixture that runs {@code aplomb proxy} as a separate process, with a configuration written
+ * to a directory.
+ */
 final class RunningProxy implements Closeable {
     private static final int LIMIT_S = 60;
     private static final int PROBE_MS = 50;
@@ -45,7 +48,8 @@ final class RunningProxy implements Closeable {
     }
 
     /** Starts the proxy with additional environment variables. */
-    static RunningProxy serving(Path directory, String text, int port, Map<String, String> environment)
+    static RunningProxy serving(
+            Path directory, String text, int port, Map<String, String> environment)
             throws IOException, InterruptedException {
         return serving(
                 List.of(Launcher.built().toString(), "proxy"), directory, text, port, environment);
@@ -115,7 +119,8 @@ final class RunningProxy implements Closeable {
                 });
     }
 
-    private void await(String failureMessage, Probe probe) throws IOException, InterruptedException {
+    private void await(String failureMessage, Probe probe)
+            throws IOException, InterruptedException {
         long deadlineNs = System.nanoTime() + SECONDS.toNanos(LIMIT_S);
         while (!probe.holds()) {
             if (System.nanoTime() > deadlineNs) {

@@ -25,7 +25,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests the configurations from the courses and the thesis, as published, on a machine that provides what they refer to. If HAProxy also accepts a file, the same test runs against it, which validates the test. */
+/**
+ * Tests the configurations from the courses and the thesis, as published, on a machine that
+ * provides what they refer to. If HAProxy also accepts a file, the same test runs against it, which
+ * validates the test.
+ */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class SeedConfigurationTest {
@@ -294,7 +298,8 @@ class SeedConfigurationTest {
                         .formatted(BALANCER));
     }
 
-    private static ProgramResult check(Path configuration) throws IOException, InterruptedException {
+    private static ProgramResult check(Path configuration)
+            throws IOException, InterruptedException {
         Process process =
                 new ProcessBuilder(
                                 Launcher.built().toString(),

@@ -29,7 +29,10 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Test machine that provides what a seed configuration refers to: its addresses, certificates, error files and the haproxy user. */
+/**
+ * Test machine that provides what a seed configuration refers to: its addresses, certificates,
+ * error files and the haproxy user.
+ */
 final class SeedMachine implements Closeable {
 
     /** The balancer's own address, which no seed uses. */

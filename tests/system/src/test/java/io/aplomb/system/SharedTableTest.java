@@ -36,8 +36,12 @@ class SharedTableTest {
     private static final int LIMIT_S = 60;
     private static final int PROBE_MS = 50;
 
-    /** HAProxy serves its tables only after it has tried to learn from its peers, 5 s after startup. Its two lowest flag bits indicate that. */
-    private static final Pattern RESYNC_FINISHED = Pattern.compile("disabled=0 flags=0x[0-9a-f]*[37bf] ");
+    /**
+     * HAProxy serves its tables only after it has tried to learn from its peers, 5 s after startup.
+     * Its two lowest flag bits indicate that.
+     */
+    private static final Pattern RESYNC_FINISHED =
+            Pattern.compile("disabled=0 flags=0x[0-9a-f]*[37bf] ");
 
     @TempDir private Path directory;
 
@@ -158,7 +162,8 @@ class SharedTableTest {
         await(machine, "show table app", Pattern.compile("used:" + count));
     }
 
-    private void await(String machine, String command, Pattern expected) throws InterruptedException {
+    private void await(String machine, String command, Pattern expected)
+            throws InterruptedException {
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_S);
         while (!expected.matcher(answer(machine, command)).find()) {
             if (System.nanoTime() > deadlineNs) {

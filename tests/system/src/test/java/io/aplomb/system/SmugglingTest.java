@@ -17,7 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests request smuggling (RFC 9112 section 11.2) from both ends. Each ambiguous message is sent to a running proxy, followed by a second request, and the test checks what the client and the origin receive. */
+/**
+ * Tests request smuggling (RFC 9112 section 11.2) from both ends. Each ambiguous message is sent to
+ * a running proxy, followed by a second request, and the test checks what the client and the origin
+ * receive.
+ */
 @Timeout(120)
 class SmugglingTest {
     /** A request embedded in another, which must never reach the origin. */

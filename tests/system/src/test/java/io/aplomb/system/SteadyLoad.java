@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
-/** Load generator whose clients send GET requests on keep-alive connections until stopped or failed. One lock guards their results. Waiting threads block on it, because spinning would take CPU time from the process under test. */
+/**
+ * Load generator whose clients send GET requests on keep-alive connections until stopped or failed.
+ * One lock guards their results. Waiting threads block on it, because spinning would take CPU time
+ * from the process under test.
+ */
 final class SteadyLoad implements AutoCloseable {
     static final int CLIENTS = 4;
     private static final int REQUESTS_PER_CONNECTION = 20;
@@ -79,7 +83,10 @@ final class SteadyLoad implements AutoCloseable {
         }
     }
 
-    /** Reads one response with a Content-Length. Returns the part received if the server closes during the head. */
+    /**
+     * Reads one response with a Content-Length. Returns the part received if the server closes
+     * during the head.
+     */
     private static String readResponse(Socket connection) throws IOException {
         StringBuilder text = new StringBuilder();
         while (text.indexOf("\r\n\r\n") < 0) {

@@ -15,7 +15,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Enforces the rules of CONTRIBUTING.md that can be checked on the source text. The search strings are split so that this file does not match them. */
+/**
+ * Enforces the rules of CONTRIBUTING.md that can be checked on the source text. The search strings
+ * are split so that this file does not match them.
+ */
 class TidyTest {
     private static final Pattern UNFINISHED =
             Pattern.compile("\\b(" + "TO" + "DO|FIX" + "ME|XX" + "X)\\b");
@@ -130,7 +133,9 @@ class TidyTest {
                 || List.of("aplomb", "mvnw", ".ci/run", ".ci/setup").contains(name);
     }
 
-    /** Returns whether the file is handwritten. Fixtures recorded from other programs are exempt. */
+    /**
+     * Returns whether the file is handwritten. Fixtures recorded from other programs are exempt.
+     */
     private static boolean isText(Path path) {
         String name = path.toString();
         return isSource(path)

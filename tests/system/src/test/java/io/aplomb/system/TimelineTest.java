@@ -24,7 +24,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the timeline with two machines that share an address. The first runs a web server; the second runs a load balancer for two web servers on a third machine, which also runs the client. The first machine is unplugged, then a web server is killed, and the timeline must report both. */
+/**
+ * Tests the timeline with two machines that share an address. The first runs a web server; the
+ * second runs a load balancer for two web servers on a third machine, which also runs the client.
+ * The first machine is unplugged, then a web server is killed, and the timeline must report both.
+ */
 @Timeout(120)
 class TimelineTest {
 
@@ -136,7 +140,10 @@ class TimelineTest {
         return lan.start(machine, commandLine[0], commandLine(machine, commandLine));
     }
 
-    /** Returns the command line that runs Aplomb on a named machine. All machines write to one directory. */
+    /**
+     * Returns the command line that runs Aplomb on a named machine. All machines write to one
+     * directory.
+     */
     private String[] commandLine(int machine, String... commandLine) {
         List<String> all = new ArrayList<>();
         all.add("env");

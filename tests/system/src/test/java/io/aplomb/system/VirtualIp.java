@@ -26,7 +26,9 @@ final class VirtualIp {
         return GLOBAL + instance("VI_1", "eth0", priority, options, addresses);
     }
 
-    /** Returns two routers in a sync group: {@link #ADDRESS} on eth0 and {@link #SECOND} on eth1. */
+    /**
+     * Returns two routers in a sync group: {@link #ADDRESS} on eth0 and {@link #SECOND} on eth1.
+     */
     static String group(int priority, String options) {
         return GLOBAL
                 + "vrrp_sync_group both {\n group {\n VI_1\n VI_2\n }\n}\n"

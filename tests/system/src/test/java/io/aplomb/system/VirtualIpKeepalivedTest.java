@@ -59,7 +59,10 @@ class VirtualIpKeepalivedTest {
         bothRoles(V6, routerV6(150, options), routerV6(100, options), routerV6(50, options));
     }
 
-    /** First Aplomb has the higher priority and stops; then keepalived has the higher priority and stops. */
+    /**
+     * First Aplomb has the higher priority and stops; then keepalived has the higher priority and
+     * stops.
+     */
     private void bothRoles(String address, String better, String theirs, String worse)
             throws Exception {
         try (Lan lan = new Lan(directory, 3)) {

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Tests the settings that accompany a virtual router, such as routes, scripts and tracked files. */
+/**
+ * Tests the settings that accompany a virtual router, such as routes, scripts and tracked files.
+ */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualIpOptionsTest {

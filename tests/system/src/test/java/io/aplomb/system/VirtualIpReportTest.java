@@ -91,7 +91,10 @@ class VirtualIpReportTest {
         return line.replaceFirst(":.*", "");
     }
 
-    /** Returns the instances section without timestamps and without the paths that keepalived resolves. */
+    /**
+     * Returns the instances section without timestamps and without the paths that keepalived
+     * resolves.
+     */
     private static List<String> topology(List<String> lines) {
         return lines.stream()
                 .dropWhile(line -> !line.contains("VRRP Topology"))

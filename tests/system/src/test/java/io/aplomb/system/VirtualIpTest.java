@@ -42,7 +42,10 @@ class VirtualIpTest {
     private static final String MAC_1 = "02:00:00:00:00:01";
     private static final String MAC_2 = "02:00:00:00:00:02";
 
-    /** Slow enough that a delay on a busy machine is not mistaken for the failure of an undisturbed master. */
+    /**
+     * Slow enough that a delay on a busy machine is not mistaken for the failure of an undisturbed
+     * master.
+     */
     private static final String SLOWER = "version 3\n advert_int 0.5";
 
     private static final String VIRTUAL_MAC = "00:00:5e:00:01:33";
@@ -85,7 +88,10 @@ class VirtualIpTest {
                 .containsOnly(new PacketCapture.Announcement(VIRTUAL_MAC, ADDRESS, VIRTUAL_MAC));
     }
 
-    /** Machine 1 is master and is killed. Machine 3 captures packets and checks which machine responds. */
+    /**
+     * Machine 1 is master and is killed. Machine 3 captures packets and checks which machine
+     * responds.
+     */
     private PacketCapture takeover(String options) throws Exception {
         try (Lan lan = new Lan(directory, 3)) {
             PacketCapture tap = lan.tap(3);
@@ -117,7 +123,10 @@ class VirtualIpTest {
         }
     }
 
-    /** The adverts' source is an address of the parent interface, and only that interface answers for it. */
+    /**
+     * The adverts' source is an address of the parent interface, and only that interface answers
+     * for it.
+     */
     @Test
     void ipv6_virtualMac_isTheSenderOfAll() throws Exception {
         try (Lan lan = new Lan(directory, 3)) {
@@ -140,7 +149,8 @@ class VirtualIpTest {
             assertThat(tap.announcements())
                     .filteredOn(each -> each.address().equals(V6))
                     .isNotEmpty()
-                    .containsOnly(new PacketCapture.Announcement(VIRTUAL_MAC_V6, V6, VIRTUAL_MAC_V6));
+                    .containsOnly(
+                            new PacketCapture.Announcement(VIRTUAL_MAC_V6, V6, VIRTUAL_MAC_V6));
         }
     }
 
@@ -179,12 +189,14 @@ class VirtualIpTest {
         return Objects.requireNonNull(IpAddress.parse(text));
     }
 
-    private static List<PacketCapture.Advert> sentBy(PacketCapture tap, String sender) throws Exception {
+    private static List<PacketCapture.Advert> sentBy(PacketCapture tap, String sender)
+            throws Exception {
         return tap.adverts().stream().filter(each -> each.sender().equals(sender)).toList();
     }
 
     /** Waits for adverts, since the capture lags behind the transmission. */
-    private static void awaitAdverts(Lan lan, PacketCapture tap, String... senders) throws Exception {
+    private static void awaitAdverts(Lan lan, PacketCapture tap, String... senders)
+            throws Exception {
         for (String sender : senders) {
             lan.await("an advert from " + sender, () -> !sentBy(tap, sender).isEmpty());
         }
@@ -192,7 +204,8 @@ class VirtualIpTest {
 
     /** Checks RFC 9568 sections 5.1.1 and 5.1.2, and the receiver's checks (section 7.1). */
     private static void assertAdverts(
-            PacketCapture tap, RouterConfig config, String sender, String sourceMac) throws Exception {
+            PacketCapture tap, RouterConfig config, String sender, String sourceMac)
+            throws Exception {
         boolean v6 = config.v6();
         assertThat(sentBy(tap, sender))
                 .isNotEmpty()
@@ -328,7 +341,8 @@ class VirtualIpTest {
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             Duration waited =
                     Duration.between(
-                            loggedAt(lan, "INITIALIZE -> BACKUP"), loggedAt(lan, "BACKUP -> MASTER"));
+                            loggedAt(lan, "INITIALIZE -> BACKUP"),
+                            loggedAt(lan, "BACKUP -> MASTER"));
             assertThat(waited).isGreaterThan(Duration.ofMillis(2_900));
         }
     }

@@ -21,7 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Tests load balancing in the kernel. Machine 1 sits between the client (machine 2) and the real servers (machines 3 to 5), and is their gateway. The test kernel has no IPVS, so nftables is used. */
+/**
+ * Tests load balancing in the kernel. Machine 1 sits between the client (machine 2) and the real
+ * servers (machines 3 to 5), and is their gateway. The test kernel has no IPVS, so nftables is
+ * used.
+ */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualServerTest {
@@ -335,7 +339,8 @@ class VirtualServerTest {
     /** Sends datagrams, each from its own port, and waits for a response to each. */
     private static List<String> requestUdp(Lan lan, int times) throws Exception {
         List<String> responses = new ArrayList<>();
-        String request = "exec 3<>/dev/udp/%s/%d; echo x >&3; head -c 1 <&3".formatted(SERVICE, PORT);
+        String request =
+                "exec 3<>/dev/udp/%s/%d; echo x >&3; head -c 1 <&3".formatted(SERVICE, PORT);
         for (int i = 0; i < times; i++) {
             responses.add(lan.output(CLIENT, "timeout", "5", "bash", "-c", request).strip());
         }

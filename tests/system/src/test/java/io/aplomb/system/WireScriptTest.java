@@ -18,7 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Runs the scripts in {@code src/test/vtc} with varnishtest. It starts the program in HAPROXY_PROGRAM exactly as it starts HAProxy, so a passing script shows that Aplomb is a drop-in replacement. Each script also runs against HAProxy, which validates the script. */
+/**
+ * Runs the scripts in {@code src/test/vtc} with varnishtest. It starts the program in
+ * HAPROXY_PROGRAM exactly as it starts HAProxy, so a passing script shows that Aplomb is a drop-in
+ * replacement. Each script also runs against HAProxy, which validates the script.
+ */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class WireScriptTest {

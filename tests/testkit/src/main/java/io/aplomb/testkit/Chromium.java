@@ -29,7 +29,10 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
-/** A headless browser for testing web pages. Like users, tests locate buttons, links and fields by their visible text. Not thread-safe. */
+/**
+ * A headless browser for testing web pages. Like users, tests locate buttons, links and fields by
+ * their visible text. Not thread-safe.
+ */
 public final class Chromium implements AutoCloseable {
 
     /** Generous for busy machines; a page that is ready causes no wait. */
@@ -60,7 +63,10 @@ public final class Chromium implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** Starts a browser with English as its language. Skips the test if none is installed. @param directory an empty directory for the browser's profile */
+    /**
+     * Starts a browser with English as its language. Skips the test if none is installed. @param
+     * directory an empty directory for the browser's profile
+     */
     public static Chromium start(Path directory) {
         Path browser = RequiredTool.path("chromium");
         Path program = RequiredTool.path("chromedriver");
@@ -132,7 +138,12 @@ public final class Chromium implements AutoCloseable {
                     .until(_ -> condition.get());
         } catch (TimeoutException late) {
             throw new AssertionError(
-                    "not seen: " + description + "; the page says:\n" + text("body") + "\n" + problems(),
+                    "not seen: "
+                            + description
+                            + "; the page says:\n"
+                            + text("body")
+                            + "\n"
+                            + problems(),
                     late);
         }
     }
@@ -180,7 +191,10 @@ public final class Chromium implements AutoCloseable {
         driver.switchTo().activeElement().sendKeys(key);
     }
 
-    /** Runs an asynchronous script and returns its result. @param script the body of an async function */
+    /**
+     * Runs an asynchronous script and returns its result. @param script the body of an async
+     * function
+     */
     public Object run(String script) {
         Object result =
                 driver.executeAsyncScript(
@@ -202,7 +216,10 @@ public final class Chromium implements AutoCloseable {
         Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
     }
 
-    /** Returns the browser's warnings and errors since the last call, except for network changes on the host. */
+    /**
+     * Returns the browser's warnings and errors since the last call, except for network changes on
+     * the host.
+     */
     public List<String> problems() {
         List<String> problems = new ArrayList<>();
         for (LogEntry entry : driver.manage().logs().get(LogType.BROWSER)) {

@@ -6,12 +6,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Kills child processes that outlive a test's program and would write to its directory while it is being deleted. */
+/**
+ * Kills child processes that outlive a test's program and would write to its directory while it is
+ * being deleted.
+ */
 public final class LeftoverProcesses {
 
     private LeftoverProcesses() {}
 
-    /** Kills the processes whose command line contains the test's directory, and waits until they have exited. */
+    /**
+     * Kills the processes whose command line contains the test's directory, and waits until they
+     * have exited.
+     */
     public static void killAll(Path directory) {
         try {
             Polling.await(
@@ -34,7 +40,9 @@ public final class LeftoverProcesses {
                 .toList();
     }
 
-    /** Returns the command line. It is empty for a zombie, which may never be reaped in a container. */
+    /**
+     * Returns the command line. It is empty for a zombie, which may never be reaped in a container.
+     */
     private static String commandLine(ProcessHandle process) {
         try {
             Path file = Path.of("/proc", Long.toString(process.pid()), "cmdline");

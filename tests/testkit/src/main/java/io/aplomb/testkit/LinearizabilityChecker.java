@@ -11,12 +11,29 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Records clients' operations on registers and checks that they are linearizable: that each can be assigned an instant between its call and its response such that all responses are correct (Herlihy and Wing, "Linearizability: A Correctness Condition for Concurrent Objects"). Registers are independent, so each is checked separately (their Theorem 1). <p>The search is Wing and Gong's ("Testing and Verifying Concurrent Objects"), which tries each operation that could come next, with Lowe's memoization of dead ends ("Testing for Linearizability"), keyed by the set of linearized operations and the resulting value. An operation with an unknown outcome may have taken effect at any time after its call, or never. One that certainly had no effect must not be recorded. <p>Recording is thread-safe. Times come from one counter, which is read before the call and after the response. */
+/**
+ * Records clients' operations on registers and checks that they are linearizable: that each can be
+ * assigned an instant between its call and its response such that all responses are correct
+ * (Herlihy and Wing, "Linearizability: A Correctness Condition for Concurrent Objects"). Registers
+ * are independent, so each is checked separately (their Theorem 1).
+ *
+ * <p>The search is Wing and Gong's ("Testing and Verifying Concurrent Objects"), which tries each
+ * operation that could come next, with Lowe's memoization of dead ends ("Testing for
+ * Linearizability"), keyed by the set of linearized operations and the resulting value. An
+ * operation with an unknown outcome may have taken effect at any time after its call, or never. One
+ * that certainly had no effect must not be recorded.
+ *
+ * <p>Recording is thread-safe. Times come from one counter, which is read before the call and after
+ * the response.
+ */
 public final class LinearizabilityChecker {
     /** An operation with its response. Its string form appears in failure messages. */
     @FunctionalInterface
     public interface Operation {
-        /** Returns the register's value afterwards; empty if the response is impossible for the given value. */
+        /**
+         * Returns the register's value afterwards; empty if the response is impossible for the
+         * given value.
+         */
         Optional<String> after(String before);
 
         /** A read that returned the value. */
@@ -56,7 +73,9 @@ public final class LinearizabilityChecker {
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** @param answered {@link #NEVER} if the outcome is unknown */
+    /**
+     * @param answered {@link #NEVER} if the outcome is unknown
+     */
     private record Event(
             String register, Operation operation, long called, long answered, String client) {}
 
@@ -88,7 +107,10 @@ public final class LinearizabilityChecker {
         return events.stream().filter(event -> event.answered() == NEVER).count();
     }
 
-    /** Describes a violation; empty if the history is linearizable. All registers start with {@code initial}. */
+    /**
+     * Describes a violation; empty if the history is linearizable. All registers start with {@code
+     * initial}.
+     */
     public Optional<String> violation(String initial) {
         TreeMap<String, List<Event>> byRegister = new TreeMap<>();
         for (Event event : events) {
@@ -155,7 +177,10 @@ public final class LinearizabilityChecker {
             return true;
         }
 
-        /** Returns the first operation from the given index that can come next and leads to an unvisited state, or -1. */
+        /**
+         * Returns the first operation from the given index that can come next and leads to an
+         * unvisited state, or -1.
+         */
         private int next(int from, String value) {
             long bound = firstAnswer();
             for (int i = done.nextClearBit(0); i < events.size(); i = done.nextClearBit(i + 1)) {

@@ -22,14 +22,18 @@ public final class Polling {
         boolean holds() throws Exception;
     }
 
-    /** Polls until the condition holds. @param explanation supplies diagnostics; called only on timeout @throws AssertionError with the explanation, after two minutes */
+    /**
+     * Polls until the condition holds. @param explanation supplies diagnostics; called only on
+     * timeout @throws AssertionError with the explanation, after two minutes
+     */
     public static void await(String description, Probe probe, Supplier<String> explanation)
             throws Exception {
         await(description, PAUSE_MS, probe, explanation);
     }
 
     /** Like {@link #await(String, Probe, Supplier)}, with a custom polling interval. */
-    public static void await(String description, int pauseMs, Probe probe, Supplier<String> explanation)
+    public static void await(
+            String description, int pauseMs, Probe probe, Supplier<String> explanation)
             throws Exception {
         long deadlineNs = System.nanoTime() + LIMIT.toNanos();
         while (!probe.holds()) {
@@ -40,7 +44,9 @@ public final class Polling {
         }
     }
 
-    /** Sleeps to let an activity continue for a while. Use {@code await} to wait for a condition. */
+    /**
+     * Sleeps to let an activity continue for a while. Use {@code await} to wait for a condition.
+     */
     public static void pause(long milliseconds) throws InterruptedException {
         // The latch is never counted down.
         boolean _ = new CountDownLatch(1).await(milliseconds, MILLISECONDS);

@@ -6,7 +6,11 @@ import java.net.Socket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Allocates TCP ports for programs that a test starts later. A port that the kernel assigned and that was then released could be reassigned in the meantime, so these ports lie below the ephemeral range (ip_local_port_range, ip(7)) and are handed out in sequence. Thread-safe. */
+/**
+ * Allocates TCP ports for programs that a test starts later. A port that the kernel assigned and
+ * that was then released could be reassigned in the meantime, so these ports lie below the
+ * ephemeral range (ip_local_port_range, ip(7)) and are handed out in sequence. Thread-safe.
+ */
 public final class Ports {
     private static final int FIRST = 20_000;
     private static final int COUNT = 12_000;

@@ -4,20 +4,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
-import org.opentest4j.TestAbortedException;
 
-/** Locates external programs that tests need, such as {@code haproxy} and {@code varnishtest}. <p>A missing program skips the test on a developer's machine. In CI ({@code CI=true}), where {@code .ci/setup} installs them all, it fails the test, so that no check is skipped silently. */
+/**
+ * Locates external programs that tests need, such as {@code haproxy} and {@code varnishtest}.
+ *
+ * <p>A missing program skips the test on a developer's machine. In CI ({@code CI=true}), where
+ * {@code .ci/setup} installs them all, it fails the test, so that no check is skipped silently.
+ */
 public final class RequiredTool {
     private RequiredTool() {}
 
-    /** Returns the path of a program on PATH or in the system directories. @throws TestAbortedException if it is missing, which JUnit reports as skipped @throws AssertionError if it is missing in CI */
+    /**
+     * Returns the path of a program on PATH or in the system directories. @throws
+     * TestAbortedException if it is missing, which JUnit reports as skipped @throws AssertionError
+     * if it is missing in CI
+     */
     public static Path path(String program) {
         return path(program, System.getenv());
     }
 
     static Path path(String program, Map<String, String> environment) {
         // Servers are in sbin, which is often not on an ordinary user's PATH.
-        String directories = environment.getOrDefault("PATH", "") + ":/usr/local/sbin:/usr/sbin:/sbin";
+        String directories =
+                environment.getOrDefault("PATH", "") + ":/usr/local/sbin:/usr/sbin:/sbin";
         for (String directory : directories.split(":")) {
             Path file = Path.of(directory, program);
             if (!directory.isEmpty() && Files.isRegularFile(file) && Files.isExecutable(file)) {
@@ -28,7 +37,10 @@ public final class RequiredTool {
                 program + " is not installed; .ci/setup installs what the tests use", environment);
     }
 
-    /** Returns a program that another module's build produces. @throws TestAbortedException if it is missing, which JUnit reports as skipped @throws AssertionError if it is missing in CI */
+    /**
+     * Returns a program that another module's build produces. @throws TestAbortedException if it is
+     * missing, which JUnit reports as skipped @throws AssertionError if it is missing in CI
+     */
     public static Path built(Path program) {
         return Files.isExecutable(program)
                 ? program

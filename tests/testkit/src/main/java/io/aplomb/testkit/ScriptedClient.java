@@ -14,7 +14,10 @@ public final class ScriptedClient {
 
     private ScriptedClient() {}
 
-    /** Connects. If the peer accepts and resets the connection before connect returns, the result is a connection at end of stream. */
+    /**
+     * Connects. If the peer accepts and resets the connection before connect returns, the result is
+     * a connection at end of stream.
+     */
     public static Wire connect(SocketAddress address) {
         return connect(new Socket(), address);
     }

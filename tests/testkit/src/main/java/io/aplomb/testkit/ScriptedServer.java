@@ -12,7 +12,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** A test server on 127.0.0.1. Either the test accepts and drives each connection itself ({@link #accept}), or a script runs for each one ({@link #running}). */
+/**
+ * A test server on 127.0.0.1. Either the test accepts and drives each connection itself ({@link
+ * #accept}), or a script runs for each one ({@link #running}).
+ */
 public final class ScriptedServer implements Closeable {
 
     private static final int BACKLOG = 128;

@@ -11,7 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.OptionalInt;
 
-/** One end of a TCP connection that a test drives step by step, sending and expecting bytes. Strings are ISO 8859-1. Reads time out after {@value #TIMEOUT_MS} ms, and any deviation from the script throws {@link AssertionError}. Not thread-safe. */
+/**
+ * One end of a TCP connection that a test drives step by step, sending and expecting bytes. Strings
+ * are ISO 8859-1. Reads time out after {@value #TIMEOUT_MS} ms, and any deviation from the script
+ * throws {@link AssertionError}. Not thread-safe.
+ */
 public final class Wire implements Closeable {
 
     /** Generous even for a busy machine; only failures take this long. */

@@ -1,4 +1,6 @@
-/** Shared test support: virtual clock, seeded forAll, scripted clients and servers. Never shipped. */
+/**
+ * Shared test support: virtual clock, seeded forAll, scripted clients and servers. Never shipped.
+ */
 @NullMarked
 package io.aplomb.testkit;
 

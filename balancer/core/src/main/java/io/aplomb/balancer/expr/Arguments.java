@@ -10,7 +10,10 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Arguments of one use of a fetch or converter, validated against its parameters. Reading an argument as the wrong type throws {@link IllegalStateException}. */
+/**
+ * Arguments of one use of a fetch or converter, validated against its parameters. Reading an
+ * argument as the wrong type throws {@link IllegalStateException}.
+ */
 public final class Arguments {
 
     private final List<@Nullable Object> values;
@@ -34,7 +37,9 @@ public final class Arguments {
         return index < values.size() && values.get(index) != null;
     }
 
-    /** Returns a string argument, which may also be a reference, a regular expression or a map path. */
+    /**
+     * Returns a string argument, which may also be a reference, a regular expression or a map path.
+     */
     public String text(int index) {
         return as(String.class, index);
     }

@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface CompiledConverter {
 
-    /** Returns the converted sample, or null on failure, in which case the whole expression yields no sample. @param value the input, already cast to the converter's input type */
+    /**
+     * Returns the converted sample, or null on failure, in which case the whole expression yields
+     * no sample. @param value the input, already cast to the converter's input type
+     */
     @Nullable Value convert(SampleContext context, Value value);
 }

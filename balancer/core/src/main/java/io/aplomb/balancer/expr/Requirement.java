@@ -1,6 +1,9 @@
 package io.aplomb.balancer.expr;
 
-/** Kind of data that a fetch reads, which determines where the fetch may be used (see the headings of manual section 7.3). */
+/**
+ * Kind of data that a fetch reads, which determines where the fetch may be used (see the headings
+ * of manual section 7.3).
+ */
 public enum Requirement {
     /** The process, its proxies and its clock. Always available. */
     INTERNAL("internal state"),

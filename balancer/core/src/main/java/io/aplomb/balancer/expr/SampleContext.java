@@ -18,7 +18,12 @@ import io.aplomb.http.HttpHead;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/** Data available to an expression: one stream and its environment. The data path provides one instance per stream. If a method returns null, a fetch that needs the value yields no sample. <p>Confined to the stream's event loop. */
+/**
+ * Data available to an expression: one stream and its environment. The data path provides one
+ * instance per stream. If a method returns null, a fetch that needs the value yields no sample.
+ *
+ * <p>Confined to the stream's event loop.
+ */
 public interface SampleContext {
 
     /** Returns the time in microseconds since the epoch. */
@@ -63,7 +68,9 @@ public interface SampleContext {
     /** Returns the buffered part of the response body. */
     @Nullable Payload responseBody();
 
-    /** Returns whether the stream has stopped waiting for input, so that a missing sample is final. */
+    /**
+     * Returns whether the stream has stopped waiting for input, so that a missing sample is final.
+     */
     boolean inputIsFinal();
 
     /** Returns the frontend. */
@@ -84,7 +91,10 @@ public interface SampleContext {
     /** Returns the stick tables and the entries that the stream tracks. */
     StickTables tables();
 
-    /** Returns the configuration name of the response's compression algorithm: empty if the response is not compressed, null if none of the stream's proxies enables compression. */
+    /**
+     * Returns the configuration name of the response's compression algorithm: empty if the response
+     * is not compressed, null if none of the stream's proxies enables compression.
+     */
     @Nullable String compression();
 
     /** Returns the stream's captures. */
@@ -128,7 +138,10 @@ public interface SampleContext {
         return null;
     }
 
-    /** Returns whether the client addresses this proxy as a forward proxy ({@code option http-use-proxy-header}). */
+    /**
+     * Returns whether the client addresses this proxy as a forward proxy ({@code option
+     * http-use-proxy-header}).
+     */
     default boolean isProxyRequest() {
         return false;
     }

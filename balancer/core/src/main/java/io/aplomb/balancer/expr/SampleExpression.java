@@ -91,7 +91,9 @@ public final class SampleExpression {
         return fetchSignature;
     }
 
-    /** Returns the first requirement that is unavailable at the point, or null if all are available. */
+    /**
+     * Returns the first requirement that is unavailable at the point, or null if all are available.
+     */
     public @Nullable Requirement missingAt(UsePoint point) {
         Set<Requirement> missing = EnumSet.noneOf(Requirement.class);
         missing.addAll(requires());
@@ -99,7 +101,10 @@ public final class SampleExpression {
         return missing.isEmpty() ? null : missing.iterator().next();
     }
 
-    /** Returns whether more input could still change or produce the sample, in which case a content rule should keep waiting. Returns false once the input is final. */
+    /**
+     * Returns whether more input could still change or produce the sample, in which case a content
+     * rule should keep waiting. Returns false once the input is final.
+     */
     public boolean mayChange(SampleContext context) {
         if (context.inputIsFinal()) {
             return false;
@@ -113,7 +118,10 @@ public final class SampleExpression {
         return headMissing || (fetch.mayChange(context) && !hasParserResult(context));
     }
 
-    /** Returns whether a message-parsing converter has produced its result. Such a converter yields nothing until it has enough input, and further input does not change the result. */
+    /**
+     * Returns whether a message-parsing converter has produced its result. Such a converter yields
+     * nothing until it has enough input, and further input does not change the result.
+     */
     private boolean hasParserResult(SampleContext context) {
         return steps.stream().anyMatch(step -> PARSERS.contains(step.signature().name()))
                 && evaluate(context) != null;

@@ -1,4 +1,7 @@
-/** HAProxy's expression engine: samples, fetches, converters, pattern matching, ACLs and log-format strings. Performs no I/O. */
+/**
+ * HAProxy's expression engine: samples, fetches, converters, pattern matching, ACLs and log-format
+ * strings. Performs no I/O.
+ */
 @NullMarked
 package io.aplomb.balancer.expr;
 

@@ -1,4 +1,7 @@
-/** HAProxy's configuration language: parses text into a syntax tree and checks it against the keyword table. */
+/**
+ * HAProxy's configuration language: parses text into a syntax tree and checks it against the
+ * keyword table.
+ */
 @NullMarked
 package io.aplomb.balancer.haproxy;
 

@@ -2,7 +2,10 @@ package io.aplomb.balancer.model;
 
 import io.aplomb.balancer.expr.SampleExpression;
 
-/** A {@code balance} algorithm with its arguments (manual 4.2 "balance"). The last five come from IPVS. */
+/**
+ * A {@code balance} algorithm with its arguments (manual 4.2 "balance"). The last five come from
+ * IPVS.
+ */
 public sealed interface Balance {
 
     record RoundRobin() implements Balance {}
@@ -17,7 +20,10 @@ public sealed interface Balance {
     /** {@code least-time}: selects by measured response time and requests in progress. */
     record LeastTime() implements Balance {}
 
-    /** {@code load-header(NAME)}: selects by the load percentage that servers report in their responses. */
+    /**
+     * {@code load-header(NAME)}: selects by the load percentage that servers report in their
+     * responses.
+     */
     record LoadHeader(String name) implements Balance {}
 
     record First() implements Balance {}
@@ -27,11 +33,17 @@ public sealed interface Balance {
     /** {@code ip-hash}: nginx's mapping of a client's network to a server. */
     record AddressHash() implements Balance {}
 
-    /** {@code uri}: hashes the request URI. @param lengthLimit the number of bytes to hash, 0 for all @param depthLimit the number of directories to hash, 0 for all */
+    /**
+     * {@code uri}: hashes the request URI. @param lengthLimit the number of bytes to hash, 0 for
+     * all @param depthLimit the number of directories to hash, 0 for all
+     */
     record Uri(boolean whole, boolean pathOnly, int lengthLimit, int depthLimit)
             implements Balance {}
 
-    /** {@code url_param}: hashes a query parameter. @param checkPost whether to search a POST body if the URI lacks the parameter */
+    /**
+     * {@code url_param}: hashes a query parameter. @param checkPost whether to search a POST body
+     * if the URI lacks the parameter
+     */
     record UrlParameter(String name, boolean checkPost) implements Balance {}
 
     record Header(String name, boolean domainOnly) implements Balance {}

@@ -3,7 +3,12 @@ package io.aplomb.balancer.model;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Response compression settings of a proxy ({@code compression}, manual 4.2). @param algorithms the allowed algorithms in order of preference; empty if the stream's other proxy specifies them @param types the Content-Type prefixes to compress; empty for all types @param offload whether servers are prevented from compressing */
+/**
+ * Response compression settings of a proxy ({@code compression}, manual 4.2). @param algorithms the
+ * allowed algorithms in order of preference; empty if the stream's other proxy specifies
+ * them @param types the Content-Type prefixes to compress; empty for all types @param offload
+ * whether servers are prevented from compressing
+ */
 public record Compression(List<Algorithm> algorithms, List<String> types, boolean offload) {
 
     public Compression {
@@ -41,14 +46,23 @@ public record Compression(List<Algorithm> algorithms, List<String> types, boolea
         }
     }
 
-    /** Process-wide limits on compression. @param inputBytesPerSecond {@code maxcomprate}, above which new responses are not compressed; 0 for no limit @param cpuPercent {@code maxcompcpuusage}: the highest event loop load at which to compress @param level {@code tune.comp.maxlevel}: from 0 (none) to 9 (smallest output) @param zlib null if not configured */
+    /**
+     * Process-wide limits on compression. @param inputBytesPerSecond {@code maxcomprate}, above
+     * which new responses are not compressed; 0 for no limit @param cpuPercent {@code
+     * maxcompcpuusage}: the highest event loop load at which to compress @param level {@code
+     * tune.comp.maxlevel}: from 0 (none) to 9 (smallest output) @param zlib null if not configured
+     */
     public record Limits(long inputBytesPerSecond, int cpuPercent, int level, @Nullable Zlib zlib) {
 
         /** The defaults of HAProxy 2.6. */
         public static final Limits DEFAULT = new Limits(0, 100, 1, null);
     }
 
-    /** Memory settings of zlib compressors. @param windowBits {@code tune.zlib.windowsize} @param memoryLevel {@code tune.zlib.memlevel} @param maxBytes {@code maxzlibmem}, the total for all compressors; 0 for no limit */
+    /**
+     * Memory settings of zlib compressors. @param windowBits {@code tune.zlib.windowsize} @param
+     * memoryLevel {@code tune.zlib.memlevel} @param maxBytes {@code maxzlibmem}, the total for all
+     * compressors; 0 for no limit
+     */
     public record Zlib(int windowBits, int memoryLevel, long maxBytes) {
 
         public static final Zlib DEFAULT = new Zlib(15, 8, 0);
@@ -60,7 +74,10 @@ public record Compression(List<Algorithm> algorithms, List<String> types, boolea
             return windowBits != DEFAULT.windowBits || memoryLevel != DEFAULT.memoryLevel;
         }
 
-        /** Returns how many compressors fit in the limit, by the formula in zlib's zconf.h, or 0 for no limit. */
+        /**
+         * Returns how many compressors fit in the limit, by the formula in zlib's zconf.h, or 0 for
+         * no limit.
+         */
         public int maxCompressors() {
             long eachBytes = (4L << windowBits) + (512L << memoryLevel) + STATE_BYTES;
             return (int) Math.min(Integer.MAX_VALUE, maxBytes / eachBytes);

@@ -3,7 +3,12 @@ package io.aplomb.balancer.model;
 import io.aplomb.balancer.expr.SampleExpression;
 import org.jspecify.annotations.Nullable;
 
-/** Options for connections to a {@link Server}. @param source null to let the system choose @param fastOpen {@code tfo} @param smartConnect {@code option tcp-smart-connect} @param namespace a network namespace, or null for that of the process @param socks4 the SOCKS4 proxy to connect through, or null */
+/**
+ * Options for connections to a {@link Server}. @param source null to let the system choose @param
+ * fastOpen {@code tfo} @param smartConnect {@code option tcp-smart-connect} @param namespace a
+ * network namespace, or null for that of the process @param socks4 the SOCKS4 proxy to connect
+ * through, or null
+ */
 public record ConnectOptions(
         SocketOptions socket,
         @Nullable Source source,
@@ -16,7 +21,10 @@ public record ConnectOptions(
     public static final ConnectOptions NONE =
             new ConnectOptions(SocketOptions.NONE, null, false, false, null, null, false);
 
-    /** Returns only the routing options, for a health or agent check, which must find out whether the server accepts the connection. */
+    /**
+     * Returns only the routing options, for a health or agent check, which must find out whether
+     * the server accepts the connection.
+     */
     public ConnectOptions forProbe(boolean viaSocks4) {
         return new ConnectOptions(
                 SocketOptions.NONE,
@@ -28,7 +36,11 @@ public record ConnectOptions(
                 viaSocks4);
     }
 
-    /** Source address of connections (manual 4.2 and 5.2, "source"). @param address the address with the first port of the range, or port 0 for any @param lastPort the last port of the range @param foreign {@code usesrc}, or null */
+    /**
+     * Source address of connections (manual 4.2 and 5.2, "source"). @param address the address with
+     * the first port of the range, or port 0 for any @param lastPort the last port of the
+     * range @param foreign {@code usesrc}, or null
+     */
     public record Source(
             EndpointSpec.Inet address,
             int lastPort,

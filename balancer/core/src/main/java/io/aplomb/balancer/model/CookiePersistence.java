@@ -3,7 +3,11 @@ package io.aplomb.balancer.model;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code cookie} line of a backend (manual 4.2 "cookie"). @param maxIdleMs 0 for no limit @param maxLifeMs 0 for no limit @param dynamicKey the secret for {@code dynamic} cookies, or null */
+/**
+ * The {@code cookie} line of a backend (manual 4.2 "cookie"). @param maxIdleMs 0 for no
+ * limit @param maxLifeMs 0 for no limit @param dynamicKey the secret for {@code dynamic} cookies,
+ * or null
+ */
 public record CookiePersistence(
         String name,
         Mode mode,
@@ -46,7 +50,9 @@ public record CookiePersistence(
 
     /** Way in which the cookie is set. */
     public enum Mode {
-        /** The application sets it to the servers' configured values, and the proxy only reads it. */
+        /**
+         * The application sets it to the servers' configured values, and the proxy only reads it.
+         */
         PASSIVE,
         /** The proxy inserts its own cookie. */
         INSERT,

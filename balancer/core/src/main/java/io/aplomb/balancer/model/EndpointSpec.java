@@ -9,7 +9,10 @@ public sealed interface EndpointSpec {
     /** Returns the address in configuration syntax, as also shown in logs and statistics. */
     String text();
 
-    /** An IP address and port. @param address null for the wildcard address ({@code *:80} or {@code :80}) @param port 0 if unspecified */
+    /**
+     * An IP address and port. @param address null for the wildcard address ({@code *:80} or {@code
+     * :80}) @param port 0 if unspecified
+     */
     record Inet(@Nullable IpAddress address, int port) implements EndpointSpec {
         @Override
         public String text() {

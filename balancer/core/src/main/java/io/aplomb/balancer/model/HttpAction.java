@@ -7,7 +7,10 @@ import io.aplomb.balancer.expr.pattern.PatternSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Action of an {@code http-request}, {@code http-response} or {@code http-after-response} rule. The configuration compiler checks that the action is allowed in its rule set. */
+/**
+ * Action of an {@code http-request}, {@code http-response} or {@code http-after-response} rule. The
+ * configuration compiler checks that the action is allowed in its rule set.
+ */
 public sealed interface HttpAction {
 
     record Allow() implements HttpAction {}
@@ -27,7 +30,10 @@ public sealed interface HttpAction {
 
     record Return(Reply reply) implements HttpAction {}
 
-    /** Responds with a redirect. @param code 301, 302, 303, 307 or 308 @param cookie the {@code set-cookie} or {@code clear-cookie} argument as a Set-Cookie value */
+    /**
+     * Responds with a redirect. @param code 301, 302, 303, 307 or 308 @param cookie the {@code
+     * set-cookie} or {@code clear-cookie} argument as a Set-Cookie value
+     */
     record Redirect(
             Kind kind,
             LogFormat target,
@@ -61,7 +67,10 @@ public sealed interface HttpAction {
         }
     }
 
-    /** Rewrites a whole header value ({@code replace-header}) or each comma-separated element ({@code replace-value}). */
+    /**
+     * Rewrites a whole header value ({@code replace-header}) or each comma-separated element
+     * ({@code replace-value}).
+     */
     record ReplaceHeader(String name, Pattern pattern, LogFormat replacement, boolean eachValue)
             implements HttpAction {}
 
@@ -90,7 +99,10 @@ public sealed interface HttpAction {
 
     record UnsetVariable(String name) implements HttpAction {}
 
-    /** Captures a sample into a slot of the frontend. @param declares whether the rule itself declares the slot ({@code len}), so that no other frontend has it */
+    /**
+     * Captures a sample into a slot of the frontend. @param declares whether the rule itself
+     * declares the slot ({@code len}), so that no other frontend has it
+     */
     record Capture(SampleExpression value, int slot, boolean declares) implements HttpAction {}
 
     /** Sets the log level: 0 (emerg) to 7 (debug), or -1 for silent. */
@@ -118,7 +130,10 @@ public sealed interface HttpAction {
     record SetTag(int counter, @Nullable SampleExpression expression, long value)
             implements HttpAction {}
 
-    /** {@code set-map}, {@code del-map}, {@code add-acl} or {@code del-acl}. @param value the value for {@code set-map}, otherwise null */
+    /**
+     * {@code set-map}, {@code del-map}, {@code add-acl} or {@code del-acl}. @param value the value
+     * for {@code set-map}, otherwise null
+     */
     record ChangePatterns(
             Change change, PatternSet patterns, LogFormat key, @Nullable LogFormat value)
             implements HttpAction {
@@ -159,7 +174,10 @@ public sealed interface HttpAction {
     /** Resolves a host name and waits for the result. */
     record Resolve(NameLookup lookup) implements HttpAction {}
 
-    /** {@code pause}: delays the request. @param expression computes the delay in milliseconds; null for a fixed delay */
+    /**
+     * {@code pause}: delays the request. @param expression computes the delay in milliseconds; null
+     * for a fixed delay
+     */
     record Pause(@Nullable SampleExpression expression, long timeMs) implements HttpAction {}
 
     /** Sends a header in an immediate 103 response. Consecutive rules share one response. */
@@ -170,20 +188,35 @@ public sealed interface HttpAction {
 
     record DisableLayer7Retry() implements HttpAction {}
 
-    /** {@code mirror}: sends a copy of the request to another backend and discards its response. @param maxCopies the maximum number of copies in flight to that backend @param maxBodyBytes requests with a longer body are not copied @param withBody false to copy only the head, whatever the body length */
+    /**
+     * {@code mirror}: sends a copy of the request to another backend and discards its
+     * response. @param maxCopies the maximum number of copies in flight to that backend @param
+     * maxBodyBytes requests with a longer body are not copied @param withBody false to copy only
+     * the head, whatever the body length
+     */
     record Mirror(String backend, int maxCopies, int maxBodyBytes, boolean withBody)
             implements HttpAction {}
 
-    /** {@code cache-use}: serves the request from the named cache if possible, after the remaining rules of the set have run. */
+    /**
+     * {@code cache-use}: serves the request from the named cache if possible, after the remaining
+     * rules of the set have run.
+     */
     record CacheUse(String cache) implements HttpAction {}
 
-    /** {@code cache-store}: stores the response in its current state in the named cache, if it is cacheable. */
+    /**
+     * {@code cache-store}: stores the response in its current state in the named cache, if it is
+     * cacheable.
+     */
     record CacheStore(String cache) implements HttpAction {}
 
     /** {@code set-max-body}: rejects a longer request body with 413; 0 for no limit. */
     record SetMaxBody(long bytes) implements HttpAction {}
 
-    /** {@code set-min-rate}: disconnects a client that sends its body or reads the response more slowly. @param bytesPerSecond 0 for no limit @param graceMs how far the client may fall behind that rate */
+    /**
+     * {@code set-min-rate}: disconnects a client that sends its body or reads the response more
+     * slowly. @param bytesPerSecond 0 for no limit @param graceMs how far the client may fall
+     * behind that rate
+     */
     record SetMinRate(int bytesPerSecond, long graceMs) implements HttpAction {}
 
     /** {@code set-priority-class} or, with {@code offset}, {@code set-priority-offset}. */
@@ -198,6 +231,9 @@ public sealed interface HttpAction {
     /** {@code use-service stub-status}: the page of nginx's {@code stub_status}. */
     record StubStatus() implements HttpAction {}
 
-    /** Action that is accepted but has no effect (wait-for-handshake). It is retained for its position. */
+    /**
+     * Action that is accepted but has no effect (wait-for-handshake). It is retained for its
+     * position.
+     */
     record NoEffect(String keyword) implements HttpAction {}
 }

@@ -8,7 +8,11 @@ public final class KeyFilePaths {
 
     private KeyFilePaths() {}
 
-    /** Returns the candidate paths in search order: {@code site.crt.key} as in HAProxy, {@code site.key}, {@code privkey.pem} next to certbot's {@code fullchain.pem}, and {@code /etc/ssl/private/site.key} for Debian's {@code /etc/ssl/certs/site.crt}. */
+    /**
+     * Returns the candidate paths in search order: {@code site.crt.key} as in HAProxy, {@code
+     * site.key}, {@code privkey.pem} next to certbot's {@code fullchain.pem}, and {@code
+     * /etc/ssl/private/site.key} for Debian's {@code /etc/ssl/certs/site.crt}.
+     */
     public static List<String> of(String certificate) {
         int slash = certificate.lastIndexOf('/') + 1;
         String directory = certificate.substring(0, slash);
@@ -21,7 +25,8 @@ public final class KeyFilePaths {
             paths.add(directory + "privkey.pem");
         }
         if (directory.endsWith("/certs/")) {
-            String privateDirectory = directory.substring(0, directory.length() - "certs/".length()) + "private/";
+            String privateDirectory =
+                    directory.substring(0, directory.length() - "certs/".length()) + "private/";
             paths.add(privateDirectory + name + ".key");
             paths.add(privateDirectory + name + ".pem");
         }

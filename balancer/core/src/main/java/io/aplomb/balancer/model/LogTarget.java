@@ -2,7 +2,12 @@ package io.aplomb.balancer.model;
 
 import org.jspecify.annotations.Nullable;
 
-/** Destination of one {@code log} line (manual 3.1 and 4.2 "log"). @param maxLength the length in bytes at which lines are truncated @param facility the syslog facility, 0..23 @param maxLevel the least severe level that is sent, 0 (emerg) to 7 (debug) @param minLevel the most severe level used; more severe messages are sent with this level */
+/**
+ * Destination of one {@code log} line (manual 3.1 and 4.2 "log"). @param maxLength the length in
+ * bytes at which lines are truncated @param facility the syslog facility, 0..23 @param maxLevel the
+ * least severe level that is sent, 0 (emerg) to 7 (debug) @param minLevel the most severe level
+ * used; more severe messages are sent with this level
+ */
 public record LogTarget(
         Destination destination,
         Format format,
@@ -43,7 +48,10 @@ public record LogTarget(
         return new LogTarget(destination, other, maxLength, facility, maxLevel, minLevel, sampling);
     }
 
-    /** {@code sample RANGES:SIZE}: the one-based positions that are sent out of every {@code size} lines. */
+    /**
+     * {@code sample RANGES:SIZE}: the one-based positions that are sent out of every {@code size}
+     * lines.
+     */
     public record Sampling(java.util.List<Range> ranges, int size) {
         public Sampling {
             ranges = java.util.List.copyOf(ranges);

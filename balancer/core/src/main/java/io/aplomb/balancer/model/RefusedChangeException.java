@@ -1,6 +1,9 @@
 package io.aplomb.balancer.model;
 
-/** Signals a rejected runtime change, which has had no effect. The message is returned to the requester. */
+/**
+ * Signals a rejected runtime change, which has had no effect. The message is returned to the
+ * requester.
+ */
 public final class RefusedChangeException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,9 @@
 package io.aplomb.balancer.model;
 
-/** Condition of {@code retry-on} (manual 4.2 "retry-on"). Status conditions are named {@code RESPONSE_nnn}. */
+/**
+ * Condition of {@code retry-on} (manual 4.2 "retry-on"). Status conditions are named {@code
+ * RESPONSE_nnn}.
+ */
 public enum RetryCondition {
     /**
      * The connection or its TLS handshake failed, or it closed before the request could be sent.

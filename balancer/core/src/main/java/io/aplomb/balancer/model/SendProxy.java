@@ -4,7 +4,10 @@ import io.aplomb.balancer.expr.log.LogFormat;
 import java.util.List;
 import java.util.Set;
 
-/** PROXY protocol header sent at the start of a server connection (manual 5.2). @param details the information that version 2 carries besides addresses @param fields additional version 2 TLVs */
+/**
+ * PROXY protocol header sent at the start of a server connection (manual 5.2). @param details the
+ * information that version 2 carries besides addresses @param fields additional version 2 TLVs
+ */
 public record SendProxy(Version version, Set<Detail> details, List<Field> fields) {
 
     public static final SendProxy NONE = new SendProxy(Version.NONE, Set.of(), List.of());
@@ -21,7 +24,10 @@ public record SendProxy(Version version, Set<Detail> details, List<Field> fields
         V2
     }
 
-    /** Option of {@code proxy-v2-options}. The {@code CERT} and {@code SSL} variants also require SSL. */
+    /**
+     * Option of {@code proxy-v2-options}. The {@code CERT} and {@code SSL} variants also require
+     * SSL.
+     */
     public enum Detail {
         SSL,
         CERT_CN,

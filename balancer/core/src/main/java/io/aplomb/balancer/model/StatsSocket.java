@@ -2,7 +2,11 @@ package io.aplomb.balancer.model;
 
 import io.aplomb.base.net.IpAddress;
 
-/** A {@code stats socket} line: a listener for the runtime API. @param bind the listener, without TLS or PROXY protocol @param exposesListeners {@code expose-fd listeners}: clients may retrieve the listening sockets */
+/**
+ * A {@code stats socket} line: a listener for the runtime API. @param bind the listener, without
+ * TLS or PROXY protocol @param exposesListeners {@code expose-fd listeners}: clients may retrieve
+ * the listening sockets
+ */
 public record StatsSocket(
         Bind bind, Level level, boolean exposesListeners, SeverityOutput severityOutput) {
 
@@ -13,14 +17,19 @@ public record StatsSocket(
         STRING
     }
 
-    /** Privilege level of the socket's clients, in ascending order (HAProxy management.txt, section 9.3). */
+    /**
+     * Privilege level of the socket's clients, in ascending order (HAProxy management.txt, section
+     * 9.3).
+     */
     public enum Level {
         USER,
         OPERATOR,
         ADMIN
     }
 
-    /** Returns the listening address with its family prefix, such as {@code unix@/run/admin.sock}. */
+    /**
+     * Returns the listening address with its family prefix, such as {@code unix@/run/admin.sock}.
+     */
     public String address() {
         EndpointSpec endpoint = bind.endpoint();
         return switch (endpoint) {

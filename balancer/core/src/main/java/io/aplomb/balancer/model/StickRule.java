@@ -4,7 +4,10 @@ import io.aplomb.balancer.expr.SampleExpression;
 import io.aplomb.balancer.expr.acl.Condition;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code stick} line. {@code stick on} becomes a match rule and a store-request rule with the same key. */
+/**
+ * A {@code stick} line. {@code stick on} becomes a match rule and a store-request rule with the
+ * same key.
+ */
 public record StickRule(
         Kind kind, SampleExpression key, String table, @Nullable Condition condition) {
 

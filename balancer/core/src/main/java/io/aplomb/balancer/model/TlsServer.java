@@ -3,7 +3,12 @@ package io.aplomb.balancer.model;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code bind ... ssl} settings. Paths are resolved against {@code crt-base} and {@code ca-base}. @param sources in the order written; the first certificate is the default @param ticketKeys the {@code tls-ticket-keys} file, or null to generate keys @param signer the CA for {@code generate-certificates}, or null */
+/**
+ * {@code bind ... ssl} settings. Paths are resolved against {@code crt-base} and {@code
+ * ca-base}. @param sources in the order written; the first certificate is the default @param
+ * ticketKeys the {@code tls-ticket-keys} file, or null to generate keys @param signer the CA for
+ * {@code generate-certificates}, or null
+ */
 public record TlsServer(
         List<Source> sources,
         ClientVerification clients,
@@ -41,7 +46,12 @@ public record TlsServer(
         REQUIRED
     }
 
-    /** Verification of client certificates. @param caVerifyFile additional trusted authorities, which are not advertised to clients @param ignoredAbove {@code ca-ignore-err}: OpenSSL error codes, or {@link #ALL_ERRORS} @param ignoredAtLeaf {@code crt-ignore-err}, in the same form @param maxDepth {@code verify-depth}: the maximum number of intermediate certificates */
+    /**
+     * Verification of client certificates. @param caVerifyFile additional trusted authorities,
+     * which are not advertised to clients @param ignoredAbove {@code ca-ignore-err}: OpenSSL error
+     * codes, or {@link #ALL_ERRORS} @param ignoredAtLeaf {@code crt-ignore-err}, in the same
+     * form @param maxDepth {@code verify-depth}: the maximum number of intermediate certificates
+     */
     public record ClientVerification(
             Verify verify,
             @Nullable String caFile,
@@ -68,7 +78,10 @@ public record TlsServer(
             ignoredAtLeaf = List.copyOf(ignoredAtLeaf);
         }
 
-        /** Returns whether the handshake continues despite an error. Depth 0 is the client's own certificate. */
+        /**
+         * Returns whether the handshake continues despite an error. Depth 0 is the client's own
+         * certificate.
+         */
         public boolean ignores(int error, int depth) {
             List<Integer> ignored = depth == 0 ? ignoredAtLeaf : ignoredAbove;
             return ignored.contains(error) || ignored.contains(ALL_ERRORS);

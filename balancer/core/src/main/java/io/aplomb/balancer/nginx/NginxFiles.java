@@ -6,6 +6,8 @@ import java.util.List;
 /** File access for an nginx configuration, including the globs of {@code include}. */
 public interface NginxFiles extends FileResolver {
 
-    /** Returns the matching paths, sorted. @param pattern a glob(7) pattern with {@code * ? [...]} */
+    /**
+     * Returns the matching paths, sorted. @param pattern a glob(7) pattern with {@code * ? [...]}
+     */
     List<String> matching(String pattern);
 }

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Tests that parsing any text yields an expression or a diagnostic, and that evaluation never throws. */
+/**
+ * Tests that parsing any text yields an expression or a diagnostic, and that evaluation never
+ * throws.
+ */
 final class ParserRobustnessTest {
 
     private static final int ROUNDS = 20_000;

@@ -16,7 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** Fuzz target for the configuration reader: for any input, it must terminate, throw nothing, and report only positions inside the text. The committed inputs run in every build. To search for new ones, set the environment variable {@code JAZZER_FUZZ=1} and run this class alone. */
+/**
+ * Fuzz target for the configuration reader: for any input, it must terminate, throw nothing, and
+ * report only positions inside the text. The committed inputs run in every build. To search for new
+ * ones, set the environment variable {@code JAZZER_FUZZ=1} and run this class alone.
+ */
 class ConfigFuzzTest {
 
     @FuzzTest(maxDuration = "60s")

@@ -17,7 +17,10 @@ public final class Golden {
 
     private Golden() {}
 
-    /** Returns the lines of a resource next to this class, without comments and with one char per byte. */
+    /**
+     * Returns the lines of a resource next to this class, without comments and with one char per
+     * byte.
+     */
     public static List<String> lines(String name) {
         try (InputStream in = Golden.class.getResourceAsStream(name)) {
             byte[] bytes = Objects.requireNonNull(in, name).readAllBytes();

@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares the diagnostics of small configurations with golden files. After an intended change, run with the environment variable {@code APLOMB_GOLDEN_RECORD=true} and review the diff. */
+/**
+ * Compares the diagnostics of small configurations with golden files. After an intended change, run
+ * with the environment variable {@code APLOMB_GOLDEN_RECORD=true} and review the diff.
+ */
 final class GoldenConfigurationTest {
 
     static Stream<Path> configurations() throws IOException {

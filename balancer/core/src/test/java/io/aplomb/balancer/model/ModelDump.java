@@ -13,7 +13,10 @@ import io.aplomb.testkit.RecordDump;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Renders a model as indented lines, one per record component. It omits components that are null, empty, false or 0, so that the output shows what a configuration sets. */
+/**
+ * Renders a model as indented lines, one per record component. It omits components that are null,
+ * empty, false or 0, so that the output shows what a configuration sets.
+ */
 public final class ModelDump {
 
     private ModelDump() {}

@@ -4,7 +4,10 @@ import io.aplomb.base.Bytes;
 import java.util.List;
 import java.util.Map;
 
-/** In-memory files for tests. A pattern matches every path that starts with its text before the asterisk. */
+/**
+ * In-memory files for tests. A pattern matches every path that starts with its text before the
+ * asterisk.
+ */
 public record MemoryFiles(Map<String, String> texts) implements NginxFiles {
 
     public MemoryFiles {

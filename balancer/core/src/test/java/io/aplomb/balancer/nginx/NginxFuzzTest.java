@@ -13,7 +13,11 @@ import io.aplomb.base.SourcePosition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Fuzz target for the nginx loader: for any input, it must terminate, throw nothing, and report only positions that have a line. The committed inputs run in every build. To search for new ones, set the environment variable {@code JAZZER_FUZZ=1} and run this class alone. */
+/**
+ * Fuzz target for the nginx loader: for any input, it must terminate, throw nothing, and report
+ * only positions that have a line. The committed inputs run in every build. To search for new ones,
+ * set the environment variable {@code JAZZER_FUZZ=1} and run this class alone.
+ */
 class NginxFuzzTest {
 
     /** Resolver that returns the same bytes for every path, so that includes are recursive. */

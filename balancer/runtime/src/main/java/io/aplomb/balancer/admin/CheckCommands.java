@@ -37,7 +37,8 @@ final class CheckCommands {
     }
 
     String disableAgent(List<String> arguments) {
-        return ServerLookup.with(context, arguments, server -> apply(ServerAction.AGENT_DISABLE, server));
+        return ServerLookup.with(
+                context, arguments, server -> apply(ServerAction.AGENT_DISABLE, server));
     }
 
     String enableHealth(List<String> arguments) {
@@ -52,7 +53,8 @@ final class CheckCommands {
     }
 
     String disableHealth(List<String> arguments) {
-        return ServerLookup.with(context, arguments, server -> apply(ServerAction.CHECK_DISABLE, server));
+        return ServerLookup.with(
+                context, arguments, server -> apply(ServerAction.CHECK_DISABLE, server));
     }
 
     private String apply(ServerAction action, ServerRuntime server) {
@@ -101,7 +103,9 @@ final class CheckCommands {
         return "";
     }
 
-    /** Handles {@code agent-addr}, {@code agent-port}, {@code check-addr} and {@code check-port}. */
+    /**
+     * Handles {@code agent-addr}, {@code agent-port}, {@code check-addr} and {@code check-port}.
+     */
     private static String changeTarget(String setting, ServerRuntime server, List<String> values)
             throws RefusedChangeException {
         boolean agent = setting.startsWith("agent");
@@ -115,7 +119,9 @@ final class CheckCommands {
         }
         CheckTarget previous = agent ? server.agentTarget().location() : server.checkTarget();
         CheckTarget next =
-                portOnly ? previous.withPort(port(values.getFirst())) : parseTarget(previous, values);
+                portOnly
+                        ? previous.withPort(port(values.getFirst()))
+                        : parseTarget(previous, values);
         if (agent) {
             server.changeAgentTarget(server.agentTarget().at(next));
         } else if (next.port() == 0 && previous.port() != 0 && server.usesClientPort()) {
@@ -137,7 +143,10 @@ final class CheckCommands {
         return token(values, 1).equals("port") ? moved.withPort(port(token(values, 2))) : moved;
     }
 
-    /** Parses an address or resolves a host name, blocking during the lookup. Returns null if the name is unknown. */
+    /**
+     * Parses an address or resolves a host name, blocking during the lookup. Returns null if the
+     * name is unknown.
+     */
     private static @Nullable IpAddress resolved(String text) {
         IpAddress ip = IpAddress.parse(text);
         if (ip != null) {

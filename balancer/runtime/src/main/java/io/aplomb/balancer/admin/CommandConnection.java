@@ -26,15 +26,28 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handler for one connection to a {@code stats socket}, which runs command lines one at a time. As in HAProxy, outside prompt mode the connection closes after the lines that arrived together with the first. <p>Confined to its event loop. Commands may wait for event loops, so each runs on its own thread; reading is suspended meanwhile. */
+/**
+ * Handler for one connection to a {@code stats socket}, which runs command lines one at a time. As
+ * in HAProxy, outside prompt mode the connection closes after the lines that arrived together with
+ * the first.
+ *
+ * <p>Confined to its event loop. Commands may wait for event loops, so each runs on its own thread;
+ * reading is suspended meanwhile.
+ */
 final class CommandConnection extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(CommandConnection.class);
 
-    /** Limit on buffered input. When a client shuts down its output, everything in the kernel buffer arrives at once. */
+    /**
+     * Limit on buffered input. When a client shuts down its output, everything in the kernel buffer
+     * arrives at once.
+     */
     private static final int MAX_INPUT_BYTES = 16 << 20;
 
-    /** Number of tokens logged for a failed command. No command name is longer, and the arguments may contain a key. */
+    /**
+     * Number of tokens logged for a failed command. No command name is longer, and the arguments
+     * may contain a key.
+     */
     private static final int LOGGED_TOKENS = 3;
 
     /** Size of each write. Writing in slices distinguishes a slow reader from a stalled one. */
@@ -53,7 +66,9 @@ final class CommandConnection extends ChannelInboundHandlerAdapter {
     private boolean busy;
     private boolean inputEnded;
 
-    /** Number of lines of the current command that have been answered with a continuation prompt. */
+    /**
+     * Number of lines of the current command that have been answered with a continuation prompt.
+     */
     private long promptedLines;
 
     /** Whether input has arrived since event streaming started. */
@@ -62,7 +77,11 @@ final class CommandConnection extends ChannelInboundHandlerAdapter {
     private @Nullable IdleDeadline idleDeadline;
     private @Nullable Caller caller;
 
-    /** Creates the handler. @param commands holds the registry of connected clients @param socket the socket number, as shown in client addresses @param onClose called once when the connection has closed */
+    /**
+     * Creates the handler. @param commands holds the registry of connected clients @param socket
+     * the socket number, as shown in client addresses @param onClose called once when the
+     * connection has closed
+     */
     CommandConnection(
             RuntimeCommands commands,
             CommandInterpreter interpreter,
@@ -191,7 +210,10 @@ final class CommandConnection extends ChannelInboundHandlerAdapter {
         promptedLines = whole == null ? lines : 0;
     }
 
-    /** Removes and returns the next line, or null if it is incomplete. At the end of input, no line terminator is required. */
+    /**
+     * Removes and returns the next line, or null if it is incomplete. At the end of input, no line
+     * terminator is required.
+     */
     private @Nullable String takeLine() {
         int length = input.bytesBefore((byte) '\n');
         if (length >= 0) {
@@ -210,7 +232,10 @@ final class CommandConnection extends ChannelInboundHandlerAdapter {
         return rest;
     }
 
-    /** Removes and returns a line with its payload, which ends at an empty line or at the end of input. */
+    /**
+     * Removes and returns a line with its payload, which ends at an empty line or at the end of
+     * input.
+     */
     private @Nullable String takePayload() {
         int found = ByteBufUtil.indexOf(Unpooled.wrappedBuffer(new byte[] {'\n', '\n'}), input);
         int end = found < 0 ? -1 : found - input.readerIndex();
@@ -243,7 +268,10 @@ final class CommandConnection extends ChannelInboundHandlerAdapter {
                                 });
     }
 
-    /** Transfers the listening sockets and closes the connection. As in HAProxy, an unauthorized client gets no response. */
+    /**
+     * Transfers the listening sockets and closes the connection. As in HAProxy, an unauthorized
+     * client gets no response.
+     */
     private void passListeners(ChannelHandlerContext ctx) {
         try {
             if (interpreter.passesListeners(session)

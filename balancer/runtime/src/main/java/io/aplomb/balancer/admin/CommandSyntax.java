@@ -3,7 +3,10 @@ package io.aplomb.balancer.admin;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tokenizer for runtime API command lines. A backslash escapes the next character (management guide 9.3); scripts rely on this to pass untrusted values. */
+/**
+ * Tokenizer for runtime API command lines. A backslash escapes the next character (management guide
+ * 9.3); scripts rely on this to pass untrusted values.
+ */
 final class CommandSyntax {
     private CommandSyntax() {}
 

@@ -5,7 +5,10 @@ import io.aplomb.balancer.transport.Loop;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Implementation of {@code show tasks} and the non-fatal {@code debug dev} commands. The commands may block. */
+/**
+ * Implementation of {@code show tasks} and the non-fatal {@code debug dev} commands. The commands
+ * may block.
+ */
 record DebugCommands(DebugContext context) {
     /** Long enough to test a process supervisor, yet a mistyped delay ends on its own. */
     private static final long MAX_MS = 60_000;
@@ -13,7 +16,10 @@ record DebugCommands(DebugContext context) {
     /** Limits the response size, since a response is held entirely in memory. */
     private static final long MAX_BYTES = 16 << 20;
 
-    /** Lists the tasks queued on each event loop. Does not wait for the loops, so it also reveals a stuck one. */
+    /**
+     * Lists the tasks queued on each event loop. Does not wait for the loops, so it also reveals a
+     * stuck one.
+     */
     String tasks() {
         List<Integer> waiting = context.loops().get().stream().map(Loop::readyTasks).toList();
         int total = waiting.stream().mapToInt(Integer::intValue).sum();
@@ -54,8 +60,7 @@ record DebugCommands(DebugContext context) {
     /** Spins on the last event loop, which stalls that loop's clients. */
     String loop(List<String> arguments) throws RefusedChangeException {
         long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(amount(arguments, MAX_MS));
-        context
-                .loops()
+        context.loops()
                 .get()
                 .getLast()
                 .run(

@@ -8,7 +8,10 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Formatter for {@code show errors} in HAProxy's format. The violated rule replaces HAProxy's parser states. */
+/**
+ * Formatter for {@code show errors} in HAProxy's format. The violated rule replaces HAProxy's
+ * parser states.
+ */
 final class ErrorText {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("dd/MMM/yyyy:HH:mm:ss.SSS", Locale.ENGLISH)
@@ -17,7 +20,10 @@ final class ErrorText {
 
     private ErrorText() {}
 
-    /** Formats the captured errors. @param proxyId the proxy to show, or -1 for all @param side "request", "response", or any other value for both */
+    /**
+     * Formats the captured errors. @param proxyId the proxy to show, or -1 for all @param side
+     * "request", "response", or any other value for both
+     */
     static String of(CapturedErrors errors, int proxyId, String side, Instant now) {
         StringBuilder out =
                 new StringBuilder(
@@ -56,7 +62,10 @@ final class ErrorText {
         return "%s %s (#%d)".formatted(kind, party.name(), party.id());
     }
 
-    /** Appends the data with an offset before each line; a plus sign marks the continuation of a long line. */
+    /**
+     * Appends the data with an offset before each line; a plus sign marks the continuation of a
+     * long line.
+     */
     private static void dump(String bytes, StringBuilder out) {
         int at = 0;
         while (at < bytes.length()) {
@@ -78,10 +87,7 @@ final class ErrorText {
             case '\n' -> "\\n";
             case '\r' -> "\\r";
             case '\\' -> "\\\\";
-            default ->
-                    c >= ' ' && c <= '~'
-                            ? String.valueOf(c)
-                            : "\\x%02X".formatted((int) c);
+            default -> c >= ' ' && c <= '~' ? String.valueOf(c) : "\\x%02X".formatted((int) c);
         };
     }
 }

@@ -4,7 +4,10 @@ import io.aplomb.balancer.model.StatsSocket.Level;
 import io.aplomb.balancer.observability.log.Rings;
 import java.util.List;
 
-/** Implementation of {@code show events}, which prints the contents of a ring and can stream new events. */
+/**
+ * Implementation of {@code show events}, which prints the contents of a ring and can stream new
+ * events.
+ */
 final class EventCommands {
 
     private static final String ROW = "    %-10s : type=%s, %d dropped, %s\n";

@@ -29,17 +29,24 @@ final class Help {
 
     private static List<Command> offered(CommandSession session) {
         return Stream.of(Command.values())
-                .filter(each -> !each.requiresExpertMode() || session.isModeEnabled(Command.EXPERT_MODE))
+                .filter(
+                        each ->
+                                !each.requiresExpertMode()
+                                        || session.isModeEnabled(Command.EXPERT_MODE))
                 .toList();
     }
 
-    /** Narrows the commands to those that match the line, token by token and tolerating typos. Stops at the first token that matches none. */
+    /**
+     * Narrows the commands to those that match the line, token by token and tolerating typos. Stops
+     * at the first token that matches none.
+     */
     private static List<Command> nearest(List<String> line, List<Command> all) {
         List<Command> candidates = all;
         for (int i = 0; i < line.size(); i++) {
             int at = i;
             Map<String, List<Command>> byKeyword =
-                    candidates.stream().collect(Collectors.groupingBy(each -> token(each.keywords(), at)));
+                    candidates.stream()
+                            .collect(Collectors.groupingBy(each -> token(each.keywords(), at)));
             Optional<List<Command>> closest =
                     Suggestions.nearest(line.get(i), byKeyword.keySet()).map(byKeyword::get);
             if (closest.isEmpty()) {

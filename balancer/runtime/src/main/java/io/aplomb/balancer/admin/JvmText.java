@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Output of the commands that show HAProxy's internals, with the equivalent data of this process and its JVM. */
+/**
+ * Output of the commands that show HAProxy's internals, with the equivalent data of this process
+ * and its JVM.
+ */
 final class JvmText {
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
     private static final Path MAPPINGS = Path.of("/proc/self/maps");

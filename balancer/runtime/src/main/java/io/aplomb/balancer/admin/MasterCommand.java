@@ -54,7 +54,8 @@ enum MasterCommand {
     }
 
     static String unknown(List<String> line) {
-        boolean similar = Arrays.stream(values()).anyMatch(command -> command.hasSameFirstKeyword(line));
+        boolean similar =
+                Arrays.stream(values()).anyMatch(command -> command.hasSameFirstKeyword(line));
         return similar
                 ? "Unknown command, but maybe one of the following ones is a better match:\n"
                         + list(command -> command.hasSameFirstKeyword(line))

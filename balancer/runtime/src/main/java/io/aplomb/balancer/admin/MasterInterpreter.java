@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Interpreter for one connection to the master socket (management guide 9.4). Runs master commands, and runtime API commands prefixed with {@code @1} or {@code @!PID}. Not thread-safe. */
+/**
+ * Interpreter for one connection to the master socket (management guide 9.4). Runs master commands,
+ * and runtime API commands prefixed with {@code @1} or {@code @!PID}. Not thread-safe.
+ */
 final class MasterInterpreter implements CommandInterpreter {
 
     private static final String ROW = "%-15s %-15s %-15s %-15s %-15s\n";
@@ -90,7 +93,10 @@ final class MasterInterpreter implements CommandInterpreter {
         return run(chosen, parts[1], session);
     }
 
-    /** Returns true if the prefix selects the worker, false for the master, and null for an unknown process. */
+    /**
+     * Returns true if the prefix selects the worker, false for the master, and null for an unknown
+     * process.
+     */
     private @Nullable Boolean isWorker(String target) {
         if (target.equals("@") || target.equals("@master") || target.equals("@0")) {
             return false;
@@ -115,7 +121,10 @@ final class MasterInterpreter implements CommandInterpreter {
         return answer.isEmpty() ? "" : answer + "\n";
     }
 
-    /** Switches a mode. Unlike a worker, the master sends no response and treats a missing argument as "off". */
+    /**
+     * Switches a mode. Unlike a worker, the master sends no response and treats a missing argument
+     * as "off".
+     */
     private String switchMode(List<String> tokens, CommandSession session) {
         if (!session.isAtLeast(Level.ADMIN)) {
             return DENIED;
@@ -160,7 +169,10 @@ final class MasterInterpreter implements CommandInterpreter {
         return "";
     }
 
-    /** Reloads and responds like HAProxy 2.7 and later; 2.6 closes the connection without a response. */
+    /**
+     * Reloads and responds like HAProxy 2.7 and later; 2.6 closes the connection without a
+     * response.
+     */
     private String reload(CommandSession session) {
         MasterControl.Outcome outcome = control.reload();
         session.end();

@@ -10,7 +10,10 @@ final class NumericArguments {
 
     private NumericArguments() {}
 
-    /** Parses a positive duration with an optional unit (s, m, h or d). Returns seconds, or null if it is invalid. */
+    /**
+     * Parses a positive duration with an optional unit (s, m, h or d). Returns seconds, or null if
+     * it is invalid.
+     */
     static @Nullable Long seconds(String text) {
         if (!text.matches("[1-9][0-9]{0,6}[smhd]?")) {
             return null;

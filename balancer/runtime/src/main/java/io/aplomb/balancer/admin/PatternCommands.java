@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Runtime API commands for ACLs and maps (management guide 9.3, "add acl" and others), with the responses of HAProxy 2.6. Thread-safe. */
+/**
+ * Runtime API commands for ACLs and maps (management guide 9.3, "add acl" and others), with the
+ * responses of HAProxy 2.6. Thread-safe.
+ */
 final class PatternCommands {
 
     private static final String REFERENCE = "#0x";
@@ -20,7 +23,9 @@ final class PatternCommands {
     private final PatternSets sets;
     private final boolean map;
 
-    /** Creates the commands for one kind of pattern set. @param map true for maps, false for ACLs */
+    /**
+     * Creates the commands for one kind of pattern set. @param map true for maps, false for ACLs
+     */
     PatternCommands(PatternSets sets, boolean map) {
         this.sets = sets;
         this.map = map;
@@ -117,7 +122,10 @@ final class PatternCommands {
                 : ", value=\"%s\", type=\"%s\"".formatted(found.text(), view.output().label());
     }
 
-    /** Runs {@code add acl} or {@code add map}. @param payload lines of key and value, or null if the arguments contain the entry */
+    /**
+     * Runs {@code add acl} or {@code add map}. @param payload lines of key and value, or null if
+     * the arguments contain the entry
+     */
     String add(List<String> arguments, @Nullable String payload) {
         VersionedArguments parsed = VersionedArguments.of(arguments);
         int needed = map && payload == null ? 3 : payload == null ? 2 : 1;

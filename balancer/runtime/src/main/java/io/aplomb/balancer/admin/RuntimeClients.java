@@ -5,14 +5,22 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Registry of the clients connected to the runtime sockets, which {@code show sess} lists as sessions. Thread-safe. */
+/**
+ * Registry of the clients connected to the runtime sockets, which {@code show sess} lists as
+ * sessions. Thread-safe.
+ */
 final class RuntimeClients {
 
     private static final long MS_PER_S = 1_000;
 
     private final Map<Long, Caller> byNumber = new ConcurrentHashMap<>();
 
-    /** One client connection. @param number the session number @param protocol tcpv4, tcpv6 or unix_stream @param source address and port, or {@code unix:} followed by the socket number @param sinceMs connection time on the monotonic clock @param disconnect closes the connection; callable from any thread */
+    /**
+     * One client connection. @param number the session number @param protocol tcpv4, tcpv6 or
+     * unix_stream @param source address and port, or {@code unix:} followed by the socket
+     * number @param sinceMs connection time on the monotonic clock @param disconnect closes the
+     * connection; callable from any thread
+     */
     record Caller(long number, String protocol, String source, long sinceMs, Runnable disconnect) {}
 
     void add(Caller caller) {
@@ -41,7 +49,10 @@ final class RuntimeClients {
         return out.toString();
     }
 
-    /** Returns the {@code show sess} line of one client, or an empty string if there is none with that number. */
+    /**
+     * Returns the {@code show sess} line of one client, or an empty string if there is none with
+     * that number.
+     */
     String line(long number, long nowMs) {
         Caller caller = byNumber.get(number);
         return caller == null ? "" : line(caller, nowMs);

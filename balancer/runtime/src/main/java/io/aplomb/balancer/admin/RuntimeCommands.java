@@ -26,7 +26,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Dispatcher for the runtime API commands, with the responses of HAProxy 2.6 (management guide 9.3). Performs no socket I/O. Thread-safe. */
+/**
+ * Dispatcher for the runtime API commands, with the responses of HAProxy 2.6 (management guide
+ * 9.3). Performs no socket I/O. Thread-safe.
+ */
 public final class RuntimeCommands {
 
     static final String DENIED = "Permission denied\n";
@@ -45,7 +48,13 @@ public final class RuntimeCommands {
     private final SettingCommands settings;
     private volatile String startupLogs = "";
 
-    /** The components that the commands inspect and change. @param running the active configuration @param tables its stick tables @param nameServers name server metrics by {@code resolvers} section @param tls the certificate commands @param renewals the ACME certificate renewals @param peers runs {@code show peers} with the given arguments @param rings the ring buffers of log lines @param changes adds and deletes servers of the active configuration */
+    /**
+     * The components that the commands inspect and change. @param running the active
+     * configuration @param tables its stick tables @param nameServers name server metrics by {@code
+     * resolvers} section @param tls the certificate commands @param renewals the ACME certificate
+     * renewals @param peers runs {@code show peers} with the given arguments @param rings the ring
+     * buffers of log lines @param changes adds and deletes servers of the active configuration
+     */
     public record Context(
             Supplier<RunningProxies> running,
             Supplier<Collection<StickTable>> tables,
@@ -78,7 +87,9 @@ public final class RuntimeCommands {
         return clients;
     }
 
-    /** Returns {@code tune.bufsize}. A longer line, including its payload, closes the connection. */
+    /**
+     * Returns {@code tune.bufsize}. A longer line, including its payload, closes the connection.
+     */
     int maxLineBytes() {
         return context.running().get().config().global().tuning().bufferSizeBytes();
     }
@@ -102,7 +113,10 @@ public final class RuntimeCommands {
         return context.control().nowMs();
     }
 
-    /** Runs a line of semicolon-separated commands. If the line ends with {@code <<}, the payload of the last command follows it. @return the responses, each terminated by an empty line */
+    /**
+     * Runs a line of semicolon-separated commands. If the line ends with {@code <<}, the payload of
+     * the last command follows it. @return the responses, each terminated by an empty line
+     */
     public String run(String line, CommandSession session) {
         StringBuilder out = new StringBuilder();
         int end = line.indexOf(PAYLOAD + "\n");
@@ -133,16 +147,25 @@ public final class RuntimeCommands {
         return Severities.mark(Command.HELP, Help.unknown(line, session), session.severityOutput());
     }
 
-    /** Runs a command whose arguments are compared with traffic. Clients send UTF-8, whereas samples hold one byte per character. */
+    /**
+     * Runs a command whose arguments are compared with traffic. Clients send UTF-8, whereas samples
+     * hold one byte per character.
+     */
     private String attemptOnBytes(
-            Command command, List<String> arguments, @Nullable String payload, CommandSession session) {
+            Command command,
+            List<String> arguments,
+            @Nullable String payload,
+            CommandSession session) {
         List<String> encodedArguments = arguments.stream().map(ByteStrings::encodeUtf8).toList();
         String lines = payload == null ? null : ByteStrings.encodeUtf8(payload);
         return ByteStrings.decodeUtf8(attempt(command, encodedArguments, lines, session));
     }
 
     private String attempt(
-            Command command, List<String> arguments, @Nullable String payload, CommandSession session) {
+            Command command,
+            List<String> arguments,
+            @Nullable String payload,
+            CommandSession session) {
         if (command.requiresExpertMode() && !session.isModeEnabled(Command.EXPERT_MODE)) {
             return "This command is restricted to expert mode only.\n";
         }
@@ -155,7 +178,10 @@ public final class RuntimeCommands {
         }
     }
 
-    /** Returns the level that a command requires (management guide 9.3, "level"). As in HAProxy, the default is admin. */
+    /**
+     * Returns the level that a command requires (management guide 9.3, "level"). As in HAProxy, the
+     * default is admin.
+     */
     private static Level requiredLevel(Command command) {
         return switch (command) {
             case SHOW_BACKEND,
@@ -204,7 +230,10 @@ public final class RuntimeCommands {
     }
 
     private String run(
-            Command command, List<String> arguments, @Nullable String payload, CommandSession session)
+            Command command,
+            List<String> arguments,
+            @Nullable String payload,
+            CommandSession session)
             throws RefusedChangeException {
         return switch (command) {
             case ADD_ACL -> acls().add(arguments, payload);
@@ -266,12 +295,16 @@ public final class RuntimeCommands {
     }
 
     private String runProcessCommand(
-            Command command, List<String> arguments, @Nullable String payload, CommandSession session)
+            Command command,
+            List<String> arguments,
+            @Nullable String payload,
+            CommandSession session)
             throws RefusedChangeException {
         return switch (command) {
             case GET_VAR -> settings.getVariable(arguments);
             case SET_VAR -> settings.setVariable(arguments, session);
-            case EXPERIMENTAL_MODE, EXPERT_MODE -> SettingCommands.mode(command, arguments, session);
+            case EXPERIMENTAL_MODE, EXPERT_MODE ->
+                    SettingCommands.mode(command, arguments, session);
             case SET_SEVERITY_OUTPUT -> SettingCommands.severityOutput(arguments, session);
             case SHOW_ACTIVITY -> JvmText.activity();
             case SHOW_CLI_SOCKETS -> show.sockets();
@@ -286,7 +319,10 @@ public final class RuntimeCommands {
         };
     }
 
-    /** Runs {@code show table}. Keys may be addresses, cookies or tokens, so level {@code user} sees only their number. */
+    /**
+     * Runs {@code show table}. Keys may be addresses, cookies or tokens, so level {@code user} sees
+     * only their number.
+     */
     private String showTable(List<String> arguments, CommandSession session) {
         if (arguments.isEmpty() || session.isAtLeast(Level.OPERATOR)) {
             return tables().show(arguments);
@@ -296,7 +332,8 @@ public final class RuntimeCommands {
                 : tables().showHeader(arguments.getFirst());
     }
 
-    private String runDebugCommand(Command command, List<String> arguments, @Nullable String payload)
+    private String runDebugCommand(
+            Command command, List<String> arguments, @Nullable String payload)
             throws RefusedChangeException {
         TraceCommands traces = new TraceCommands(context.debug().traces(), context.rings());
         DebugCommands debug = new DebugCommands(context.debug());
@@ -312,12 +349,14 @@ public final class RuntimeCommands {
             case DEBUG_LOOP -> debug.loop(arguments);
             case DEBUG_WRITE -> DebugCommands.write(arguments);
             case HTTP_CLIENT ->
-                    SingleRequest.run(context.running().get().config().httpClient(), arguments, payload);
+                    SingleRequest.run(
+                            context.running().get().config().httpClient(), arguments, payload);
             default -> runDynamicCommand(command, arguments, payload);
         };
     }
 
-    private String runDynamicCommand(Command command, List<String> arguments, @Nullable String payload)
+    private String runDynamicCommand(
+            Command command, List<String> arguments, @Nullable String payload)
             throws RefusedChangeException {
         return switch (command) {
             case DISABLE_DYNAMIC_COOKIE -> settings.enableCookies(arguments, false);
@@ -337,7 +376,8 @@ public final class RuntimeCommands {
         return new MembershipCommands(context.changes().get());
     }
 
-    private String runTlsCommand(Command command, List<String> arguments, @Nullable String payload) {
+    private String runTlsCommand(
+            Command command, List<String> arguments, @Nullable String payload) {
         return switch (command) {
             case ACME_RENEW -> context.renewals().renew(arguments);
             case ACME_STATUS -> context.renewals().status();
@@ -372,7 +412,8 @@ public final class RuntimeCommands {
         };
     }
 
-    private static String runSessionCommand(Command command, List<String> arguments, CommandSession session) {
+    private static String runSessionCommand(
+            Command command, List<String> arguments, CommandSession session) {
         switch (command) {
             case SHOW_CLI_LEVEL -> {
                 return session.level().name().toLowerCase(java.util.Locale.ROOT) + "\n";

@@ -10,7 +10,10 @@ import io.netty.channel.ChannelOption;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Admission control for one {@code stats socket}. Gives each connection a {@link CommandConnection} with the configured access level. Called on event loops. */
+/**
+ * Admission control for one {@code stats socket}. Gives each connection a {@link CommandConnection}
+ * with the configured access level. Called on event loops.
+ */
 public final class RuntimeSocket implements Admission {
 
     /** Retry interval at the connection limit; excess clients wait in the kernel's accept queue. */
@@ -27,7 +30,11 @@ public final class RuntimeSocket implements Admission {
     private final Supplier<RuntimeCommands> commands;
     private final Function<RuntimeCommands, CommandInterpreter> interpreters;
 
-    /** Limits shared by all runtime sockets of the process. @param open number of open connections @param maxOpen maximum number of connections ({@code stats maxconn}) @param timeoutMs idle timeout ({@code stats timeout}) */
+    /**
+     * Limits shared by all runtime sockets of the process. @param open number of open
+     * connections @param maxOpen maximum number of connections ({@code stats maxconn}) @param
+     * timeoutMs idle timeout ({@code stats timeout})
+     */
     public record Limits(Gauge open, int maxOpen, long timeoutMs) {}
 
     /** Creates a runtime socket. @param commands evaluated for each new connection, not earlier */

@@ -43,7 +43,8 @@ final class ServerCommands {
     }
 
     String setWeight(List<String> arguments) {
-        return withServer(arguments, server -> changeWeight(server, arguments.subList(1, arguments.size())));
+        return withServer(
+                arguments, server -> changeWeight(server, arguments.subList(1, arguments.size())));
     }
 
     String setMaxConn(List<String> arguments) {
@@ -73,7 +74,8 @@ final class ServerCommands {
                 arguments,
                 server -> {
                     String setting = arguments.size() > 1 ? arguments.get(1) : "";
-                    List<String> values = arguments.subList(Math.min(2, arguments.size()), arguments.size());
+                    List<String> values =
+                            arguments.subList(Math.min(2, arguments.size()), arguments.size());
                     return switch (setting) {
                         case "state" -> state(server, values);
                         case "health" -> health(server, values);
@@ -208,7 +210,9 @@ final class ServerCommands {
         return message + ORIGIN_SUFFIX;
     }
 
-    /** Changes the port. A signed value is an offset from the port to which the client connected. */
+    /**
+     * Changes the port. A signed value is an offset from the port to which the client connected.
+     */
     private static String moveToPort(ServerRuntime server, IpAddress address, String text) {
         if (!text.matches("[-+]?[0-9]{1,5}") || Math.abs(Integer.parseInt(text)) > MAX_PORT) {
             return "problem converting port '%s' to an int".formatted(text);

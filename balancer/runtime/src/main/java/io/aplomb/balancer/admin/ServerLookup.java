@@ -7,12 +7,18 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Resolver for the {@code backend/server} argument of many commands. Each part is a name or {@code #id}. */
+/**
+ * Resolver for the {@code backend/server} argument of many commands. Each part is a name or {@code
+ * #id}.
+ */
 final class ServerLookup {
 
     private ServerLookup() {}
 
-    /** Runs the command on the named server and returns its response, or an error message if the lookup fails. */
+    /**
+     * Runs the command on the named server and returns its response, or an error message if the
+     * lookup fails.
+     */
     static String with(
             RuntimeCommands.Context context,
             List<String> arguments,

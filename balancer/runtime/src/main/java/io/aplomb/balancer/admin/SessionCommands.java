@@ -15,7 +15,10 @@ final class SessionCommands {
         this.clients = clients;
     }
 
-    /** Runs {@code show sess [<id>|all]}. As in HAProxy, an argument that is not an id lists all sessions, one per line. */
+    /**
+     * Runs {@code show sess [<id>|all]}. As in HAProxy, an argument that is not an id lists all
+     * sessions, one per line.
+     */
     String show(List<String> arguments) {
         String wanted = arguments.isEmpty() ? "" : arguments.getFirst();
         if (wanted.equals("all")) {

@@ -3,7 +3,10 @@ package io.aplomb.balancer.admin;
 import io.aplomb.balancer.listener.SessionView;
 import java.util.List;
 
-/** Registry of the active client sessions. Thread-safe, but methods may wait for the event loops and must not be called on one. */
+/**
+ * Registry of the active client sessions. Thread-safe, but methods may wait for the event loops and
+ * must not be called on one.
+ */
 public interface SessionDirectory {
 
     /** A directory that contains no sessions. */

@@ -1,6 +1,9 @@
 package io.aplomb.balancer.admin;
 
-/** Conversion between session numbers and displayed ids. HAProxy shows pointers, which are never 0, so an id is the session number plus one. */
+/**
+ * Conversion between session numbers and displayed ids. HAProxy shows pointers, which are never 0,
+ * so an id is the session number plus one.
+ */
 final class SessionIds {
 
     private static final int HEXADECIMAL = 16;

@@ -17,7 +17,10 @@ import java.util.Locale;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Formatter for {@code show sess} in the format of HAProxy 2.6. Fields for HAProxy internals that have no counterpart here (task state, epoch, calls, channel flags) are 0. */
+/**
+ * Formatter for {@code show sess} in the format of HAProxy 2.6. Fields for HAProxy internals that
+ * have no counterpart here (task state, epoch, calls, channel flags) are 0.
+ */
 final class SessionText {
 
     private static final long MS_PER_S = 1_000;
@@ -122,7 +125,10 @@ final class SessionText {
         out.append(address(upstream.remote())).append('\n');
     }
 
-    /** Returns the session's backend. As in HAProxy, a {@code listen} section is its own backend until one is selected. */
+    /**
+     * Returns the session's backend. As in HAProxy, a {@code listen} section is its own backend
+     * until one is selected.
+     */
     private static @Nullable Proxy backend(SessionView session) {
         BackendRuntime chosen = session.backend();
         if (chosen != null) {

@@ -38,7 +38,8 @@ final class SettingCommands {
                         Objects.requireNonNullElse(value.asText(), "").replaceAll("[^ -~]", "."));
     }
 
-    String setVariable(List<String> arguments, CommandSession session) throws RefusedChangeException {
+    String setVariable(List<String> arguments, CommandSession session)
+            throws RefusedChangeException {
         if (!session.isModeEnabled(Command.EXPERIMENTAL_MODE)) {
             return "This command is restricted to experimental mode only.\n";
         }
@@ -91,14 +92,16 @@ final class SettingCommands {
 
     static String mode(Command mode, List<String> arguments, CommandSession session) {
         if (arguments.isEmpty()) {
-            return mode.keywords().getFirst() + (session.isModeEnabled(mode) ? " is ON\n" : " is OFF\n");
+            return mode.keywords().getFirst()
+                    + (session.isModeEnabled(mode) ? " is ON\n" : " is OFF\n");
         }
         session.switchMode(mode, arguments.getFirst().equals("on"));
         return "";
     }
 
     static String severityOutput(List<String> arguments, CommandSession session) {
-        if (arguments.isEmpty() || !Set.of("none", "number", "string").contains(arguments.getFirst())) {
+        if (arguments.isEmpty()
+                || !Set.of("none", "number", "string").contains(arguments.getFirst())) {
             return "one of 'none', 'number', 'string' is a required argument\n";
         }
         session.severityOutput(

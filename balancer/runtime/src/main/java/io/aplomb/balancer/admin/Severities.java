@@ -4,7 +4,11 @@ import io.aplomb.balancer.model.StatsSocket.SeverityOutput;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Implementation of {@code severity-output}, which prefixes feedback, but not dumps, with a syslog severity. The severity is inferred from the text: a modifying command returns nothing, one of a few known messages, or an error. */
+/**
+ * Implementation of {@code severity-output}, which prefixes feedback, but not dumps, with a syslog
+ * severity. The severity is inferred from the text: a modifying command returns nothing, one of a
+ * few known messages, or an error.
+ */
 final class Severities {
     private static final Pattern DONE =
             Pattern.compile(

@@ -61,7 +61,10 @@ final class ShowCommands {
         int types = -1;
         int id = -1;
         if (arguments.size() >= 3 && isNumber(arguments.get(1)) && isNumber(arguments.get(2))) {
-            proxyId = isNumber(arguments.getFirst()) ? number(arguments.getFirst()) : idOf(arguments.getFirst());
+            proxyId =
+                    isNumber(arguments.getFirst())
+                            ? number(arguments.getFirst())
+                            : idOf(arguments.getFirst());
             if (proxyId == 0) {
                 return "No such proxy.\n";
             }
@@ -121,7 +124,9 @@ final class ShowCommands {
         return out.toString();
     }
 
-    /** Runs {@code show env [NAME]}, which lists the environment used to parse the configuration. */
+    /**
+     * Runs {@code show env [NAME]}, which lists the environment used to parse the configuration.
+     */
     String environment(List<String> arguments) {
         Map<String, String> environment = new TreeMap<>(running().config().environment());
         if (arguments.isEmpty()) {
@@ -135,7 +140,9 @@ final class ShowCommands {
 
     /** Runs {@code show errors [<iid>|<proxy>] [request|response]}. */
     String errors(List<String> arguments) {
-        if (!arguments.isEmpty() && !isNumber(arguments.getFirst()) && idOf(arguments.getFirst()) == 0) {
+        if (!arguments.isEmpty()
+                && !isNumber(arguments.getFirst())
+                && idOf(arguments.getFirst()) == 0) {
             return "No such proxy.\n";
         }
         String proxy = arguments.isEmpty() ? "-1" : arguments.getFirst();

@@ -18,7 +18,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Implementation of {@code trace} and {@code show trace} (management guide 9.3). Their error messages have no line terminator. */
+/**
+ * Implementation of {@code trace} and {@code show trace} (management guide 9.3). Their error
+ * messages have no line terminator.
+ */
 record TraceCommands(Traces traces, Rings rings) {
     private static final String SOURCES =
             "Supported trace sources and states (.=stopped, w=waiting, R=running) :\n";
@@ -190,10 +193,7 @@ record TraceCommands(Traces traces, Rings rings) {
     private record Setting<T>(String title, String error, List<T> values, T current) {
         static <E extends Enum<E>> Setting<E> of(String title, String error, E current) {
             return new Setting<>(
-                    title,
-                    error,
-                    List.of(current.getDeclaringClass().getEnumConstants()),
-                    current);
+                    title, error, List.of(current.getDeclaringClass().getEnumConstants()), current);
         }
 
         String choose(Trace trace, String wanted, Consumer<T> set) {

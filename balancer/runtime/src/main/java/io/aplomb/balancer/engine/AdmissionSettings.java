@@ -16,7 +16,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Settings that are evaluated once per connection, before its first request. A reload moves a keep-alive connection to the new configuration only if these are unchanged. The rules are compared rather than run again, because they update counters and read rates that have since changed. */
+/**
+ * Settings that are evaluated once per connection, before its first request. A reload moves a
+ * keep-alive connection to the new configuration only if these are unchanged. The rules are
+ * compared rather than run again, because they update counters and read rates that have since
+ * changed.
+ */
 final class AdmissionSettings {
 
     private record Preamble(
@@ -31,7 +36,10 @@ final class AdmissionSettings {
     private final TlsContexts tls;
     private final Preamble preamble;
 
-    /** The rules as text without source positions, because compiled expressions use identity equality. */
+    /**
+     * The rules as text without source positions, because compiled expressions use identity
+     * equality.
+     */
     private final List<String> rules = new ArrayList<>();
 
     private final List<PatternSet> patterns = new ArrayList<>();

@@ -3,7 +3,9 @@ package io.aplomb.balancer.engine;
 import io.aplomb.balancer.state.Gauge;
 import org.jspecify.annotations.Nullable;
 
-/** Process-wide limit on one kind of connection, with a flag for waiting connections. Thread-safe. */
+/**
+ * Process-wide limit on one kind of connection, with a flag for waiting connections. Thread-safe.
+ */
 final class ConnectionSlots {
 
     private final Gauge connections = new Gauge();

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Implementation of the runtime socket commands that act on the engine. Callable from any thread except an event loop. */
+/**
+ * Implementation of the runtime socket commands that act on the engine. Callable from any thread
+ * except an event loop.
+ */
 record EngineControl(ProxyEngine engine, BiConsumer<FrontendRuntime, String> log)
         implements ProcessControl {
 

@@ -19,7 +19,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Directory of the sessions of all event loops. Sessions are confined to their loop, so each loop scans its own in batches while the caller blocks. The loops share no state for this. */
+/**
+ * Directory of the sessions of all event loops. Sessions are confined to their loop, so each loop
+ * scans its own in batches while the caller blocks. The loops share no state for this.
+ */
 final class EngineSessions implements SessionDirectory {
 
     private static final Logger LOG = LoggerFactory.getLogger(EngineSessions.class);
@@ -32,7 +35,9 @@ final class EngineSessions implements SessionDirectory {
 
     private final Supplier<List<SessionContext>> contexts;
 
-    /** Creates the directory. @param contexts supplies one context per loop, from any configuration */
+    /**
+     * Creates the directory. @param contexts supplies one context per loop, from any configuration
+     */
     EngineSessions(Supplier<List<SessionContext>> contexts) {
         this.contexts = contexts;
     }
@@ -69,7 +74,9 @@ final class EngineSessions implements SessionDirectory {
         return scans;
     }
 
-    /** One scan of the sessions of one loop. All fields except the result are confined to the loop. */
+    /**
+     * One scan of the sessions of one loop. All fields except the result are confined to the loop.
+     */
     private static final class Scan implements Runnable {
         private final SessionContext context;
         private final Predicate<LiveSession> filter;
@@ -93,7 +100,10 @@ final class EngineSessions implements SessionDirectory {
                     });
         }
 
-        /** Scans the next batch. Sessions that ended after the scan started have no view and are skipped. */
+        /**
+         * Scans the next batch. Sessions that ended after the scan started have no view and are
+         * skipped.
+         */
         @Override
         public void run() {
             int end = Math.min(sessions.size(), next + SESSIONS_PER_BATCH);

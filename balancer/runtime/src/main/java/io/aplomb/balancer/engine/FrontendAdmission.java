@@ -31,7 +31,11 @@ import io.netty.channel.ChannelPipeline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Admission of the connections of one bind line in one configuration. Enforces the process, frontend and bind limits ({@code maxconn}, {@code rate-limit sessions}) and installs the channel handlers. Thread-safe. */
+/**
+ * Admission of the connections of one bind line in one configuration. Enforces the process,
+ * frontend and bind limits ({@code maxconn}, {@code rate-limit sessions}) and installs the channel
+ * handlers. Thread-safe.
+ */
 final class FrontendAdmission implements Admission, EntryPoint.SharedAdmission {
 
     private static final long MS_PER_SECOND = 1_000;
@@ -45,7 +49,10 @@ final class FrontendAdmission implements Admission, EntryPoint.SharedAdmission {
     private volatile Lineage<FrontendAdmission> lineage = new Lineage<>(this);
     private volatile boolean hasWaiters;
 
-    /** Creates the admission for one listener. @param onSlotFreed called when a connection slot is released while connections are waiting */
+    /**
+     * Creates the admission for one listener. @param onSlotFreed called when a connection slot is
+     * released while connections are waiting
+     */
     FrontendAdmission(
             ProcessAdmission process,
             ListenerRuntime listener,
@@ -73,7 +80,10 @@ final class FrontendAdmission implements Admission, EntryPoint.SharedAdmission {
         return lineage.newest().listener.isClosed();
     }
 
-    /** Handles a reload. Keep-alive connections move to the successor at their next request if its admission settings are the same; otherwise they end. */
+    /**
+     * Handles a reload. Keep-alive connections move to the successor at their next request if its
+     * admission settings are the same; otherwise they end.
+     */
     void replacedBy(FrontendAdmission newer) {
         if (!isClosed() && newer.settings().isSameAs(settings())) {
             newer.lineage = lineage;
@@ -160,7 +170,9 @@ final class FrontendAdmission implements Admission, EntryPoint.SharedAdmission {
     @Override
     public EntryPoint newest(EntryPoint previous) {
         FrontendAdmission admission = lineage.newest();
-        return admission == this ? previous : admission.entryPoints.get(previous.session().loop().index());
+        return admission == this
+                ? previous
+                : admission.entryPoints.get(previous.session().loop().index());
     }
 
     private static void toHttp(HttpUpgrade upgrade) {
@@ -176,7 +188,8 @@ final class FrontendAdmission implements Admission, EntryPoint.SharedAdmission {
             EntryPoint entryPoint,
             Stream session,
             @Nullable ByteBuf read) {
-        Http2ClientConnection.takeOver(previous, entryPoint, session, read, ClientConnection::ofStream);
+        Http2ClientConnection.takeOver(
+                previous, entryPoint, session, read, ClientConnection::ofStream);
     }
 
     @Override

@@ -25,7 +25,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Initial addresses of servers configured by host name (manual 5.2 "init-addr"). They are resolved before a configuration is applied, so that no event loop waits for DNS. Log destinations are only checked to be resolvable. */
+/**
+ * Initial addresses of servers configured by host name (manual 5.2 "init-addr"). They are resolved
+ * before a configuration is applied, so that no event loop waits for DNS. Log destinations are only
+ * checked to be resolvable.
+ */
 final class InitialAddresses {
 
     private final Map<String, IpAddress> systemResults = new HashMap<>();
@@ -35,8 +39,13 @@ final class InitialAddresses {
 
     private InitialAddresses() {}
 
-    /** Resolves all names. Blocks. @param previous the running configuration; servers managed by resolvers keep their current address @throws ServerStartException for the first name that cannot be resolved */
-    static InitialAddresses resolve(ProxyConfig config, @Nullable RunningProxies previous, SavedStates saved)
+    /**
+     * Resolves all names. Blocks. @param previous the running configuration; servers managed by
+     * resolvers keep their current address @throws ServerStartException for the first name that
+     * cannot be resolved
+     */
+    static InitialAddresses resolve(
+            ProxyConfig config, @Nullable RunningProxies previous, SavedStates saved)
             throws ServerStartException {
         InitialAddresses names = new InitialAddresses();
         for (LogTarget target : logTargets(config)) {
@@ -57,7 +66,9 @@ final class InitialAddresses {
         return names;
     }
 
-    /** Returns the initial address of a server added at run time, or null if it must wait for one. */
+    /**
+     * Returns the initial address of a server added at run time, or null if it must wait for one.
+     */
     static @Nullable EndpointSpec firstAddress(Server server) throws ServerStartException {
         InitialAddresses names = new InitialAddresses();
         names.add(server, null);
@@ -96,7 +107,9 @@ final class InitialAddresses {
         }
     }
 
-    /** Keeps the address that resolvers found for a server. Returns false if there is none to keep. */
+    /**
+     * Keeps the address that resolvers found for a server. Returns false if there is none to keep.
+     */
     private boolean keepResolvedAddress(Server server, ServerRuntime before) {
         ServerName naming = server.naming();
         boolean watched =

@@ -15,13 +15,19 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Environment of the streams of one event loop and configuration. It uses the loop's cached time, which is constant during one iteration, so that the timestamps of a stream stay in order. */
+/**
+ * Environment of the streams of one event loop and configuration. It uses the loop's cached time,
+ * which is constant during one iteration, so that the timestamps of a stream stay in order.
+ */
 final class LoopEnvironment implements StreamEnvironment {
 
     private static final long US_PER_MS = 1_000;
     private static final long NS_PER_US = 1_000;
 
-    /** How long a wall clock reading is extrapolated with the monotonic clock before it is refreshed. */
+    /**
+     * How long a wall clock reading is extrapolated with the monotonic clock before it is
+     * refreshed.
+     */
     private static final long WALL_CLOCK_REFRESH_NS = 1_000_000_000;
 
     private final Loop loop;

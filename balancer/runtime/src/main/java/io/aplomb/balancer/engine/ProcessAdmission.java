@@ -10,7 +10,14 @@ import io.aplomb.balancer.transport.Pipes;
 import io.aplomb.base.Clock;
 import io.aplomb.linux.ResourceLimit;
 
-/** Process-wide admission limits for client connections (manual 3.2: {@code maxconn}, {@code maxconnrate}, {@code maxsessrate}, {@code maxsslconn}, {@code maxsslrate}). Survives reloads, which update the limits. Thread-safe. <p>TLS connections to servers count toward {@code maxsslconn} but are never refused, because that would fail requests that were already accepted. */
+/**
+ * Process-wide admission limits for client connections (manual 3.2: {@code maxconn}, {@code
+ * maxconnrate}, {@code maxsessrate}, {@code maxsslconn}, {@code maxsslrate}). Survives reloads,
+ * which update the limits. Thread-safe.
+ *
+ * <p>TLS connections to servers count toward {@code maxsslconn} but are never refused, because that
+ * would fail requests that were already accepted.
+ */
 final class ProcessAdmission implements ProcessLoad {
 
     /** About half of a typical file descriptor limit. */
@@ -27,7 +34,10 @@ final class ProcessAdmission implements ProcessLoad {
     private final RateLimit sessionRate = new RateLimit();
     private final RateLimit tlsRate = new RateLimit();
 
-    /** Creates the admission. @param onSlotFreed called when a connection slot is released while connections are waiting */
+    /**
+     * Creates the admission. @param onSlotFreed called when a connection slot is released while
+     * connections are waiting
+     */
     ProcessAdmission(GlobalSettings global, Clock clock, Loops loops, Runnable onSlotFreed) {
         this.loops = loops;
         this.clock = clock;
@@ -71,7 +81,10 @@ final class ProcessAdmission implements ProcessLoad {
         return all;
     }
 
-    /** Tries to acquire a slot for a client. After a failure, the next release triggers the callback. */
+    /**
+     * Tries to acquire a slot for a client. After a failure, the next release triggers the
+     * callback.
+     */
     boolean tryAcquire(boolean overTls) {
         if (!all.tryAcquire()) {
             return false;
@@ -105,7 +118,10 @@ final class ProcessAdmission implements ProcessLoad {
         }
     }
 
-    /** Counts a client that holds a slot against all rate limits, or against none if one is exceeded. @return 0 if it was counted, otherwise the delay in milliseconds before retrying */
+    /**
+     * Counts a client that holds a slot against all rate limits, or against none if one is
+     * exceeded. @return 0 if it was counted, otherwise the delay in milliseconds before retrying
+     */
     synchronized long count(boolean overTls) {
         boolean limited = connectionRate.limit() > 0 || sessionRate.limit() > 0;
         if (!limited && !overTls) {

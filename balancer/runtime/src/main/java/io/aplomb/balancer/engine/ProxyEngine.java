@@ -53,13 +53,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** The running data path: event loops, listening sockets and the active configuration. <p>Control methods are serialized and may be called from any thread except an event loop. */
+/**
+ * The running data path: event loops, listening sockets and the active configuration.
+ *
+ * <p>Control methods are serialized and may be called from any thread except an event loop.
+ */
 public final class ProxyEngine {
 
     /** A loop that cannot run a task within this time is not serving clients promptly either. */
     private static final long LOOP_TIMEOUT_MS = 500;
 
-    /** Grace period for a connection that a reload cannot migrate. It lets a busy client learn of the close from a response, so that no request races with the close. */
+    /**
+     * Grace period for a connection that a reload cannot migrate. It lets a busy client learn of
+     * the close from a response, so that no request races with the close.
+     */
     private static final long LAST_REQUEST_MS = 5_000;
 
     private final EngineOptions options;
@@ -85,10 +92,15 @@ public final class ProxyEngine {
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile Generation current;
 
-    /** Copy of the values of {@link #listeners} for the event loops, which must not block on a lock. */
+    /**
+     * Copy of the values of {@link #listeners} for the event loops, which must not block on a lock.
+     */
     private volatile List<Listener> open = List.of();
 
-    /** A configuration with its prepared resources. @param tls the certificates @param services listeners other than frontends, such as the runtime sockets */
+    /**
+     * A configuration with its prepared resources. @param tls the certificates @param services
+     * listeners other than frontends, such as the runtime sockets
+     */
     public record Plan(ProxyConfig config, TlsContexts tls, List<Service> services) {
         public Plan {
             services = List.copyOf(services);
@@ -108,7 +120,8 @@ public final class ProxyEngine {
         /** Returns every listening address with its bind line and admission. */
         Map<ListenKey, Service> addresses() {
             Map<ListenKey, Service> all = new LinkedHashMap<>();
-            admissions.forEach((key, admission) -> all.put(key, new Service(admission.bind(), admission)));
+            admissions.forEach(
+                    (key, admission) -> all.put(key, new Service(admission.bind(), admission)));
             all.putAll(services);
             return all;
         }
@@ -124,7 +137,8 @@ public final class ProxyEngine {
                         required,
                         config.global().tuning().kernel().loops().maxPollEvents());
         this.processAdmission =
-                new ProcessAdmission(config.global(), options.clock(), loops, this::resumeAccepting);
+                new ProcessAdmission(
+                        config.global(), options.clock(), loops, this::resumeAccepting);
         this.process =
                 new LoopEnvironment.ProcessState(
                         options.clock(),
@@ -143,7 +157,10 @@ public final class ProxyEngine {
         }
     }
 
-    /** Binds all addresses. Connections are not accepted until {@link #startAccepting}. @throws BindFailure for the first address that cannot be bound; nothing is left running */
+    /**
+     * Binds all addresses. Connections are not accepted until {@link #startAccepting}. @throws
+     * BindFailure for the first address that cannot be bound; nothing is left running
+     */
     public static ProxyEngine start(Plan plan, EngineOptions options) throws BindFailure {
         return start(plan, options, InheritedSockets.none());
     }
@@ -167,7 +184,10 @@ public final class ProxyEngine {
         listeners.values().forEach(Listener::startAccepting);
     }
 
-    /** Starts listening immediately on an address that stays open across reloads until the engine stops. @throws BindFailure if the address cannot be bound */
+    /**
+     * Starts listening immediately on an address that stays open across reloads until the engine
+     * stops. @throws BindFailure if the address cannot be bound
+     */
     public synchronized void listenPermanently(Service service) throws BindFailure {
         Listener listener =
                 loops.listeners()
@@ -196,7 +216,9 @@ public final class ProxyEngine {
         return new EngineSessions(() -> current.contexts());
     }
 
-    /** Returns a number for a session that is not a stream, unique among all sessions and requests. */
+    /**
+     * Returns a number for a session that is not a stream, unique among all sessions and requests.
+     */
     public long nextSessionNumber() {
         return process.requests().getAndIncrement();
     }
@@ -224,7 +246,8 @@ public final class ProxyEngine {
     Liveness liveness() {
         List<Listener> required = open;
         int bound = (int) required.stream().filter(Listener::isBound).count();
-        return new Liveness(loopCount(), loops.countResponsive(LOOP_TIMEOUT_MS), required.size(), bound);
+        return new Liveness(
+                loopCount(), loops.countResponsive(LOOP_TIMEOUT_MS), required.size(), bound);
     }
 
     /** Changes the process-wide connection limit until the next reload. */
@@ -240,7 +263,12 @@ public final class ProxyEngine {
         return listenersOf(frontend).stream().map(Listener::localAddress).toList();
     }
 
-    /** Replaces the configuration atomically. New addresses are bound first, and then all loops switch over. In-flight requests finish on the old configuration. @param adopted called once the reload can no longer fail, before any connection uses the new configuration @throws BindFailure if a new address cannot be bound; the old configuration stays active */
+    /**
+     * Replaces the configuration atomically. New addresses are bound first, and then all loops
+     * switch over. In-flight requests finish on the old configuration. @param adopted called once
+     * the reload can no longer fail, before any connection uses the new configuration @throws
+     * BindFailure if a new address cannot be bound; the old configuration stays active
+     */
     public void reload(Plan plan, Consumer<RunningProxies> adopted) throws BindFailure {
         reload(plan, InheritedSockets.none(), adopted);
     }
@@ -312,7 +340,10 @@ public final class ProxyEngine {
         scheduleOldSessionClose(old.proxies());
     }
 
-    /** Limits how long sessions of the previous configuration may continue (manual 3.1 "hard-stop-after"). */
+    /**
+     * Limits how long sessions of the previous configuration may continue (manual 3.1
+     * "hard-stop-after").
+     */
     private void scheduleOldSessionClose(RunningProxies previous) {
         long serial = previous.serial();
         long hardStopMs = previous.config().global().hardStopAfterMs();
@@ -341,7 +372,9 @@ public final class ProxyEngine {
         }
     }
 
-    /** Returns whether the session cannot migrate beyond the configuration with this serial number. */
+    /**
+     * Returns whether the session cannot migrate beyond the configuration with this serial number.
+     */
     private static boolean cannotMigrate(LiveSession session, long serial) {
         EntryPoint last = session.entryPoint().newest();
         return last.isClosed() && last.session().proxies().serial() == serial;
@@ -376,7 +409,8 @@ public final class ProxyEngine {
                 generation.proxies().config().global().processVariables();
         if (!variables.isEmpty()) {
             StreamEnvironment environment = generation.contexts().getFirst().environment();
-            HttpRules.setVariables(variables, new Stream(environment, new HttpHead(), new HttpHead()));
+            HttpRules.setVariables(
+                    variables, new Stream(environment, new HttpHead(), new HttpHead()));
         }
     }
 
@@ -389,7 +423,9 @@ public final class ProxyEngine {
                                 HttpRules.setVariables(
                                         List.of(variable),
                                         new Stream(
-                                                context.environment(), new HttpHead(), new HttpHead())));
+                                                context.environment(),
+                                                new HttpHead(),
+                                                new HttpHead())));
     }
 
     private void closeAllBut(Set<ListenKey> required, Generation old) {
@@ -413,14 +449,21 @@ public final class ProxyEngine {
         }
     }
 
-    /** Closes the idle server connections of a previous configuration, which can no longer be reused. */
+    /**
+     * Closes the idle server connections of a previous configuration, which can no longer be
+     * reused.
+     */
     private static void closeIdleServers(Generation old) {
         for (BackendRuntime backend : old.proxies().backends()) {
             backend.servers().forEach(ServerPool::closeIdle);
         }
     }
 
-    /** Stops listening, lets all requests and sessions finish, then stops ({@code SIGUSR1}). Returns immediately; see {@link #awaitEnd}. @param hardStopAfterMs the delay after which remaining sessions are aborted; 0 for no limit */
+    /**
+     * Stops listening, lets all requests and sessions finish, then stops ({@code SIGUSR1}). Returns
+     * immediately; see {@link #awaitEnd}. @param hardStopAfterMs the delay after which remaining
+     * sessions are aborted; 0 for no limit
+     */
     public synchronized void drain(long hardStopAfterMs) {
         if (draining) {
             return;
@@ -464,7 +507,9 @@ public final class ProxyEngine {
         }
     }
 
-    /** Duplicates all listening sockets for a successor process. The caller must close the copies. */
+    /**
+     * Duplicates all listening sockets for a successor process. The caller must close the copies.
+     */
     synchronized List<Integer> copyListeningSockets() throws IOException {
         return SocketTransfer.copies(open);
     }
@@ -520,7 +565,9 @@ public final class ProxyEngine {
         return all;
     }
 
-    /** Stops listening permanently ({@code shutdown frontend}). Established connections continue. */
+    /**
+     * Stops listening permanently ({@code shutdown frontend}). Established connections continue.
+     */
     public synchronized void shutDown(FrontendRuntime frontend) {
         frontend.state(FrontendRuntime.State.STOPPED);
         for (Bind bind : frontend.part().binds()) {
@@ -616,14 +663,18 @@ public final class ProxyEngine {
             }
             for (ListenerRuntime listener : frontend.listeners()) {
                 FrontendAdmission admission =
-                        new FrontendAdmission(processAdmission, listener, contexts, this::resumeAccepting);
+                        new FrontendAdmission(
+                                processAdmission, listener, contexts, this::resumeAccepting);
                 admissions.put(ListenKey.of(listener.bind()), admission);
             }
         }
         return admissions;
     }
 
-    /** Opens the listeners that are not open yet and publishes unix socket paths. None accepts connections yet. */
+    /**
+     * Opens the listeners that are not open yet and publishes unix socket paths. None accepts
+     * connections yet.
+     */
     private Map<ListenKey, Listener> bind(Generation next, InheritedSockets inherited)
             throws BindFailure {
         Map<ListenKey, Listener> opened = new LinkedHashMap<>();

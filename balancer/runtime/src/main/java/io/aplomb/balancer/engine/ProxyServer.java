@@ -24,7 +24,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A running load balancer: the engine that carries traffic, plus health checks, logs, stick tables, statistics and runtime sockets. <p>Control methods may be called from any thread except an event loop. */
+/**
+ * A running load balancer: the engine that carries traffic, plus health checks, logs, stick tables,
+ * statistics and runtime sockets.
+ *
+ * <p>Control methods may be called from any thread except an event loop.
+ */
 public final class ProxyServer {
 
     private static final long NS_PER_MS = 1_000_000;
@@ -57,7 +62,10 @@ public final class ProxyServer {
         this.tickTask = housekeeping.scheduleAtFixedRate(this::tick, 1, 1, TimeUnit.SECONDS);
     }
 
-    /** Loads certificates, binds every address, and starts health checks and service. @throws ServerStartException if a certificate or address is unavailable; nothing is left running */
+    /**
+     * Loads certificates, binds every address, and starts health checks and service. @throws
+     * ServerStartException if a certificate or address is unavailable; nothing is left running
+     */
     public static ProxyServer start(ProxyConfig config, ServerOptions options, Clock clock)
             throws ServerStartException {
         return start(config, options, clock, InheritedSockets.none());
@@ -101,7 +109,10 @@ public final class ProxyServer {
         return engine;
     }
 
-    /** Opens the master socket ({@code -S}), which reloads do not affect. @throws ServerStartException if its address cannot be bound */
+    /**
+     * Opens the master socket ({@code -S}), which reloads do not affect. @throws
+     * ServerStartException if its address cannot be bound
+     */
     public void listenForMaster(StatsSocket socket, MasterControl control)
             throws ServerStartException {
         try {
@@ -121,19 +132,31 @@ public final class ProxyServer {
         return services.reader().read(engine.proxies());
     }
 
-    /** Runs a runtime socket command at the admin level. @return the response without surrounding whitespace; commands that only change state return an empty string or an error message */
+    /**
+     * Runs a runtime socket command at the admin level. @return the response without surrounding
+     * whitespace; commands that only change state return an empty string or an error message
+     */
     public String command(String line) {
         return services.commands()
                 .run(line, new CommandSession(StatsSocket.Level.ADMIN, 0))
                 .strip();
     }
 
-    /** Replaces the configuration atomically. Addresses, certificates, stick tables and listening sockets are prepared alongside those in use, and none is activated until all are ready. Established connections finish on the old configuration. Health, counters and stick tables carry over by name. @throws ServerStartException if preparation fails; the running configuration is unchanged */
+    /**
+     * Replaces the configuration atomically. Addresses, certificates, stick tables and listening
+     * sockets are prepared alongside those in use, and none is activated until all are ready.
+     * Established connections finish on the old configuration. Health, counters and stick tables
+     * carry over by name. @throws ServerStartException if preparation fails; the running
+     * configuration is unchanged
+     */
     public void reload(ProxyConfig next) throws ServerStartException {
         reload(next, _ -> InheritedSockets.none());
     }
 
-    /** Reloads in a process that lacks the privileges to bind some addresses. @param binder supplies sockets for new bind lines; this process binds any that it omits */
+    /**
+     * Reloads in a process that lacks the privileges to bind some addresses. @param binder supplies
+     * sockets for new bind lines; this process binds any that it omits
+     */
     public synchronized void reload(ProxyConfig next, Function<List<Bind>, InheritedSockets> binder)
             throws ServerStartException {
         if (shuttingDown) {
@@ -169,7 +192,10 @@ public final class ProxyServer {
         services.configureLogging(next);
     }
 
-    /** Stops accepting after {@code grace}, and stops when the last connection ends. Returns immediately. */
+    /**
+     * Stops accepting after {@code grace}, and stops when the last connection ends. Returns
+     * immediately.
+     */
     public synchronized void drain() {
         if (shuttingDown) {
             return;
@@ -220,7 +246,10 @@ public final class ProxyServer {
         services.pollRequests(proxies);
     }
 
-    /** Loads all TLS files without starting anything. @throws ServerStartException for the first file that cannot be used */
+    /**
+     * Loads all TLS files without starting anything. @throws ServerStartException for the first
+     * file that cannot be used
+     */
     public static void checkCertificates(ProxyConfig config) throws ServerStartException {
         var _ = tlsOf(config);
     }

@@ -78,7 +78,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Services around the engine that survive reloads: logs, stick tables and statistics. Thread-safe. */
+/**
+ * Services around the engine that survive reloads: logs, stick tables and statistics. Thread-safe.
+ */
 final class ServerServices
         implements SessionServices,
                 EngineOptions.RuleResources,
@@ -172,7 +174,10 @@ final class ServerServices
         intake.use(services.forwards());
     }
 
-    /** Applies the log settings of a configuration and closes targets that are no longer used. May block. */
+    /**
+     * Applies the log settings of a configuration and closes targets that are no longer used. May
+     * block.
+     */
     void configureLogging(ProxyConfig config) {
         logs.use(identity(config), InitialAddresses.logTargets(config));
     }
@@ -402,7 +407,10 @@ final class ServerServices
         }
     }
 
-    /** Sends the stick tables to the successor process on this machine, after all listeners have closed. */
+    /**
+     * Sends the stick tables to the successor process on this machine, after all listeners have
+     * closed.
+     */
     void handOverTables() {
         peers.handOver();
     }

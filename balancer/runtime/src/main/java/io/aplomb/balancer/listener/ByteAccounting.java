@@ -8,7 +8,10 @@ import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.Counters;
 import io.aplomb.balancer.state.ServerRuntime;
 
-/** Accounting of a stream's bytes on its frontend, backend and server, incrementally for long streams. Confined to one event loop. */
+/**
+ * Accounting of a stream's bytes on its frontend, backend and server, incrementally for long
+ * streams. Confined to one event loop.
+ */
 public final class ByteAccounting {
 
     private long countedIn;
@@ -51,7 +54,10 @@ public final class ByteAccounting {
         countedOut = 0;
     }
 
-    /** Counts an ended request and its status. Status 0 marks a request rejected with a reset and is not counted. */
+    /**
+     * Counts an ended request and its status. Status 0 marks a request rejected with a reset and is
+     * not counted.
+     */
     public void countResponse(Stream stream) {
         int status = stream.metrics().status();
         if (status != 0) {

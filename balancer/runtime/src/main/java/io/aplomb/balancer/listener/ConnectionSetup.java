@@ -12,7 +12,10 @@ import io.aplomb.balancer.transport.Tracer;
 import io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
 
-/** Setup of a connection between accept and its first application bytes: connection rules, PROXY protocol, TLS and session rules, in that order (manual 4.1). */
+/**
+ * Setup of a connection between accept and its first application bytes: connection rules, PROXY
+ * protocol, TLS and session rules, in that order (manual 4.1).
+ */
 public final class ConnectionSetup {
 
     private ConnectionSetup() {}
@@ -27,7 +30,10 @@ public final class ConnectionSetup {
         TIMEOUT
     }
 
-    /** Initializes the stream after accept and runs the connection rules. @return whether the connection is accepted */
+    /**
+     * Initializes the stream after accept and runs the connection rules. @return whether the
+     * connection is accepted
+     */
     public static boolean start(ChannelHandlerContext ctx, EntryPoint entryPoint, Stream stream) {
         entryPoint.describe(ctx.channel(), stream.client());
         stream.open(entryPoint.listener());
@@ -73,7 +79,10 @@ public final class ConnectionSetup {
         return true;
     }
 
-    /** Records the TLS details after the handshakes and runs the session rules. @return whether the connection is accepted */
+    /**
+     * Records the TLS details after the handshakes and runs the session rules. @return whether the
+     * connection is accepted
+     */
     public static boolean complete(ChannelHandlerContext ctx, Stream stream) {
         TlsSessionFacts tls = TlsSessionFacts.of(ctx.channel());
         if (tls != null) {
@@ -120,7 +129,9 @@ public final class ConnectionSetup {
             reported = NetScalerHeaderReader.errorAt(failure);
         }
         HandshakeError error =
-                reported != null ? reported : reader != null ? inHeader(reader, failure) : inTls(failure);
+                reported != null
+                        ? reported
+                        : reader != null ? inHeader(reader, failure) : inTls(failure);
         stream.client().error(error.code(), error.text());
         stream.client().tls(TlsSessionFacts.of(ctx.channel()));
         if (reader == null) {
@@ -143,7 +154,9 @@ public final class ConnectionSetup {
     private static HandshakeError inHeader(ProxyHeaderReader reader, Failure failure) {
         return switch (failure) {
             case CLOSED ->
-                    reader.hasStarted() ? HandshakeError.PROXY_TRUNCATED : HandshakeError.PROXY_EMPTY;
+                    reader.hasStarted()
+                            ? HandshakeError.PROXY_TRUNCATED
+                            : HandshakeError.PROXY_EMPTY;
             case BROKEN -> HandshakeError.PROXY_ABORTED;
             case TIMEOUT -> HandshakeError.PROXY_TIMEOUT;
         };

@@ -5,7 +5,10 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.socket.DuplexChannel;
 
-/** Last message that a session writes to an HTTP/2 stream. It is the equivalent of a half-close: the output is complete. */
+/**
+ * Last message that a session writes to an HTTP/2 stream. It is the equivalent of a half-close: the
+ * output is complete.
+ */
 public enum EndOfOutput {
     INSTANCE,
     /** The output is complete, and the handler is ready for the request of another stream. */

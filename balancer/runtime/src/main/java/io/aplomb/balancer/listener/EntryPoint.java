@@ -11,7 +11,10 @@ import io.aplomb.http.HttpHead;
 import io.netty.channel.Channel;
 import java.net.SocketAddress;
 
-/** One listening address of a frontend, as seen by the connections of one loop in one configuration. It also tracks their connection slots. */
+/**
+ * One listening address of a frontend, as seen by the connections of one loop in one configuration.
+ * It also tracks their connection slots.
+ */
 public final class EntryPoint {
 
     /** Admission state shared by all loops. */
@@ -55,7 +58,10 @@ public final class EntryPoint {
         return frontend().config().mode() == Proxy.Mode.HTTP;
     }
 
-    /** Returns whether {@code option tcp-smart-accept} applies. It is on by default for cleartext HTTP. */
+    /**
+     * Returns whether {@code option tcp-smart-accept} applies. It is on by default for cleartext
+     * HTTP.
+     */
     public boolean delaysFirstAck() {
         Boolean configured = listener.bind().options().smartAccept();
         return configured == null ? isHttp() && listener.bind().tls() == null : configured;

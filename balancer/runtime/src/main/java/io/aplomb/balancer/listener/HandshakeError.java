@@ -2,7 +2,10 @@ package io.aplomb.balancer.listener;
 
 import io.aplomb.balancer.tls.TlsFailure;
 
-/** Reason why a connection ended before its session started, with HAProxy's codes and messages (manual 7.3.3 {@code fc_err}, {@code fc_err_str}). Fired as a pipeline event. */
+/**
+ * Reason why a connection ended before its session started, with HAProxy's codes and messages
+ * (manual 7.3.3 {@code fc_err}, {@code fc_err_str}). Fired as a pipeline event.
+ */
 public enum HandshakeError {
     PROXY_EMPTY(11, true, "Connection closed while waiting for PROXY protocol header"),
     PROXY_ABORTED(12, true, "Connection error while waiting for PROXY protocol header"),
@@ -48,7 +51,10 @@ public enum HandshakeError {
         return text;
     }
 
-    /** Returns whether the client merely sent nothing, which {@code option dontlognull} does not log. */
+    /**
+     * Returns whether the client merely sent nothing, which {@code option dontlognull} does not
+     * log.
+     */
     public boolean isNoData() {
         return noData;
     }

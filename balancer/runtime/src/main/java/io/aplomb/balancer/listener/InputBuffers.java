@@ -3,12 +3,18 @@ package io.aplomb.balancer.listener;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** Accumulation of a connection's unprocessed input in a single buffer, which is null while there is none. */
+/**
+ * Accumulation of a connection's unprocessed input in a single buffer, which is null while there is
+ * none.
+ */
 public final class InputBuffers {
 
     private InputBuffers() {}
 
-    /** Appends bytes to the pending input and takes ownership of them. @param waiting the pending input, or null */
+    /**
+     * Appends bytes to the pending input and takes ownership of them. @param waiting the pending
+     * input, or null
+     */
     public static ByteBuf append(@Nullable ByteBuf waiting, ByteBuf added) {
         if (waiting == null) {
             return added;

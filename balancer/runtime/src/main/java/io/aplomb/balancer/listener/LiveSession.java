@@ -4,7 +4,10 @@ import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.state.ServerRuntime;
 import org.jspecify.annotations.Nullable;
 
-/** View of a client connection for code that lists or terminates connections. Call on its event loop. */
+/**
+ * View of a client connection for code that lists or terminates connections. Call on its event
+ * loop.
+ */
 public interface LiveSession {
 
     /** Returns the entry point in the configuration that serves the connection. */

@@ -65,7 +65,10 @@ public final class NetScalerHeaderReader extends ByteToMessageDecoder {
         }
     }
 
-    /** Extracts the addresses (RFC 791 section 3.1, RFC 8200 section 3). Returns null unless the packet is TCP over IPv4 or IPv6. */
+    /**
+     * Extracts the addresses (RFC 791 section 3.1, RFC 8200 section 3). Returns null unless the
+     * packet is TCP over IPv4 or IPv6.
+     */
     private static @Nullable ProxyHeader addresses(ByteBuf packet) {
         int version = packet.getUnsignedByte(0) >> 4;
         boolean v4 = version == 4;

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Decoder for the mandatory PROXY protocol header at the start of a connection (proxy-protocol.txt, versions 1 and 2). It delays the session until the header is read. */
+/**
+ * Decoder for the mandatory PROXY protocol header at the start of a connection (proxy-protocol.txt,
+ * versions 1 and 2). It delays the session until the header is read.
+ */
 public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
 
     private static final byte[] V2_SIGNATURE = {
@@ -217,7 +220,10 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
                         fields);
     }
 
-    /** Parses the TLVs after the addresses; the last of each type wins. Returns null if one is truncated or invalid. */
+    /**
+     * Parses the TLVs after the addresses; the last of each type wins. Returns null if one is
+     * truncated or invalid.
+     */
     private static @Nullable Map<Integer, String> fields(ByteBuf block) {
         Map<Integer, String> fields = new HashMap<>();
         while (block.readableBytes() >= TLV_HEAD_BYTES) {

@@ -13,7 +13,10 @@ import io.aplomb.base.Check;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Suspends a request until the event that a rule waits for, then resumes its rules. One reusable instance per stream. Confined to the stream's event loop. */
+/**
+ * Suspends a request until the event that a rule waits for, then resumes its rules. One reusable
+ * instance per stream. Confined to the stream's event loop.
+ */
 public final class RuleWait {
 
     private final SessionContext session;
@@ -53,12 +56,19 @@ public final class RuleWait {
                                 lookup.prefersV4(),
                                 address ->
                                         loop.execute(
-                                                () -> found(requested, lookup.variable(), address)));
+                                                () ->
+                                                        found(
+                                                                requested,
+                                                                lookup.variable(),
+                                                                address)));
             }
         }
     }
 
-    /** Returns a time limit for querying both address families in sequence, in case a reload cancels the query. */
+    /**
+     * Returns a time limit for querying both address families in sequence, in case a reload cancels
+     * the query.
+     */
     private static long lookupTimeoutMs(Resolvers section) {
         return 2 * section.retryMs() * (section.tries() + 1L);
     }

@@ -15,7 +15,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/** Resources of one configuration for the sessions of one loop. A session keeps the context it started with; a keep-alive connection switches to the newest at its next request. */
+/**
+ * Resources of one configuration for the sessions of one loop. A session keeps the context it
+ * started with; a keep-alive connection switches to the newest at its next request.
+ */
 public final class SessionContext {
 
     private final Loop loop;
@@ -85,7 +88,10 @@ public final class SessionContext {
         return dialer;
     }
 
-    /** Returns a per-loop object shared by all sessions and configurations, such as a connection pool. Creates it on first use. */
+    /**
+     * Returns a per-loop object shared by all sessions and configurations, such as a connection
+     * pool. Creates it on first use.
+     */
     public <T> T local(Class<T> type, Function<Loop, T> factory) {
         return type.cast(locals.computeIfAbsent(type, _ -> factory.apply(loop)));
     }

@@ -13,13 +13,19 @@ import org.jspecify.annotations.Nullable;
 /** Process services that sessions use. Called on event loops; must not block. */
 public interface SessionServices extends BackendLog {
 
-    /** Called when a response starts or, in TCP mode, when the server connects ({@code option logasap}). */
+    /**
+     * Called when a response starts or, in TCP mode, when the server connects ({@code option
+     * logasap}).
+     */
     void responseStarted(Stream stream);
 
     /** Writes the log line of an ended session or request, unless its rules suppress it. */
     void log(Stream stream);
 
-    /** Reports a connection that ended during its handshakes. The stream's client holds the error. @param noData whether the client merely sent nothing */
+    /**
+     * Reports a connection that ended during its handshakes. The stream's client holds the
+     * error. @param noData whether the client merely sent nothing
+     */
     void connectionFailed(Stream stream, boolean noData);
 
     /** Logs a line from a FastCGI application's standard error ({@code log-stderr}). */
@@ -31,7 +37,13 @@ public interface SessionServices extends BackendLog {
     /** Returns all metrics in the Prometheus text format. */
     PreparedReply metrics(Stream stream, boolean stub, boolean mayKeep);
 
-    /** Resolves a host name with the name servers of a section. @param prefersV4 whether to query IPv4 first @param callback receives the address or null, on any thread */
+    /**
+     * Resolves a host name with the name servers of a section. @param prefersV4 whether to query
+     * IPv4 first @param callback receives the address or null, on any thread
+     */
     void lookUp(
-            Resolvers section, String host, boolean prefersV4, Consumer<@Nullable IpAddress> callback);
+            Resolvers section,
+            String host,
+            boolean prefersV4,
+            Consumer<@Nullable IpAddress> callback);
 }

@@ -10,7 +10,10 @@ import io.aplomb.balancer.transport.Splicer;
 import io.netty.channel.Channel;
 import java.util.function.BooleanSupplier;
 
-/** Splicing policy and byte accounting for one direction of a TCP session or tunnel (manual 4.2 "option splice-auto"). Confined to one event loop. */
+/**
+ * Splicing policy and byte accounting for one direction of a TCP session or tunnel (manual 4.2
+ * "option splice-auto"). Confined to one event loop.
+ */
 public final class SplicedDirection implements Splicer.Owner {
 
     /** Smaller amounts are cheaper to copy. */
@@ -33,7 +36,10 @@ public final class SplicedDirection implements Splicer.Owner {
         this.progress = progress;
     }
 
-    /** Creates the client-to-server direction. @param flowing see {@link Splicer.Owner#maySplice} @param progress see {@link Splicer.Owner#spliced} */
+    /**
+     * Creates the client-to-server direction. @param flowing see {@link
+     * Splicer.Owner#maySplice} @param progress see {@link Splicer.Owner#spliced}
+     */
     public static SplicedDirection requests(
             Stream stream, BooleanSupplier flowing, Runnable progress) {
         return new SplicedDirection(Splice.REQUEST, stream, flowing, progress);
@@ -53,9 +59,13 @@ public final class SplicedDirection implements Splicer.Owner {
         }
     }
 
-    /** Returns whether the frontend or backend enables splicing in this direction, always or for bulk transfers. */
+    /**
+     * Returns whether the frontend or backend enables splicing in this direction, always or for
+     * bulk transfers.
+     */
     public static boolean isEnabled(Splice direction, EntryPoint entryPoint, Stream stream) {
-        return hasOption(direction, entryPoint, stream) || hasOption(Splice.AUTO, entryPoint, stream);
+        return hasOption(direction, entryPoint, stream)
+                || hasOption(Splice.AUTO, entryPoint, stream);
     }
 
     private static boolean hasOption(Splice option, EntryPoint entryPoint, Stream stream) {

@@ -7,7 +7,12 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 
-/** Handler that ends the session on a write after the client's close_notify, for the JDK's TLS engine, which has no {@link io.aplomb.balancer.tls.HalfClose}. Netty's TLS handler drops such writes, stays writable and does not fail their void promises, so a download would continue with no receiver. */
+/**
+ * Handler that ends the session on a write after the client's close_notify, for the JDK's TLS
+ * engine, which has no {@link io.aplomb.balancer.tls.HalfClose}. Netty's TLS handler drops such
+ * writes, stays writable and does not fail their void promises, so a download would continue with
+ * no receiver.
+ */
 final class TlsClosure extends ChannelInboundHandlerAdapter {
 
     @Override

@@ -1,4 +1,7 @@
-/** Code shared by all client sessions: connection setup, the configuration context and the engine's services. */
+/**
+ * Code shared by all client sessions: connection setup, the configuration context and the engine's
+ * services.
+ */
 @NullMarked
 package io.aplomb.balancer.listener;
 

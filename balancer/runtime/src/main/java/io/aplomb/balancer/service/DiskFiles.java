@@ -14,7 +14,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** File access on this machine, with relative paths resolved against the configured working directory. @param directory an absolute path */
+/**
+ * File access on this machine, with relative paths resolved against the configured working
+ * directory. @param directory an absolute path
+ */
 public record DiskFiles(Path directory) implements NginxFiles {
 
     @Override

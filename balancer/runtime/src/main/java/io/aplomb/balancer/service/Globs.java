@@ -13,7 +13,10 @@ final class Globs {
 
     private Globs() {}
 
-    /** Returns the matching files in alphabetical order, like glob(3), skipping unreadable directories. @param pattern an absolute path */
+    /**
+     * Returns the matching files in alphabetical order, like glob(3), skipping unreadable
+     * directories. @param pattern an absolute path
+     */
     static List<Path> matching(Path pattern) {
         List<Path> found = List.of(pattern.getRoot());
         for (Path name : pattern) {

@@ -73,7 +73,9 @@ public final class HaproxyProgram implements ProxyProgram {
         return Optional.ofNullable(new HaproxyProgram("").load(setup, Map.of()).config);
     }
 
-    /** @param overrides content to use in place of that of the given files */
+    /**
+     * @param overrides content to use in place of that of the given files
+     */
     private LoadedConfiguration load(Setup setup, Map<Path, byte[]> overrides) {
         List<ConfigSource> sources = new ArrayList<>();
         for (Path name : setup.files()) {
@@ -125,7 +127,10 @@ public final class HaproxyProgram implements ProxyProgram {
         return new ConfigSource(file.toString(), new String(content, StandardCharsets.ISO_8859_1));
     }
 
-    /** Reads a file. If it is not visible, so that a replacement would go unnoticed, the reload must not appear to succeed. */
+    /**
+     * Reads a file. If it is not visible, so that a replacement would go unnoticed, the reload must
+     * not appear to succeed.
+     */
     private static byte[] read(Path file) throws IOException {
         return Files.exists(file) ? StartupFiles.bytes(file) : StartupFiles.current(file);
     }
@@ -142,7 +147,10 @@ public final class HaproxyProgram implements ProxyProgram {
         return !lifecycle.programs().isEmpty() && !lifecycle.masterWorker() && !setup.master();
     }
 
-    /** Fetches the listening sockets of the old process ({@code -x}). As in HAProxy, only master mode continues without them. */
+    /**
+     * Fetches the listening sockets of the old process ({@code -x}). As in HAProxy, only master
+     * mode continues without them.
+     */
     private static InheritedSockets inherit(Setup setup, boolean master) throws StartException {
         if (setup.formerSocket().isEmpty()) {
             return InheritedSockets.none();
@@ -162,7 +170,10 @@ public final class HaproxyProgram implements ProxyProgram {
         }
     }
 
-    /** Checks privileges and sets limits early, so that a failure occurs before an old process is asked to stop. */
+    /**
+     * Checks privileges and sets limits early, so that a failure occurs before an old process is
+     * asked to stop.
+     */
     private static void prepareProcess(ProxyConfig config) throws StartException {
         GlobalSettings global = config.global();
         try {
@@ -182,7 +193,10 @@ public final class HaproxyProgram implements ProxyProgram {
         }
     }
 
-    /** Starts the privileged process. As in HAProxy, only master mode keeps a process running as root. */
+    /**
+     * Starts the privileged process. As in HAProxy, only master mode keeps a process running as
+     * root.
+     */
     private static RootAccess keepRoot(Setup setup, GlobalSettings global) throws StartException {
         RootAccess root = new RootAccess();
         try {
@@ -347,7 +361,9 @@ public final class HaproxyProgram implements ProxyProgram {
             this.events = events;
             this.root = root;
             this.programs = new ProgramSupervisor(setup.directory(), this::programFailed);
-            this.controlSocket = ControlSocket.open(setup.environment(), "proxy", new ManagedProxy(server, this));
+            this.controlSocket =
+                    ControlSocket.open(
+                            setup.environment(), "proxy", new ManagedProxy(server, this));
         }
 
         @Override
@@ -410,7 +426,10 @@ public final class HaproxyProgram implements ProxyProgram {
             }
         }
 
-        /** Reloads the configuration. Requests from signals and from the control socket are serialized. */
+        /**
+         * Reloads the configuration. Requests from signals and from the control socket are
+         * serialized.
+         */
         @Override
         public synchronized Reload reload() {
             return root.reload(this::reload);

@@ -14,7 +14,9 @@ import java.util.Objects;
 final class KernelLimits {
     private KernelLimits() {}
 
-    /** Sets the limits and returns a notice for each failure; one that prevents startup is an alert. */
+    /**
+     * Sets the limits and returns a notice for each failure; one that prevents startup is an alert.
+     */
     static List<Notice> apply(GlobalSettings global) {
         ProcessLimits limits = global.process().limits();
         List<Notice> notices = new ArrayList<>();

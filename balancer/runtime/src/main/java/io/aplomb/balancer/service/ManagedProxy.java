@@ -80,7 +80,8 @@ final class ManagedProxy implements ManagedService {
     }
 
     /** Runs the runtime API's {@code set server}, which prints nothing on success. */
-    private Optional<ActionOutcome> set(String backend, String name, String setting, String successMessage) {
+    private Optional<ActionOutcome> set(
+            String backend, String name, String setting, String successMessage) {
         BackendRuntime running = server.engine().proxies().backend(backend);
         if (running == null
                 || running.servers().stream().noneMatch(each -> each.name().equals(name))) {
@@ -89,7 +90,8 @@ final class ManagedProxy implements ManagedService {
         String refusal = server.command("set server %s/%s %s".formatted(backend, name, setting));
         return Optional.of(
                 refusal.isEmpty()
-                        ? new ActionOutcome(true, "%s/%s %s".formatted(backend, name, successMessage))
+                        ? new ActionOutcome(
+                                true, "%s/%s %s".formatted(backend, name, successMessage))
                         : new ActionOutcome(false, "%s/%s: %s".formatted(backend, name, refusal)));
     }
 

@@ -14,7 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Parser for the option {@code -S ADDRESS[,OPTION...]}, whose options are those of a {@code stats socket} line. */
+/**
+ * Parser for the option {@code -S ADDRESS[,OPTION...]}, whose options are those of a {@code stats
+ * socket} line.
+ */
 final class MasterSocket {
 
     private MasterSocket() {}
@@ -42,7 +45,9 @@ final class MasterSocket {
         return config.global().statsSockets().getFirst();
     }
 
-    /** Returns the process's environment plus the variables that a master process sets (manual 2.3). */
+    /**
+     * Returns the process's environment plus the variables that a master process sets (manual 2.3).
+     */
     static Map<String, String> environment(ProxyProgram.Setup setup) {
         Map<String, String> all = new HashMap<>(setup.environment());
         if (setup.master()) {

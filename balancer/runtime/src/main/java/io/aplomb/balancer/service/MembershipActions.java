@@ -23,7 +23,8 @@ record MembershipActions(ProxyServer server) {
         if (!SAFE_ARGUMENT.matcher(backend).matches()
                 || !change.arguments().stream().allMatch(SAFE_ARGUMENT.asMatchPredicate())) {
             return Optional.of(
-                    new ActionOutcome(false, "arguments must be ASCII without spaces, ';' and '\\'"));
+                    new ActionOutcome(
+                            false, "arguments must be ASCII without spaces, ';' and '\\'"));
         }
         String rest = String.join(" ", change.arguments());
         return Optional.of(

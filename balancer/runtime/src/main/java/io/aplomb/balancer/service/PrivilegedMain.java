@@ -10,7 +10,10 @@ import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Entry point of the worker that the privileged process runs for each request of a {@link PrivilegedClient}. Internal; its arguments are {@code USER LOOPS OPTION... REQUEST}. */
+/**
+ * Entry point of the worker that the privileged process runs for each request of a {@link
+ * PrivilegedClient}. Internal; its arguments are {@code USER LOOPS OPTION... REQUEST}.
+ */
 final class PrivilegedMain {
 
     private PrivilegedMain() {}

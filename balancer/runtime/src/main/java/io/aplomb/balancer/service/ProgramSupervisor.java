@@ -16,7 +16,11 @@ import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Supervises the processes of {@code program} sections as HAProxy's master does (manual 3.7): {@code SIGUSR1} when a reload replaces them or on a soft stop, {@code SIGTERM} on exit. They are never restarted. Thread-safe. */
+/**
+ * Supervises the processes of {@code program} sections as HAProxy's master does (manual 3.7):
+ * {@code SIGUSR1} when a reload replaces them or on a soft stop, {@code SIGTERM} on exit. They are
+ * never restarted. Thread-safe.
+ */
 final class ProgramSupervisor {
     private static final Logger LOG = LoggerFactory.getLogger(ProgramSupervisor.class);
 
@@ -48,13 +52,18 @@ final class ProgramSupervisor {
         }
     }
 
-    /** @param onFailure receives the exit status of a program whose failure must stop the proxy */
+    /**
+     * @param onFailure receives the exit status of a program whose failure must stop the proxy
+     */
     ProgramSupervisor(Path directory, IntConsumer onFailure) {
         this.directory = directory;
         this.onFailure = onFailure;
     }
 
-    /** Applies a configuration, at startup or on reload. @return the errors of programs that could not be started */
+    /**
+     * Applies a configuration, at startup or on reload. @return the errors of programs that could
+     * not be started
+     */
     synchronized List<String> apply(Lifecycle lifecycle, Map<String, String> environment) {
         generation++;
         outlivesFailures = lifecycle.outlivesFailures();
@@ -63,7 +72,9 @@ final class ProgramSupervisor {
                         .filter(program -> generation > 1 && !program.startsOnReload())
                         .map(Program::name)
                         .toList();
-        running.stream().filter(each -> !kept.contains(each.name)).forEach(ProgramSupervisor::softStop);
+        running.stream()
+                .filter(each -> !kept.contains(each.name))
+                .forEach(ProgramSupervisor::softStop);
         List<String> problems = new ArrayList<>();
         for (Program program : lifecycle.programs()) {
             try {
@@ -94,7 +105,10 @@ final class ProgramSupervisor {
                         .thenRunAsync(() -> onExit(started), Thread::startVirtualThread);
     }
 
-    /** Returns the command line. setpriv(1) switches the user and execs the program, leaving no intermediate process. */
+    /**
+     * Returns the command line. setpriv(1) switches the user and execs the program, leaving no
+     * intermediate process.
+     */
     private static List<String> command(Program program) {
         if (program.user() == null && program.group() == null) {
             return program.command();

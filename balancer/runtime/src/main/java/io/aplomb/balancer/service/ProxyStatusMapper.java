@@ -20,7 +20,10 @@ final class ProxyStatusMapper {
 
     private ProxyStatusMapper() {}
 
-    /** Returns the status of all frontends and backends, in configuration order. @param configuration the files that the process was started with */
+    /**
+     * Returns the status of all frontends and backends, in configuration order. @param
+     * configuration the files that the process was started with
+     */
     static ProxyStatus of(StatsSnapshot snapshot, List<String> configuration) {
         List<FrontendStatus> frontends = new ArrayList<>();
         List<BackendStatus> backends = new ArrayList<>();
@@ -85,7 +88,9 @@ final class ProxyStatusMapper {
                 traffic(row, upstreamRequestRate(row)));
     }
 
-    /** Returns the request rate of a backend or server, where each HTTP request counts as a session. */
+    /**
+     * Returns the request rate of a backend or server, where each HTTP request counts as a session.
+     */
     private static long upstreamRequestRate(StatsRow row) {
         return row.text(Column.MODE).equals(HTTP) ? row.number(Column.RATE) : 0;
     }
@@ -110,7 +115,10 @@ final class ProxyStatusMapper {
                 row.number(Column.HRSP_5XX));
     }
 
-    /** Describes the last check, as in {@code L7OK/200 in 1ms} or {@code L4CON in 0ms: Connection refused}; empty if there is no check. */
+    /**
+     * Describes the last check, as in {@code L7OK/200 in 1ms} or {@code L4CON in 0ms: Connection
+     * refused}; empty if there is no check.
+     */
     private static String check(StatsRow row) {
         // An asterisk means that the next check is in progress.
         String status = row.text(Column.CHECK_STATUS).replace("* ", "");

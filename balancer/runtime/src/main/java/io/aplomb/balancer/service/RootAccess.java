@@ -16,13 +16,19 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The root access that remains for reloads after privileges are dropped: a {@link PrivilegedClient}, or none. */
+/**
+ * The root access that remains for reloads after privileges are dropped: a {@link
+ * PrivilegedClient}, or none.
+ */
 final class RootAccess {
 
     private volatile CompletableFuture<Void> starting = CompletableFuture.completedFuture(null);
     private volatile @Nullable PrivilegedClient client;
 
-    /** Why the privileged process could not be started. Reported when a reload needs it, not at every startup. */
+    /**
+     * Why the privileged process could not be started. Reported when a reload needs it, not at
+     * every startup.
+     */
     private volatile @Nullable String startFailure;
 
     /** A reload that obtains the sockets of new bind lines from the given function. */
@@ -30,7 +36,10 @@ final class RootAccess {
         Reload run(Function<List<Bind>, InheritedSockets> binder);
     }
 
-    /** Starts the privileged process for a proxy that will switch to the given user. Runs in the background, so that startup does not wait for system calls to be linked. */
+    /**
+     * Starts the privileged process for a proxy that will switch to the given user. Runs in the
+     * background, so that startup does not wait for system calls to be linked.
+     */
     void keep(int user, int threads, Setup setup) {
         int loops = threads > 0 ? threads : Runtime.getRuntime().availableProcessors();
         starting =

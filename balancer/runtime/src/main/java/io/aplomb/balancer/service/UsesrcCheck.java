@@ -12,12 +12,18 @@ import io.aplomb.linux.Capabilities;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Checks that the process keeps the privilege that {@code usesrc} needs for every server connection. */
+/**
+ * Checks that the process keeps the privilege that {@code usesrc} needs for every server
+ * connection.
+ */
 final class UsesrcCheck {
 
     private UsesrcCheck() {}
 
-    /** Returns why this process cannot serve the configuration; empty if it can. @param dropsRoot whether it is about to drop root, and with it all capabilities */
+    /**
+     * Returns why this process cannot serve the configuration; empty if it can. @param dropsRoot
+     * whether it is about to drop root, and with it all capabilities
+     */
     static Optional<String> refusal(ProxyConfig config, boolean dropsRoot) {
         return config.proxies().stream()
                 .filter(UsesrcCheck::usesForeignSource)
@@ -36,7 +42,8 @@ final class UsesrcCheck {
 
     private static boolean usesForeignSource(Proxy proxy) {
         BackendPart backend = proxy.backend();
-        return backend != null && backend.servers().stream().anyMatch(UsesrcCheck::usesForeignSource);
+        return backend != null
+                && backend.servers().stream().anyMatch(UsesrcCheck::usesForeignSource);
     }
 
     private static boolean usesForeignSource(Server server) {

@@ -2,7 +2,10 @@ package io.aplomb.balancer.state;
 
 import org.jspecify.annotations.Nullable;
 
-/** Result of server selection, filled in by {@link BackendRuntime#assign}. Each stream reuses one instance. Not thread-safe. */
+/**
+ * Result of server selection, filled in by {@link BackendRuntime#assign}. Each stream reuses one
+ * instance. Not thread-safe.
+ */
 public final class Assignment {
 
     /** The kind of result. */

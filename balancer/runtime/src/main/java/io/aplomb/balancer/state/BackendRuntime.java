@@ -23,7 +23,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Runtime state of a backend: its servers, balancer and queue. <p>Thread-safe. The lock is held only for a selection or a state change, never during a callback. */
+/**
+ * Runtime state of a backend: its servers, balancer and queue.
+ *
+ * <p>Thread-safe. The lock is held only for a selection or a state change, never during a callback.
+ */
 public final class BackendRuntime implements ProxyFacts {
 
     private final Proxy config;
@@ -49,7 +53,10 @@ public final class BackendRuntime implements ProxyFacts {
     private final DynamicCookies dynamicCookies;
     private final Outages outages;
 
-    /** Predecessors that still hold queued requests which cannot follow a reload. All generations share this set and the server slots. */
+    /**
+     * Predecessors that still hold queued requests which cannot follow a reload. All generations
+     * share this set and the server slots.
+     */
     private volatile Set<BackendRuntime> predecessorsWithWaiters = new CopyOnWriteArraySet<>();
 
     /** Time at which the next suspended server may be tried. */
@@ -173,7 +180,10 @@ public final class BackendRuntime implements ProxyFacts {
         return servers.stream().anyMatch(server -> !known.contains(server.config().endpoint()));
     }
 
-    /** Returns the TLS contexts of this backend's configuration, which also apply to requests started under an earlier one. */
+    /**
+     * Returns the TLS contexts of this backend's configuration, which also apply to requests
+     * started under an earlier one.
+     */
     public TlsContexts tls() {
         return tls;
     }
@@ -281,7 +291,10 @@ public final class BackendRuntime implements ProxyFacts {
         return clock;
     }
 
-    /** Takes over the counters of same-named servers after a reload, and their health if address and checks are unchanged. */
+    /**
+     * Takes over the counters of same-named servers after a reload, and their health if address and
+     * checks are unchanged.
+     */
     void continueFrom(BackendRuntime previous) {
         counters.continueFrom(previous.counters);
         times.continueFrom(previous.times);
@@ -317,7 +330,11 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    /** Selects a server and takes one of its slots, or queues the request, and stores the outcome in {@code result}. After {@link Assignment.Outcome#QUEUED}, the waiter is called later unless it is cancelled. */
+    /**
+     * Selects a server and takes one of its slots, or queues the request, and stores the outcome in
+     * {@code result}. After {@link Assignment.Outcome#QUEUED}, the waiter is called later unless it
+     * is cancelled.
+     */
     public void assign(ServerRequest request, Waiter waiter, Assignment result) {
         lock.lock();
         try {
@@ -352,7 +369,8 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    private void take(ServerRuntime server, ServerRequest request, Waiter waiter, Assignment result) {
+    private void take(
+            ServerRuntime server, ServerRequest request, Waiter waiter, Assignment result) {
         if (server.queued() == 0 && server.sessions().tryIncrement(server.dynamicMaxConn())) {
             server.usedAt(nowMs());
             lastSessionMs = server.lastSessionMs();
@@ -422,7 +440,10 @@ public final class BackendRuntime implements ProxyFacts {
     }
 
     private Ticket enqueue(
-            WaitQueue waitQueue, @Nullable ServerRuntime server, ServerRequest request, Waiter waiter) {
+            WaitQueue waitQueue,
+            @Nullable ServerRuntime server,
+            ServerRequest request,
+            Waiter waiter) {
         Ticket ticket =
                 new Ticket(
                         waiter,
@@ -437,7 +458,11 @@ public final class BackendRuntime implements ProxyFacts {
         return ticket;
     }
 
-    /** Removes a request from its queue after a timeout or a client abort. If a slot was granted meanwhile, the waiter has been or will be called and must release it. @return the queue position for the logs */
+    /**
+     * Removes a request from its queue after a timeout or a client abort. If a slot was granted
+     * meanwhile, the waiter has been or will be called and must release it. @return the queue
+     * position for the logs
+     */
     public int cancel(Ticket ticket) {
         lock.lock();
         try {
@@ -459,7 +484,10 @@ public final class BackendRuntime implements ProxyFacts {
     /** A ticket removed from a queue, with its position for the logs. */
     private record Dequeued(Ticket ticket, int position) {}
 
-    /** Releases a server slot and grants it to the next queued request. @return the number of sessions left on the server before that grant */
+    /**
+     * Releases a server slot and grants it to the next queued request. @return the number of
+     * sessions left on the server before that grant
+     */
     public int release(ServerRuntime server) {
         int left = server.sessions().decrement();
         if (rotation.followsLoad()) {
@@ -547,7 +575,10 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    /** Applies a health event, such as a check result or a command, to a server and updates the balancer. @return the lines that the caller must log and the sessions that it must close */
+    /**
+     * Applies a health event, such as a check result or a command, to a server and updates the
+     * balancer. @return the lines that the caller must log and the sessions that it must close
+     */
     public HealthOutcome change(
             ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
         List<Dequeued> sentBack = new ArrayList<>();
@@ -602,7 +633,8 @@ public final class BackendRuntime implements ProxyFacts {
         int afterCause = 0;
         for (HealthEffect effect : effects) {
             if (effect instanceof HealthEffect.Log log) {
-                lines.add(new HealthOutcome.Line(log.severity(), log.line(counts), log.mailLevel()));
+                lines.add(
+                        new HealthOutcome.Line(log.severity(), log.line(counts), log.mailLevel()));
                 if (afterCause == 0 && log.suffix() != HealthEffect.Suffix.PLAIN) {
                     afterCause = lines.size();
                 }

@@ -13,12 +13,16 @@ public final class CaptureLayout {
         responseLengths = declared.response().stream().mapToInt(Captures.Slot::maxLength).toArray();
     }
 
-    /** Returns the maximum characters of each request slot. The caller must not modify the array. */
+    /**
+     * Returns the maximum characters of each request slot. The caller must not modify the array.
+     */
     public int[] requestLengths() {
         return requestLengths;
     }
 
-    /** Returns the maximum characters of each response slot. The caller must not modify the array. */
+    /**
+     * Returns the maximum characters of each response slot. The caller must not modify the array.
+     */
     public int[] responseLengths() {
         return responseLengths;
     }

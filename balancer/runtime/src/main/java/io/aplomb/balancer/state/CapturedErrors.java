@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 
-/** The last malformed request of each frontend and the last malformed response of each backend. Thread-safe. */
+/**
+ * The last malformed request of each frontend and the last malformed response of each backend.
+ * Thread-safe.
+ */
 public final class CapturedErrors {
 
     /** Maximum bytes captured per message, equal to the default head size limit. */
@@ -21,10 +24,16 @@ public final class CapturedErrors {
         public static final Party NONE = new Party("<NONE>", -1);
     }
 
-    /** A rejected message head. @param position offset of the invalid line @param bytes the raw head, one byte per char */
+    /**
+     * A rejected message head. @param position offset of the invalid line @param bytes the raw
+     * head, one byte per char
+     */
     public record Head(String violation, int position, String bytes) {}
 
-    /** A captured error with its time and the proxies involved. @param source the client's address and port */
+    /**
+     * A captured error with its time and the proxies involved. @param source the client's address
+     * and port
+     */
     public record Event(
             long number,
             Instant time,

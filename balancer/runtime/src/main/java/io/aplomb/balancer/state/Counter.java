@@ -2,7 +2,10 @@ package io.aplomb.balancer.state;
 
 import io.aplomb.balancer.expr.facts.TlsFacts;
 
-/** The counters of a frontend, backend, server or listener. Each comment names the statistics column of management.txt 9.1, if there is one. */
+/**
+ * The counters of a frontend, backend, server or listener. Each comment names the statistics column
+ * of management.txt 9.1, if there is one.
+ */
 public enum Counter {
     /** {@code stot}: sessions (frontend: accepted; backend and server: assigned). */
     SESSIONS,
@@ -88,7 +91,9 @@ public enum Counter {
     H1_BYTES_OUT,
     /** A frontend's {@link #REQUESTS} that have finished. */
     ENDED_REQUESTS,
-    /** Requests ended by a frontend's {@code tcp-request content} rules; not included in REQUESTS. */
+    /**
+     * Requests ended by a frontend's {@code tcp-request content} rules; not included in REQUESTS.
+     */
     UNADMITTED_REQUESTS,
     /** Bytes of HTTP/1 tunnels read by splicing; not included in H1_BYTES_IN. */
     H1_SPLICED_IN,
@@ -134,7 +139,10 @@ public enum Counter {
     COPIES_DROPPED,
     /** {@code hold_tot}: requests that waited for a server to come up. */
     HOLDS,
-    /** {@code hold_fail}: held requests that got no server, and requests that exceeded the hold limits. */
+    /**
+     * {@code hold_fail}: held requests that got no server, and requests that exceeded the hold
+     * limits.
+     */
     HOLDS_FAILED;
 
     private static final Counter[] BY_HUNDRED = {

@@ -3,7 +3,12 @@ package io.aplomb.balancer.state;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
-/** The counters of one object, with one row per event loop to avoid contention. <p>Only the loop that owns a row may call {@link #add}; any thread may call {@link #sum} and {@link #clear}. A concurrent sum lies between the true values before and after the call. */
+/**
+ * The counters of one object, with one row per event loop to avoid contention.
+ *
+ * <p>Only the loop that owns a row may call {@link #add}; any thread may call {@link #sum} and
+ * {@link #clear}. A concurrent sum lies between the true values before and after the call.
+ */
 public final class Counters {
 
     private static final VarHandle CELL = MethodHandles.arrayElementVarHandle(long[].class);
@@ -57,7 +62,10 @@ public final class Counters {
         }
     }
 
-    /** Shares the rows of the predecessor from before a reload, so that its remaining sessions are still counted. Must be called before any loop uses this object. */
+    /**
+     * Shares the rows of the predecessor from before a reload, so that its remaining sessions are
+     * still counted. Must be called before any loop uses this object.
+     */
     void continueFrom(Counters previous) {
         rows = previous.rows;
         for (Counter counter : ALL) {

@@ -3,7 +3,10 @@ package io.aplomb.balancer.state;
 import io.aplomb.balancer.model.CookiePersistence;
 import org.jspecify.annotations.Nullable;
 
-/** A backend's setting for deriving cookie values from server addresses, and the secret key for it. Thread-safe. */
+/**
+ * A backend's setting for deriving cookie values from server addresses, and the secret key for it.
+ * Thread-safe.
+ */
 public final class DynamicCookies {
     private volatile boolean enabled;
     private volatile @Nullable String key;

@@ -6,7 +6,10 @@ import io.aplomb.balancer.upstream.resilience.OutlierHistory;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Removes a backend's outliers from rotation and restores them later. Thread-safe; its monitor is acquired before the backend's lock. */
+/**
+ * Removes a backend's outliers from rotation and restores them later. Thread-safe; its monitor is
+ * acquired before the backend's lock.
+ */
 public final class Ejections {
     private final BackendRuntime backend;
     private final Resilience.Ejection settings;

@@ -1,6 +1,9 @@
 package io.aplomb.balancer.state;
 
-/** Observer that counts failed live requests for {@code max-fails} and forwards all events to the next observer. */
+/**
+ * Observer that counts failed live requests for {@code max-fails} and forwards all events to the
+ * next observer.
+ */
 record FailureObserver(BackendRuntime backend, ServerRuntime server, TrafficObserver next)
         implements TrafficObserver {
 

@@ -87,7 +87,9 @@ public final class FrontendRuntime implements ProxyFacts {
             return counters;
         }
 
-        /** Adds to the frontend's counter, and to this listener's if socket statistics are enabled. */
+        /**
+         * Adds to the frontend's counter, and to this listener's if socket statistics are enabled.
+         */
         public void count(int loop, Counter counter, long amount) {
             frontend.counters.add(loop, counter, amount);
             if (isCounted()) {
@@ -100,7 +102,10 @@ public final class FrontendRuntime implements ProxyFacts {
             return frontend.part.socketStats();
         }
 
-        /** Returns whether its connections must end, because the address was removed or its admission settings changed. */
+        /**
+         * Returns whether its connections must end, because the address was removed or its
+         * admission settings changed.
+         */
         public boolean isClosed() {
             return closed;
         }

@@ -9,7 +9,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Computes the default {@code fullconn} (manual 4.2): a tenth of the combined {@code maxconn} of all frontends that can route to a backend. Backend names computed per request are ignored. */
+/**
+ * Computes the default {@code fullconn} (manual 4.2): a tenth of the combined {@code maxconn} of
+ * all frontends that can route to a backend. Backend names computed per request are ignored.
+ */
 final class FullConnections {
 
     private static final int SHARE = 10;

@@ -4,7 +4,10 @@ import io.aplomb.balancer.upstream.health.HealthEffect.MailLevel;
 import io.aplomb.balancer.upstream.health.HealthEffect.Severity;
 import java.util.List;
 
-/** Actions that remain to be performed outside the backend's lock after a server's health has changed. */
+/**
+ * Actions that remain to be performed outside the backend's lock after a server's health has
+ * changed.
+ */
 public record HealthOutcome(
         List<Line> lines,
         boolean shutdownSessions,

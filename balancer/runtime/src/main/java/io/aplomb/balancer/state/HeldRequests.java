@@ -3,7 +3,10 @@ package io.aplomb.balancer.state;
 import io.aplomb.balancer.model.HoldLimits;
 import org.jspecify.annotations.Nullable;
 
-/** Accounting of the requests that a backend holds until a server is up ({@code option hold}). Thread-safe. */
+/**
+ * Accounting of the requests that a backend holds until a server is up ({@code option hold}).
+ * Thread-safe.
+ */
 public final class HeldRequests {
 
     private volatile @Nullable HoldLimits limits;
@@ -25,7 +28,10 @@ public final class HeldRequests {
         limits = newLimits;
     }
 
-    /** Admits a request of the given size if the limits allow it. An admitted request must call {@link #leave}. */
+    /**
+     * Admits a request of the given size if the limits allow it. An admitted request must call
+     * {@link #leave}.
+     */
     public synchronized boolean enter(long size) {
         if (limits == null
                 || requests >= limits.maxRequests()

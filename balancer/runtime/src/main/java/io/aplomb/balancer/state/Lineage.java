@@ -1,6 +1,10 @@
 package io.aplomb.balancer.state;
 
-/** Shared reference from all generations of an object to its latest replacement across reloads. With a link from each generation to the next, one long session would keep every later configuration in memory. Thread-safe. */
+/**
+ * Shared reference from all generations of an object to its latest replacement across reloads. With
+ * a link from each generation to the next, one long session would keep every later configuration in
+ * memory. Thread-safe.
+ */
 public final class Lineage<T> {
 
     private volatile T newest;
@@ -13,7 +17,10 @@ public final class Lineage<T> {
         return newest;
     }
 
-    /** Publishes a successor, which must be fully initialized because other threads see it immediately. */
+    /**
+     * Publishes a successor, which must be fully initialized because other threads see it
+     * immediately.
+     */
     public void passTo(T successor) {
         newest = successor;
     }

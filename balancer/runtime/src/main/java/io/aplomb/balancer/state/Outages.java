@@ -1,6 +1,9 @@
 package io.aplomb.balancer.state;
 
-/** Downtime history of a backend: its last state change, number of outages and total downtime. Thread-safe. */
+/**
+ * Downtime history of a backend: its last state change, number of outages and total downtime.
+ * Thread-safe.
+ */
 public final class Outages {
 
     private long lastChangeMs;

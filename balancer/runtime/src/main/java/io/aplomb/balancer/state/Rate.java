@@ -2,7 +2,13 @@ package io.aplomb.balancer.state;
 
 import java.util.function.LongSupplier;
 
-/** Events per second, derived from a monotonic counter so that counting has no extra cost. <p>As in HAProxy's frequency counters, the rate is the current second's count plus the part of the previous second's count that falls within the last 1,000 ms. The housekeeping thread calls {@link #tick} once a second. Thread-safe. */
+/**
+ * Events per second, derived from a monotonic counter so that counting has no extra cost.
+ *
+ * <p>As in HAProxy's frequency counters, the rate is the current second's count plus the part of
+ * the previous second's count that falls within the last 1,000 ms. The housekeeping thread calls
+ * {@link #tick} once a second. Thread-safe.
+ */
 public final class Rate {
 
     private static final long PERIOD_MS = 1_000;
@@ -40,7 +46,10 @@ public final class Rate {
         }
     }
 
-    /** Returns the events of the last ten to twenty seconds. Rates that tick together cover the same interval. */
+    /**
+     * Returns the events of the last ten to twenty seconds. Rates that tick together cover the same
+     * interval.
+     */
     public synchronized long recentCount() {
         return total.getAsLong() - spans.totalAtPrevious;
     }
@@ -65,7 +74,8 @@ public final class Rate {
         }
     }
 
-    private synchronized void copyState(long ticked, long totalThen, long count, long peak, Spans previousSpans) {
+    private synchronized void copyState(
+            long ticked, long totalThen, long count, long peak, Spans previousSpans) {
         spans = previousSpans;
         tickMs = ticked;
         totalAtTick = totalThen;

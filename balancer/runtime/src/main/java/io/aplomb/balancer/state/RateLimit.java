@@ -1,6 +1,10 @@
 package io.aplomb.balancer.state;
 
-/** Counter and limiter of events per second. The rate is the current second's count plus the part of the previous second's count that falls within the last 1,000 ms, so the limit applies from the first event. The caller supplies monotonic milliseconds. Thread-safe. */
+/**
+ * Counter and limiter of events per second. The rate is the current second's count plus the part of
+ * the previous second's count that falls within the last 1,000 ms, so the limit applies from the
+ * first event. The caller supplies monotonic milliseconds. Thread-safe.
+ */
 public final class RateLimit {
 
     private static final long PERIOD_MS = 1_000;
@@ -21,7 +25,10 @@ public final class RateLimit {
         return limit;
     }
 
-    /** Returns 0 if another event is allowed now, otherwise the milliseconds to wait before retrying. */
+    /**
+     * Returns 0 if another event is allowed now, otherwise the milliseconds to wait before
+     * retrying.
+     */
     public synchronized long delayMs(long nowMs) {
         if (limit == 0 || rate(nowMs) < limit) {
             return 0;

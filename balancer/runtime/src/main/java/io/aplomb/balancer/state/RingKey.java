@@ -6,7 +6,10 @@ import io.aplomb.balancer.upstream.balance.HashFunction;
 import io.aplomb.base.hash.XxHash;
 import io.aplomb.base.net.IpAddress;
 
-/** Computes a server's first position on the consistent hash ring as HAProxy does (manual 5.2, {@code hash-key}), so that proxies with different server lists map a key to the same server. */
+/**
+ * Computes a server's first position on the consistent hash ring as HAProxy does (manual 5.2,
+ * {@code hash-key}), so that proxies with different server lists map a key to the same server.
+ */
 final class RingKey {
 
     private RingKey() {}

@@ -7,7 +7,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The servers of a backend that accept new clients: the active ones, or else the first backup or all backups. Each of the two groups has its own balancer. <p>Modified under the backend's lock; readable from any thread. */
+/**
+ * The servers of a backend that accept new clients: the active ones, or else the first backup or
+ * all backups. Each of the two groups has its own balancer.
+ *
+ * <p>Modified under the backend's lock; readable from any thread.
+ */
 final class Rotation {
 
     private final Balancer<ServerRuntime> activeBalancer;
@@ -29,7 +34,8 @@ final class Rotation {
         if (!allBackups && !backups.isEmpty()) {
             backups = backups.subList(0, 1);
         }
-        activeBalancer.update(activeBalancer.retainsUnusableServers() ? withWeight(servers, false) : active);
+        activeBalancer.update(
+                activeBalancer.retainsUnusableServers() ? withWeight(servers, false) : active);
         backupBalancer.update(backups);
         activeBalancer.loadOf(servers);
         backupBalancer.loadOf(servers);

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Runtime state of all proxies of one configuration, which event loops reach through a single reference. Thread-safe. */
+/**
+ * Runtime state of all proxies of one configuration, which event loops reach through a single
+ * reference. Thread-safe.
+ */
 public final class RunningProxies implements ProxyDirectory {
 
     private final ProxyConfig config;
@@ -39,7 +42,10 @@ public final class RunningProxies implements ProxyDirectory {
         this(config, maxConn, clock, loops, TlsContexts.NONE);
     }
 
-    /** Creates the state for a configuration. @param maxConn the process-wide connection limit, which is also the frontends' default @param loops the number of event loops */
+    /**
+     * Creates the state for a configuration. @param maxConn the process-wide connection limit,
+     * which is also the frontends' default @param loops the number of event loops
+     */
     public RunningProxies(
             ProxyConfig config, int maxConn, Clock clock, int loops, TlsContexts tls) {
         this.config = config;
@@ -110,7 +116,9 @@ public final class RunningProxies implements ProxyDirectory {
         return errors;
     }
 
-    /** Returns {@code maxcomprate}, which {@code set rate-limit} may have changed; 0 means no limit. */
+    /**
+     * Returns {@code maxcomprate}, which {@code set rate-limit} may have changed; 0 means no limit.
+     */
     public long compressedBytesPerSecond() {
         return compressedBytesPerSecond;
     }
@@ -151,7 +159,10 @@ public final class RunningProxies implements ProxyDirectory {
                 .anyMatch(frontend -> FullConnections.backends(frontend).contains(backend));
     }
 
-    /** Creates a server that receives no traffic until it is {@linkplain #put put} into its backend. It takes over the state of a server of the same name, as in a reload. */
+    /**
+     * Creates a server that receives no traffic until it is {@linkplain #put put} into its backend.
+     * It takes over the state of a server of the same name, as in a reload.
+     */
     public ServerRuntime newServer(BackendRuntime backend, Server line) {
         long nowMs = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNs());
         ServerRuntime server = new ServerRuntime(line, backend, loops, nowMs);

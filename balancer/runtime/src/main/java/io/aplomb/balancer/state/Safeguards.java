@@ -6,7 +6,10 @@ import io.aplomb.balancer.upstream.resilience.RetryBudget;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Runtime state of a backend's {@link Resilience} settings. Components that are not configured are null. Thread-safe. @param copies the mirrored requests in flight to the backend */
+/**
+ * Runtime state of a backend's {@link Resilience} settings. Components that are not configured are
+ * null. Thread-safe. @param copies the mirrored requests in flight to the backend
+ */
 public record Safeguards(
         @Nullable Ejections ejections,
         @Nullable CircuitBreaker breaker,
@@ -24,7 +27,10 @@ public record Safeguards(
                 new Gauge());
     }
 
-    /** Returns the state after a reload. If the settings are unchanged, the circuit breaker and retry budget keep their state. */
+    /**
+     * Returns the state after a reload. If the settings are unchanged, the circuit breaker and
+     * retry budget keep their state.
+     */
     Safeguards continuing(BackendRuntime previous, @Nullable Resilience settings) {
         Safeguards old = previous.safeguards();
         Safeguards kept = Objects.equals(settings, previous.part().resilience()) ? old : this;

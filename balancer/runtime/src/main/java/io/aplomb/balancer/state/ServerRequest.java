@@ -3,7 +3,13 @@ package io.aplomb.balancer.state;
 import io.aplomb.balancer.upstream.balance.Selection;
 import org.jspecify.annotations.Nullable;
 
-/** Input of server selection. Each stream reuses one instance. Not thread-safe. <p>{@link #selection} holds the balancing key and the server to avoid. {@link #preferred} is the server found by persistence (cookie, stick table, {@code use-server}); it is selected if it is usable or {@link #evenIfDown} is set. */
+/**
+ * Input of server selection. Each stream reuses one instance. Not thread-safe.
+ *
+ * <p>{@link #selection} holds the balancing key and the server to avoid. {@link #preferred} is the
+ * server found by persistence (cookie, stick table, {@code use-server}); it is selected if it is
+ * usable or {@link #evenIfDown} is set.
+ */
 public final class ServerRequest {
 
     private final Selection selection;

@@ -14,7 +14,12 @@ import io.aplomb.base.net.IpAddress;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Runtime state of a server: its load, counters and usability. <p>Readable from any thread. Usability and weights change only through {@link BackendRuntime}, whose lock keeps the balancer consistent. */
+/**
+ * Runtime state of a server: its load, counters and usability.
+ *
+ * <p>Readable from any thread. Usability and weights change only through {@link BackendRuntime},
+ * whose lock keeps the balancer consistent.
+ */
 public final class ServerRuntime implements Candidate, ServerFacts {
 
     private final Server config;
@@ -93,7 +98,10 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return backend;
     }
 
-    /** Returns whether the other is this server, possibly from a configuration before or after a reload. */
+    /**
+     * Returns whether the other is this server, possibly from a configuration before or after a
+     * reload.
+     */
     public boolean continues(@Nullable ServerRuntime other) {
         return other == this
                 || (other != null
@@ -130,7 +138,10 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         serviceHost = target;
     }
 
-    /** Returns the TLS settings for new connections, or null for none. {@code set server ssl} may have changed them. */
+    /**
+     * Returns the TLS settings for new connections, or null for none. {@code set server ssl} may
+     * have changed them.
+     */
     public @Nullable TlsClient tls() {
         return tls;
     }
@@ -147,12 +158,18 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return tlsSwitched;
     }
 
-    /** Returns whether the server has no port of its own and uses the port to which the client connected. */
+    /**
+     * Returns whether the server has no port of its own and uses the port to which the client
+     * connected.
+     */
     public boolean usesClientPort() {
         return endpoint instanceof EndpointSpec.Inet inet && inet.port() == 0;
     }
 
-    /** Returns the offset added to the client's port, which {@code set server addr} may have changed. */
+    /**
+     * Returns the offset added to the client's port, which {@code set server addr} may have
+     * changed.
+     */
     public int portOffset() {
         return portOffset;
     }
@@ -174,12 +191,16 @@ public final class ServerRuntime implements Candidate, ServerFacts {
                 && (settings == null || backend.tls().verifiesAs(settings, other.backend.tls()));
     }
 
-    /** Returns the connection settings as text, because compiled expressions compare by identity. */
+    /**
+     * Returns the connection settings as text, because compiled expressions compare by identity.
+     */
     private String connectionSettings() {
         return tls + " " + config.protocol() + " " + config.sendProxy() + " " + config.connect();
     }
 
-    /** Shares the slots of a predecessor with the same address, so that {@code maxconn} covers both. */
+    /**
+     * Shares the slots of a predecessor with the same address, so that {@code maxconn} covers both.
+     */
     void takeSlotsOf(ServerRuntime previous) {
         if (config.endpoint().equals(previous.config.endpoint())) {
             sessions.continueFrom(previous.sessions);
@@ -225,7 +246,9 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return idleConnections;
     }
 
-    /** Counts another idle connection. Returns false if the {@code pool-*} settings allow no more. */
+    /**
+     * Counts another idle connection. Returns false if the {@code pool-*} settings allow no more.
+     */
     public boolean admitIdle() {
         Server settings = config();
         return settings.poolMaxConn() != 0
@@ -242,7 +265,10 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return pools;
     }
 
-    /** Returns a pool metric summed over all loops. TCP mode has no pools and reports the peak connections in use. */
+    /**
+     * Returns a pool metric summed over all loops. TCP mode has no pools and reports the peak
+     * connections in use.
+     */
     public int connectionDemand(ToIntFunction<PoolMetrics> metric) {
         return backend.isHttp() ? pools.each(metric).sum() : usedConnections.maximum();
     }
@@ -268,18 +294,27 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         }
     }
 
-    /** Increments the counter of this server and of its backend, whose count outlives the server. Must run on the given loop. */
+    /**
+     * Increments the counter of this server and of its backend, whose count outlives the server.
+     * Must run on the given loop.
+     */
     public void count(int loop, Counter counter) {
         counters().increment(loop, counter);
         backend.counters().increment(loop, counter);
     }
 
-    /** Returns the current address if it differs from the configured one, otherwise null. Connections to any other address must not be reused. */
+    /**
+     * Returns the current address if it differs from the configured one, otherwise null.
+     * Connections to any other address must not be reused.
+     */
     public @Nullable String movedTo() {
         return movedTo;
     }
 
-    /** Returns the check target, which {@code set server check-addr} and {@code check-port} may have changed. */
+    /**
+     * Returns the check target, which {@code set server check-addr} and {@code check-port} may have
+     * changed.
+     */
     public CheckTarget checkTarget() {
         return checkTarget;
     }
@@ -299,7 +334,9 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         agentTarget = target;
     }
 
-    /** Returns the connection limit, or 0 for none. {@code set maxconn server} may have changed it. */
+    /**
+     * Returns the connection limit, or 0 for none. {@code set maxconn server} may have changed it.
+     */
     public int maxConn() {
         return maxConn;
     }
@@ -345,7 +382,10 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         queue.clearMaximum();
     }
 
-    /** Returns the current request limit, or 0 for none. It scales from {@code minconn} to {@code maxconn} with the backend's load, and is reduced during slow start. */
+    /**
+     * Returns the current request limit, or 0 for none. It scales from {@code minconn} to {@code
+     * maxconn} with the backend's load, and is reduced during slow start.
+     */
     int dynamicMaxConn() {
         int limit = maxConn;
         if (limit == 0) {
@@ -366,12 +406,17 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return failures == null ? next : new FailureObserver(backend, this, next);
     }
 
-    /** Returns the passive health check state, or null without {@code max-fails}. Requires the backend's lock. */
+    /**
+     * Returns the passive health check state, or null without {@code max-fails}. Requires the
+     * backend's lock.
+     */
     @Nullable LiveFailures failures() {
         return failures;
     }
 
-    /** Returns whether the server is suspended after too many failed requests ({@code max-fails}). */
+    /**
+     * Returns whether the server is suspended after too many failed requests ({@code max-fails}).
+     */
     public boolean isSuspended() {
         return suspended;
     }
@@ -451,7 +496,9 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return up && !draining && !inMaintenance && !suspended && !ejected;
     }
 
-    /** Returns whether the server accepts its persistent clients, as a draining server still does. */
+    /**
+     * Returns whether the server accepts its persistent clients, as a draining server still does.
+     */
     public boolean acceptsPersistentClients() {
         return usable() || (isUp() && draining());
     }

@@ -2,7 +2,10 @@ package io.aplomb.balancer.state;
 
 import java.util.List;
 
-/** Computes how many more connections a backend's servers can accept; -1 if any of them has no limit. */
+/**
+ * Computes how many more connections a backend's servers can accept; -1 if any of them has no
+ * limit.
+ */
 final class SpareCapacity {
     private SpareCapacity() {}
 

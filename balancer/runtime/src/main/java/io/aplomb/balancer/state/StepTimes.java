@@ -4,7 +4,14 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
-/** Durations of session phases: an average over about the last {@value #WINDOW} sessions, and the maximum (management guide 9.1, {@code qtime} to {@code ttime_max}). <p>{@link #record} only adds to the calling event loop's row. Readers, and the housekeeping thread once a second, fold the new samples into the sliding average. If a second has more sessions than the window, the average covers that second. */
+/**
+ * Durations of session phases: an average over about the last {@value #WINDOW} sessions, and the
+ * maximum (management guide 9.1, {@code qtime} to {@code ttime_max}).
+ *
+ * <p>{@link #record} only adds to the calling event loop's row. Readers, and the housekeeping
+ * thread once a second, fold the new samples into the sliding average. If a second has more
+ * sessions than the window, the average covers that second.
+ */
 public final class StepTimes {
 
     /** Number of sessions that an average covers. */
@@ -43,7 +50,9 @@ public final class StepTimes {
         TOTAL
     }
 
-    /** Creates empty statistics. @param loops the number of event loops; rows are numbered from 0 */
+    /**
+     * Creates empty statistics. @param loops the number of event loops; rows are numbered from 0
+     */
     public StepTimes(int loops) {
         rows = new long[loops][MAXIMA_GENERATION + 1 + PADDING];
     }
@@ -129,7 +138,10 @@ public final class StepTimes {
         return total;
     }
 
-    /** Takes over the statistics from before a reload. Sessions that finish later on the predecessor are not included. */
+    /**
+     * Takes over the statistics from before a reload. Sessions that finish later on the predecessor
+     * are not included.
+     */
     void continueFrom(StepTimes previous) {
         synchronized (previous) {
             previous.tick();

@@ -1,6 +1,9 @@
 package io.aplomb.balancer.state;
 
-/** Listener for the results of live traffic on a server ({@code observe layer4|layer7}). Called on event loops; must not block. */
+/**
+ * Listener for the results of live traffic on a server ({@code observe layer4|layer7}). Called on
+ * event loops; must not block.
+ */
 public interface TrafficObserver {
 
     /** An observer that ignores all events. */

@@ -5,7 +5,12 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Queue of requests waiting for one server or for any server of a backend. Ordered by priority class, then by arrival time plus priority offset (manual 4.2, "http-request set-priority-class"). <p>Not thread-safe: guarded by the backend's lock. */
+/**
+ * Queue of requests waiting for one server or for any server of a backend. Ordered by priority
+ * class, then by arrival time plus priority offset (manual 4.2, "http-request set-priority-class").
+ *
+ * <p>Not thread-safe: guarded by the backend's lock.
+ */
 final class WaitQueue {
 
     private static final Comparator<Ticket> ORDER =
@@ -49,12 +54,18 @@ final class WaitQueue {
         granted++;
     }
 
-    /** Returns the queue position for the logs: the number of grants since the ticket arrived, plus one (manual 8.2.3, "srv_queue"). */
+    /**
+     * Returns the queue position for the logs: the number of grants since the ticket arrived, plus
+     * one (manual 8.2.3, "srv_queue").
+     */
     int position(Ticket ticket) {
         return (int) (granted - ticket.grantedBefore()) + 1;
     }
 
-    /** Returns the queue whose head is more urgent, preferring the first on a tie, or null if both are empty. */
+    /**
+     * Returns the queue whose head is more urgent, preferring the first on a tie, or null if both
+     * are empty.
+     */
     static @Nullable WaitQueue moreUrgent(WaitQueue one, WaitQueue other) {
         Ticket first = one.first();
         Ticket second = other.first();

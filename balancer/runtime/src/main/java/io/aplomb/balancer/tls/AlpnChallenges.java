@@ -34,11 +34,14 @@ public final class AlpnChallenges {
 
     AlpnChallenges() {}
 
-    /** Serves a certificate to clients that request this domain with the challenge's ALPN protocol. */
+    /**
+     * Serves a certificate to clients that request this domain with the challenge's ALPN protocol.
+     */
     public void add(String domain, X509Certificate certificate, PrivateKey key)
             throws IOException, GeneralSecurityException {
         Site.Plan plan =
-                new Site.Plan(new PemBundle(List.of(certificate), key, List.of()), SETTINGS, Trust.NONE);
+                new Site.Plan(
+                        new PemBundle(List.of(certificate), key, List.of()), SETTINGS, Trust.NONE);
         byDomain.put(domain, new Site(plan, TlsTuning.DEFAULT, null));
     }
 
@@ -56,7 +59,10 @@ public final class AlpnChallenges {
         return hello.protocols().equals(PROTOCOL) ? byDomain.get(hello.host()) : null;
     }
 
-    /** Closes the connection after the handshake, which has bypassed the listener's {@code verify} setting. */
+    /**
+     * Closes the connection after the handshake, which has bypassed the listener's {@code verify}
+     * setting.
+     */
     static final class HandshakeOnly extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object message) {

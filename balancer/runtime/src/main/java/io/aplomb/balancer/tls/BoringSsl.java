@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Bindings for functions of BoringSSL's {@code ssl.h} that tcnative contains but does not expose. If they are not found, BoringSSL's defaults apply, so no security restriction may depend on them. Thread-safe; requires tcnative to be loaded. */
+/**
+ * Bindings for functions of BoringSSL's {@code ssl.h} that tcnative contains but does not expose.
+ * If they are not found, BoringSSL's defaults apply, so no security restriction may depend on them.
+ * Thread-safe; requires tcnative to be loaded.
+ */
 final class BoringSsl {
     private static final Logger LOG = LoggerFactory.getLogger(BoringSsl.class);
 
@@ -32,7 +36,10 @@ final class BoringSsl {
         0x0403, 0x0804, 0x0401, 0x0503, 0x0805, 0x0501, 0x0603, 0x0806, 0x0601, 0x0807, 0x0201
     };
 
-    /** {@code ssl_compliance_policy_cnsa_202407}, which only changes the order of the TLS 1.3 cipher suites. */
+    /**
+     * {@code ssl_compliance_policy_cnsa_202407}, which only changes the order of the TLS 1.3 cipher
+     * suites.
+     */
     private static final int AES_256_FIRST = 3;
 
     /** RFC 5246 section 7.4.9. */
@@ -41,7 +48,10 @@ final class BoringSsl {
     private static final Map<Call, MemorySegment> ADDRESSES = locate();
     private static final Map<Call, MethodHandle> HANDLES = new ConcurrentHashMap<>();
 
-    /** The native functions, each of which returns 1 on success. Pointers are passed as longs, as in tcnative. */
+    /**
+     * The native functions, each of which returns 1 on success. Pointers are passed as longs, as in
+     * tcnative.
+     */
     private enum Call {
         VERIFY_ALGORITHMS("SSL_CTX_set_verify_algorithm_prefs", JAVA_LONG, JAVA_LONG, JAVA_LONG),
         COMPLIANCE_POLICY("SSL_CTX_set_compliance_policy", JAVA_LONG, JAVA_INT),
@@ -74,7 +84,10 @@ final class BoringSsl {
         call(Call.COMPLIANCE_POLICY, context, AES_256_FIRST);
     }
 
-    /** Returns tls-unique (RFC 5929 section 3) of an open {@code SSL}, or null in TLS 1.3, which has none. */
+    /**
+     * Returns tls-unique (RFC 5929 section 3) of an open {@code SSL}, or null in TLS 1.3, which has
+     * none.
+     */
     static byte @Nullable [] tlsUnique(long engine) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment value = arena.allocate(FINISHED_BYTES);

@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The runtime API commands {@code show|new|set|commit|abort|del ssl cert}, with the responses of HAProxy 2.6 (management guide 9.3). Their changes last until the next reload rereads the files. Thread-safe. */
+/**
+ * The runtime API commands {@code show|new|set|commit|abort|del ssl cert}, with the responses of
+ * HAProxy 2.6 (management guide 9.3). Their changes last until the next reload rereads the files.
+ * Thread-safe.
+ */
 public final class CertificateCommands {
 
     private final Supplier<LoadedTlsContexts> running;
@@ -56,7 +60,9 @@ public final class CertificateCommands {
         }
     }
 
-    /** Creates the commands. @param running supplies the TLS contexts of the active configuration */
+    /**
+     * Creates the commands. @param running supplies the TLS contexts of the active configuration
+     */
     public CertificateCommands(Supplier<LoadedTlsContexts> running) {
         this.running = running;
     }
@@ -121,7 +127,10 @@ public final class CertificateCommands {
         return error == null ? "New empty certificate store '" + name + "'!\n" : error;
     }
 
-    /** Runs {@code set ssl cert FILE}. The names {@code FILE.key}, {@code FILE.ocsp} and {@code FILE.issuer} replace only that part. @param payload PEM data, or base64 for an OCSP response */
+    /**
+     * Runs {@code set ssl cert FILE}. The names {@code FILE.key}, {@code FILE.ocsp} and {@code
+     * FILE.issuer} replace only that part. @param payload PEM data, or base64 for an OCSP response
+     */
     public synchronized String set(List<String> arguments, @Nullable String payload) {
         if (arguments.isEmpty() || payload == null) {
             return "'set ssl cert expects a filename and a certificate as a payload\n";

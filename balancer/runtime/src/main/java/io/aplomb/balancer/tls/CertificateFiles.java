@@ -73,7 +73,8 @@ final class CertificateFiles {
                                     CertificateList.Entry.parse(index + 1, content, search),
                                     search));
                 } catch (IllegalArgumentException invalid) {
-                    throw new IOException("line " + (index + 1) + ": " + invalid.getMessage(), invalid);
+                    throw new IOException(
+                            "line " + (index + 1) + ": " + invalid.getMessage(), invalid);
                 }
             }
         }
@@ -102,7 +103,11 @@ final class CertificateFiles {
         return PemBundle.parse(StartupFiles.text(file, StandardCharsets.ISO_8859_1));
     }
 
-    /** Reads a certificate and its key, which may be in a separate file ({@link KeyFilePaths}). @throws GeneralSecurityException if the certificate or the key is missing or invalid */
+    /**
+     * Reads a certificate and its key, which may be in a separate file ({@link
+     * KeyFilePaths}). @throws GeneralSecurityException if the certificate or the key is missing or
+     * invalid
+     */
     static PemBundle withKey(Path file) throws IOException, GeneralSecurityException {
         return withKey(file, CertificateSearch.DEFAULT);
     }
@@ -131,7 +136,10 @@ final class CertificateFiles {
     /** Returns the path of the separate key file of a certificate. */
     static Path separateKeyFile(Path file, CertificateSearch search) {
         List<Path> candidates = search.keyPaths(file.toString()).stream().map(Path::of).toList();
-        return candidates.stream().filter(StartupFiles::exists).findFirst().orElse(candidates.getFirst());
+        return candidates.stream()
+                .filter(StartupFiles::exists)
+                .findFirst()
+                .orElse(candidates.getFirst());
     }
 
     private static boolean isCertificateFile(Path file) {

@@ -6,7 +6,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The runtime API commands {@code show|add|del ssl crt-list}, with the responses of HAProxy 2.6 (management guide 9.3). A directory named by {@code crt} counts as a list. Thread-safe. */
+/**
+ * The runtime API commands {@code show|add|del ssl crt-list}, with the responses of HAProxy 2.6
+ * (management guide 9.3). A directory named by {@code crt} counts as a list. Thread-safe.
+ */
 public final class CertificateListCommands {
 
     private static final String CANNOT_EDIT = "Can't edit the crt-list: ";
@@ -14,7 +17,9 @@ public final class CertificateListCommands {
 
     private final Supplier<LoadedTlsContexts> running;
 
-    /** Creates the commands. @param running supplies the TLS contexts of the active configuration */
+    /**
+     * Creates the commands. @param running supplies the TLS contexts of the active configuration
+     */
     public CertificateListCommands(Supplier<LoadedTlsContexts> running) {
         this.running = running;
     }
@@ -46,9 +51,13 @@ public final class CertificateListCommands {
         return out.toString();
     }
 
-    /** Runs {@code add ssl crt-list LIST FILE}. @param payload a complete line with options and names, used instead of FILE, or null */
+    /**
+     * Runs {@code add ssl crt-list LIST FILE}. @param payload a complete line with options and
+     * names, used instead of FILE, or null
+     */
     public String add(List<String> arguments, @Nullable String payload) {
-        if (arguments.isEmpty() || (arguments.size() < 2 && (payload == null || payload.isBlank()))) {
+        if (arguments.isEmpty()
+                || (arguments.size() < 2 && (payload == null || payload.isBlank()))) {
             return "'add ssl crtlist' expects a filename and a certificate name\n";
         }
         TlsFiles files = running.get().files();

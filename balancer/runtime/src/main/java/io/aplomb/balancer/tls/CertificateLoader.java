@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Loads a certificate with the key, chain and OCSP response that the {@code global} settings associate with it. Thread-safe. */
+/**
+ * Loads a certificate with the key, chain and OCSP response that the {@code global} settings
+ * associate with it. Thread-safe.
+ */
 final class CertificateLoader {
 
     private static final Logger LOG = LoggerFactory.getLogger(CertificateLoader.class);
@@ -32,7 +35,10 @@ final class CertificateLoader {
         return search;
     }
 
-    /** Loads a certificate file. @param previous its previous contents, whose OCSP response is kept if the new one is unusable */
+    /**
+     * Loads a certificate file. @param previous its previous contents, whose OCSP response is kept
+     * if the new one is unusable
+     */
     PemBundle load(String file, PemBundle previous) throws IOException, GeneralSecurityException {
         PemBundle bundle = completed(CertificateFiles.withKey(Path.of(file), search).checked(file));
         Path responseFile = companion(file, Extra.OCSP);
@@ -73,7 +79,8 @@ final class CertificateLoader {
                 if (!chain.isEmpty()
                         && !chain.contains(leaf)
                         && ChainVerifier.isNamedBy(chain.getFirst(), leaf)) {
-                    return bundle.withChain(Stream.concat(Stream.of(leaf), chain.stream()).toList());
+                    return bundle.withChain(
+                            Stream.concat(Stream.of(leaf), chain.stream()).toList());
                 }
             }
         }
@@ -85,7 +92,8 @@ final class CertificateLoader {
         if (chains == null) {
             List<List<X509Certificate>> read = new ArrayList<>();
             for (String directory : search.issuerDirectories()) {
-                for (CertificateList.Entry entry : CertificateFiles.directory(directory).entries()) {
+                for (CertificateList.Entry entry :
+                        CertificateFiles.directory(directory).entries()) {
                     read.add(CertificateFiles.read(Path.of(entry.file())).certificates());
                 }
             }

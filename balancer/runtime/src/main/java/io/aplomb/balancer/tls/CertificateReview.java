@@ -15,7 +15,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
 
-/** Diagnostic summary of a configured certificate, for finding problems before clients do. @param file the certificate file @param error the reason why it is unusable; empty if it is usable @param untilMs expiry time in milliseconds since the epoch @param names the DNS names and addresses that it covers @param chainComplete false if the chain refers to an issuer that is neither in the file nor in the system trust store @param keyMatches whether the private key matches the certificate */
+/**
+ * Diagnostic summary of a configured certificate, for finding problems before clients do. @param
+ * file the certificate file @param error the reason why it is unusable; empty if it is
+ * usable @param untilMs expiry time in milliseconds since the epoch @param names the DNS names and
+ * addresses that it covers @param chainComplete false if the chain refers to an issuer that is
+ * neither in the file nor in the system trust store @param keyMatches whether the private key
+ * matches the certificate
+ */
 public record CertificateReview(
         String file,
         String error,
@@ -24,7 +31,10 @@ public record CertificateReview(
         boolean chainComplete,
         boolean keyMatches) {
 
-    /** The Authority Information Access extension, which locates the issuer's certificate (RFC 5280 section 4.2.2.1). */
+    /**
+     * The Authority Information Access extension, which locates the issuer's certificate (RFC 5280
+     * section 4.2.2.1).
+     */
     private static final String AUTHORITY_ACCESS = "1.3.6.1.5.5.7.1.1";
 
     /** The object identifier {@code id-ad-caIssuers} in DER. */

@@ -18,10 +18,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Certificate chain verifier that continues after an error, as {@code crt-ignore-err} and {@code ssl_c_verify} require. The JDK's validator stops at the first error, so this class checks the common ones itself and leaves the rest of RFC 5280 section 6 to the JDK. As in OpenSSL, a valid path ends at a trusted self-issued certificate. */
+/**
+ * Certificate chain verifier that continues after an error, as {@code crt-ignore-err} and {@code
+ * ssl_c_verify} require. The JDK's validator stops at the first error, so this class checks the
+ * common ones itself and leaves the rest of RFC 5280 section 6 to the JDK. As in OpenSSL, a valid
+ * path ends at a trusted self-issued certificate.
+ */
 final class ChainVerifier {
 
-    /** Limits the path length and the number of peer certificates examined, since each costs signature checks. */
+    /**
+     * Limits the path length and the number of peer certificates examined, since each costs
+     * signature checks.
+     */
     private static final int MAX_CERTIFICATES = 10;
 
     private static final String DELTA_CRL = "2.5.29.27";
@@ -259,7 +267,10 @@ final class ChainVerifier {
         return isNamedBy(certificate, certificate);
     }
 
-    /** Returns whether the certificate names the other as its issuer. If both have key identifiers, the signature must match too. */
+    /**
+     * Returns whether the certificate names the other as its issuer. If both have key identifiers,
+     * the signature must match too.
+     */
     static boolean isNamedBy(X509Certificate issuer, X509Certificate certificate) {
         return issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())
                 && (certificate.getExtensionValue(AUTHORITY_KEY) == null

@@ -10,7 +10,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Factory for the JDK TLS contexts of health checks, which use blocking I/O on their own threads. */
+/**
+ * Factory for the JDK TLS contexts of health checks, which use blocking I/O on their own threads.
+ */
 final class CheckTlsContexts {
 
     private CheckTlsContexts() {}
@@ -21,14 +23,18 @@ final class CheckTlsContexts {
         KeyManager @Nullable [] keys =
                 settings.certificate() == null
                         ? null
-                        : new KeyManager[] {new OneKeyManager(files.presented(settings.certificate()))};
+                        : new KeyManager[] {
+                            new OneKeyManager(files.presented(settings.certificate()))
+                        };
         return new CheckTls(
                 context(keys, trust),
                 TlsParameters.versions(settings.minVersion(), settings.maxVersion()),
                 JdkParameters.suites(settings.negotiation()));
     }
 
-    /** Creates the context for a server without TLS settings, which does not verify certificates. */
+    /**
+     * Creates the context for a server without TLS settings, which does not verify certificates.
+     */
     static CheckTls unverified() {
         try {
             return new CheckTls(

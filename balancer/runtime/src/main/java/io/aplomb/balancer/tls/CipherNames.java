@@ -7,7 +7,9 @@ final class CipherNames {
 
     private CipherNames() {}
 
-    /** Converts a name. TLS 1.3 names are identical; older ones lose their prefix and use hyphens. */
+    /**
+     * Converts a name. TLS 1.3 names are identical; older ones lose their prefix and use hyphens.
+     */
     static String openSsl(String suite) {
         if (!suite.contains("_WITH_")) {
             return suite;

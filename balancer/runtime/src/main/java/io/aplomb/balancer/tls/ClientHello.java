@@ -16,7 +16,12 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of a ClientHello that select the certificate and settings (RFC 8446 section 4.1.2). @param serverName the SNI name as sent (RFC 6066 section 3), or null @param protocols the ALPN protocols (RFC 7301) @param resumesById whether it has a session id and no ticket, which would take precedence (RFC 5077 section 3.4) */
+/**
+ * The parts of a ClientHello that select the certificate and settings (RFC 8446 section
+ * 4.1.2). @param serverName the SNI name as sent (RFC 6066 section 3), or null @param protocols the
+ * ALPN protocols (RFC 7301) @param resumesById whether it has a session id and no ticket, which
+ * would take precedence (RFC 5077 section 3.4)
+ */
 record ClientHello(
         @Nullable String serverName,
         List<String> protocols,
@@ -90,7 +95,10 @@ record ClientHello(
         return serverName == null ? "" : serverName.toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the highest enabled version that the client supports, or else the version of its hello. */
+    /**
+     * Returns the highest enabled version that the client supports, or else the version of its
+     * hello.
+     */
     String version(List<String> ours) {
         for (String name : ours.reversed()) {
             int code = TLS_1_0 + TlsParameters.VERSIONS.indexOf(name);
@@ -107,7 +115,10 @@ record ClientHello(
                                 offer.version() - TLS_1_0, 0, TlsParameters.VERSIONS.size() - 1));
     }
 
-    /** Returns whether the client can use an ECDSA certificate. Before TLS 1.3, this also requires an ECDSA cipher suite. */
+    /**
+     * Returns whether the client can use an ECDSA certificate. Before TLS 1.3, this also requires
+     * an ECDSA cipher suite.
+     */
     boolean supportsEcdsa(List<String> ourVersions) {
         return ClientOffer.codes(offer.signatures()).anyMatch(scheme -> (scheme & 0xFF) == ECDSA)
                 && (version(ourVersions).equals("TLSv1.3")

@@ -28,15 +28,24 @@ import org.jspecify.annotations.Nullable;
 /** Factory that builds Netty TLS contexts from settings and the files that they name. */
 final class ContextFactory {
 
-    /** Session cache size for all servers with equal settings; each new connection consumes one session. */
+    /**
+     * Session cache size for all servers with equal settings; each new connection consumes one
+     * session.
+     */
     private static final int SERVER_SESSIONS = 1_024;
 
-    /** Exceeds the maximum ticket lifetime (RFC 8446 section 4.6.1), which is the only way to make the JDK issue no tickets. */
+    /**
+     * Exceeds the maximum ticket lifetime (RFC 8446 section 4.6.1), which is the only way to make
+     * the JDK issue no tickets.
+     */
     private static final Duration BEYOND_TICKETS = Duration.ofDays(8);
 
     private ContextFactory() {}
 
-    /** Builds the context for one certificate of a {@code bind} line. @throws GeneralSecurityException if the engine does not support the settings */
+    /**
+     * Builds the context for one certificate of a {@code bind} line. @throws
+     * GeneralSecurityException if the engine does not support the settings
+     */
     static HeldContext server(
             Site.Plan plan, PeerTrust trust, TlsTuning tuning, @Nullable KeyLog keyLog)
             throws IOException, GeneralSecurityException {
@@ -60,7 +69,11 @@ final class ContextFactory {
         return new HeldContext(context, tuning, null);
     }
 
-    /** Builds the JDK context for TLS 1.3 clients if {@link JdkParameters#areNeeded}. Each JDK context has its own ticket keys, so sessions do not resume across different verification settings. */
+    /**
+     * Builds the JDK context for TLS 1.3 clients if {@link JdkParameters#areNeeded}. Each JDK
+     * context has its own ticket keys, so sessions do not resume across different verification
+     * settings.
+     */
     static HeldContext restrictedServer(Site.Plan plan, PeerTrust trust, TlsTuning tuning)
             throws IOException {
         SslContextBuilder builder = serverBuilder(plan, trust, tuning).sslProvider(SslProvider.JDK);
@@ -85,7 +98,11 @@ final class ContextFactory {
                         });
     }
 
-    /** Computes the session id context. Resumed sessions are not verified again and ticket keys are shared, so a session must be tied to the certificate and the client verification settings. A new CRL invalidates it. */
+    /**
+     * Computes the session id context. Resumed sessions are not verified again and ticket keys are
+     * shared, so a session must be tied to the certificate and the client verification settings. A
+     * new CRL invalidates it.
+     */
     private static byte[] sessionScope(Site.Plan plan) throws GeneralSecurityException {
         MessageDigest digest = MessageDigest.getInstance("SHA-256");
         TlsServer.ClientVerification clients = plan.settings().clients();

@@ -11,7 +11,11 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** Access to TLS connection details and settings that {@code SSLEngine} does not expose. BoringSSL provides all of them while the connection is open; for the JDK's engine, only session resumption can be detected. */
+/**
+ * Access to TLS connection details and settings that {@code SSLEngine} does not expose. BoringSSL
+ * provides all of them while the connection is open; for the JDK's engine, only session resumption
+ * can be detected.
+ */
 final class EngineFacts {
 
     /** Key under which a session stores the engine that created it. */
@@ -19,7 +23,11 @@ final class EngineFacts {
 
     private EngineFacts() {}
 
-    /** Marks a full handshake on a JDK engine, which selects a certificate only in that case (RFC 5246 section 7.3, RFC 8446 section 2.2). A resumed session refers to another engine, or to none if it came from a ticket. */
+    /**
+     * Marks a full handshake on a JDK engine, which selects a certificate only in that case (RFC
+     * 5246 section 7.3, RFC 8446 section 2.2). A resumed session refers to another engine, or to
+     * none if it came from a ticket.
+     */
     static void certificateChosen(SSLEngine engine) {
         SSLSession session = engine.getHandshakeSession();
         if (!(engine instanceof ReferenceCountedOpenSslEngine) && session != null) {
@@ -27,7 +35,10 @@ final class EngineFacts {
         }
     }
 
-    /** Applies {@code no-tls-tickets} (manual 5.1), so TLS 1.2 sessions are cached by id instead. Affects only BoringSSL; the JDK has just a JVM-wide switch. */
+    /**
+     * Applies {@code no-tls-tickets} (manual 5.1), so TLS 1.2 sessions are cached by id instead.
+     * Affects only BoringSSL; the JDK has just a JVM-wide switch.
+     */
     static void withoutTickets(SSLEngine engine) {
         if (engine instanceof ReferenceCountedOpenSslEngine openSsl) {
             SSL.setOptions(openSsl.sslPointer(), SSL.SSL_OP_NO_TICKET);
@@ -66,12 +77,18 @@ final class EngineFacts {
         return read(engine, BoringSsl::tlsUnique);
     }
 
-    /** Returns the cipher suite during the handshake. OpenSSL reports it that early only for TLS 1.3. */
+    /**
+     * Returns the cipher suite during the handshake. OpenSSL reports it that early only for TLS
+     * 1.3.
+     */
     static @Nullable String cipher(SSLEngine engine) {
         return isTls13(engine) ? read(engine, SSL::getCipherForSSL) : null;
     }
 
-    /** Returns whether TLS 1.3 was negotiated. Valid during the handshake once the hellos have been exchanged. */
+    /**
+     * Returns whether TLS 1.3 was negotiated. Valid during the handshake once the hellos have been
+     * exchanged.
+     */
     static boolean isTls13(SSLEngine engine) {
         if (engine instanceof ReferenceCountedOpenSslEngine) {
             return JdkParameters.TLS_1_3.equals(read(engine, SSL::getVersion));
@@ -96,7 +113,10 @@ final class EngineFacts {
         }
     }
 
-    /** Makes a client engine send SNI. With BoringSSL, the standard API would also reapply all other parameters. */
+    /**
+     * Makes a client engine send SNI. With BoringSSL, the standard API would also reapply all other
+     * parameters.
+     */
     static void sendServerName(SSLEngine engine, String serverName) {
         if (engine instanceof ReferenceCountedOpenSslEngine openSsl) {
             SSL.setTlsExtHostName(openSsl.sslPointer(), serverName);

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Counts the uses of a file: one per reference in a listener, and one per server's TLS settings. */
+/**
+ * Counts the uses of a file: one per reference in a listener, and one per server's TLS settings.
+ */
 final class FileUses {
 
     private final LoadedTlsContexts contexts;
@@ -40,7 +42,10 @@ final class FileUses {
                         .count();
     }
 
-    /** Counts the uses as {@code ca-file} or {@code crl-file}, once for each certificate of a listener. */
+    /**
+     * Counts the uses as {@code ca-file} or {@code crl-file}, once for each certificate of a
+     * listener.
+     */
     int ofTrust(String file) {
         int uses = 0;
         for (TlsServer settings : listeners()) {

@@ -13,7 +13,13 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reloads certificate files that were replaced on disk, whether in place, by renaming or through symbolic links. An unusable file is logged and its previous contents stay in use. <p>Polls instead of using kernel notifications: polling works through links to other directories and on network file systems, and costs a few microseconds per file. */
+/**
+ * Reloads certificate files that were replaced on disk, whether in place, by renaming or through
+ * symbolic links. An unusable file is logged and its previous contents stay in use.
+ *
+ * <p>Polls instead of using kernel notifications: polling works through links to other directories
+ * and on network file systems, and costs a few microseconds per file.
+ */
 public final class FileWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(FileWatch.class);
@@ -114,7 +120,10 @@ public final class FileWatch implements AutoCloseable {
                     unusable instanceof NoSuchFileException missing
                             ? "there is no file " + missing.getFile()
                             : String.valueOf(unusable.getMessage());
-            LOG.warn("{} has changed but is unusable; keeping the previous version: {}", name, reason);
+            LOG.warn(
+                    "{} has changed but is unusable; keeping the previous version: {}",
+                    name,
+                    reason);
         }
     }
 

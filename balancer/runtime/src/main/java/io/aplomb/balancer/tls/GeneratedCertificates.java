@@ -36,7 +36,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Implementation of {@code generate-certificates} (manual 5.1), which issues a certificate for any name using the default certificate's key. Each costs one signature, about as much as a handshake. Thread-safe. */
+/**
+ * Implementation of {@code generate-certificates} (manual 5.1), which issues a certificate for any
+ * name using the default certificate's key. Each costs one signature, about as much as a handshake.
+ * Thread-safe.
+ */
 final class GeneratedCertificates {
 
     private static final Logger LOG = LoggerFactory.getLogger(GeneratedCertificates.class);

@@ -15,7 +15,11 @@ import io.netty.util.ReferenceCountUtil;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
-/** Makes close_notify close only one direction, like a TCP FIN (RFC 8446 section 6.1; HAProxy does this in all TLS versions). BoringSSL supports it, but Netty's engine closes both. Sits between the socket and the TLS handler. Confined to the channel's event loop. */
+/**
+ * Makes close_notify close only one direction, like a TCP FIN (RFC 8446 section 6.1; HAProxy does
+ * this in all TLS versions). BoringSSL supports it, but Netty's engine closes both. Sits between
+ * the socket and the TLS handler. Confined to the channel's event loop.
+ */
 public final class HalfClose extends ChannelInboundHandlerAdapter {
 
     /** With this field set, the engine treats the peer's close_notify as already handled. */
@@ -28,7 +32,10 @@ public final class HalfClose extends ChannelInboundHandlerAdapter {
         this.engine = engine;
     }
 
-    /** Enables half-close on an established connection. Has no effect without TLS or with the JDK's engine. */
+    /**
+     * Enables half-close on an established connection. Has no effect without TLS or with the JDK's
+     * engine.
+     */
     public static void allow(Channel channel) {
         ChannelHandlerContext position = channel.pipeline().context(SslHandler.class);
         if (position != null) {
@@ -36,7 +43,10 @@ public final class HalfClose extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Enables half-close for a handler that is at the given pipeline position or about to replace it. */
+    /**
+     * Enables half-close for a handler that is at the given pipeline position or about to replace
+     * it.
+     */
     static void allow(ChannelHandlerContext position, SslHandler handler) {
         Boolean wanted = position.channel().config().getOption(ChannelOption.ALLOW_HALF_CLOSURE);
         if (Boolean.TRUE.equals(wanted)
@@ -46,7 +56,10 @@ public final class HalfClose extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Shuts down the output of a channel that has finished writing. With TLS, close_notify is sent first, because OpenSSL treats a bare FIN as truncation. */
+    /**
+     * Shuts down the output of a channel that has finished writing. With TLS, close_notify is sent
+     * first, because OpenSSL treats a bare FIN as truncation.
+     */
     public static void shutdownOutput(DuplexChannel channel) {
         HalfClose tls = channel.pipeline().get(HalfClose.class);
         long pointer = tls == null ? 0 : tls.engine.sslPointer();

@@ -14,7 +14,11 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** TLS context whose native memory is freed when it becomes unreachable. Sessions of a previous configuration may open connections with it for hours, so only the garbage collector knows when that is. Connections hold their own references. Thread-safe. */
+/**
+ * TLS context whose native memory is freed when it becomes unreachable. Sessions of a previous
+ * configuration may open connections with it for hours, so only the garbage collector knows when
+ * that is. Connections hold their own references. Thread-safe.
+ */
 final class HeldContext {
 
     private static final Cleaner CLEANER = Cleaner.create();
@@ -37,7 +41,11 @@ final class HeldContext {
         return prepared(context.newHandler(allocator));
     }
 
-    /** Creates the handler for a connection to a server. @param sessionKey the key in the session cache @param resumes if false, the JDK's engine caches no session, as for a peer without a port */
+    /**
+     * Creates the handler for a connection to a server. @param sessionKey the key in the session
+     * cache @param resumes if false, the JDK's engine caches no session, as for a peer without a
+     * port
+     */
     SslHandler newHandler(ByteBufAllocator allocator, String sessionKey, boolean resumes) {
         return prepared(
                 context.newHandler(allocator, sessionKey, parameters == null || resumes ? 0 : -1));

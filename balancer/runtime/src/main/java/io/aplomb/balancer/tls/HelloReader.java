@@ -18,7 +18,10 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for the ClientHello, then replaces itself with the TLS handler of the requested site. One instance per connection. */
+/**
+ * Waits for the ClientHello, then replaces itself with the TLS handler of the requested site. One
+ * instance per connection.
+ */
 final class HelloReader extends SslClientHelloHandler<ClientHello> {
 
     /** A record with the fatal alert {@code unrecognized_name} (RFC 6066 section 3). */
@@ -44,7 +47,10 @@ final class HelloReader extends SslClientHelloHandler<ClientHello> {
         facts.attachTo(ctx.channel());
     }
 
-    /** Rejects plain text with OpenSSL's error and without creating an engine; no TLS record starts with a letter. */
+    /**
+     * Rejects plain text with OpenSSL's error and without creating an engine; no TLS record starts
+     * with a letter.
+     */
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out)
             throws Exception {

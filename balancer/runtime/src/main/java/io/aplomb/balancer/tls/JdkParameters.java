@@ -10,7 +10,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
-/** Settings for the JDK's engine, which is used when {@code ciphersuites} excludes a TLS 1.3 suite, because BoringSSL cannot disable those. @param suites the suites of all versions, in order of preference @param groups empty for the JDK's defaults @param ownOrder whether the server's suite order takes precedence */
+/**
+ * Settings for the JDK's engine, which is used when {@code ciphersuites} excludes a TLS 1.3 suite,
+ * because BoringSSL cannot disable those. @param suites the suites of all versions, in order of
+ * preference @param groups empty for the JDK's defaults @param ownOrder whether the server's suite
+ * order takes precedence
+ */
 record JdkParameters(
         List<String> versions, List<String> suites, List<String> groups, boolean ownOrder) {
     static final String TLS_1_3 = "TLSv1.3";
@@ -24,10 +29,14 @@ record JdkParameters(
 
     /** Returns whether BoringSSL could negotiate an excluded suite. */
     static boolean areNeeded(Negotiation wanted) {
-        return versions(wanted).contains(TLS_1_3) && tls13Suites(wanted).size() < TLS_1_3_SUITES.size();
+        return versions(wanted).contains(TLS_1_3)
+                && tls13Suites(wanted).size() < TLS_1_3_SUITES.size();
     }
 
-    /** Returns a listener's settings for TLS 1.3 only; the ClientHello shows in time whether BoringSSL can serve a client. */
+    /**
+     * Returns a listener's settings for TLS 1.3 only; the ClientHello shows in time whether
+     * BoringSSL can serve a client.
+     */
     static JdkParameters ofListener(TlsServer settings) {
         return new JdkParameters(
                 List.of(TLS_1_3),
@@ -40,7 +49,10 @@ record JdkParameters(
         return new JdkParameters(versions(wanted), suites(wanted), groups(wanted), false);
     }
 
-    /** Returns the suites allowed by {@code ciphersuites} and {@code ciphers}; empty if neither is set. */
+    /**
+     * Returns the suites allowed by {@code ciphersuites} and {@code ciphers}; empty if neither is
+     * set.
+     */
     static List<String> suites(Negotiation wanted) throws GeneralSecurityException {
         if (wanted.ciphers() == null && wanted.cipherSuites() == null) {
             return List.of();

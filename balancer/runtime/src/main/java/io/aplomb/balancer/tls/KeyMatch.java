@@ -12,10 +12,14 @@ final class KeyMatch {
 
     private KeyMatch() {}
 
-    /** Compares the RSA moduli, or for other key types verifies a test signature with the certificate. */
+    /**
+     * Compares the RSA moduli, or for other key types verifies a test signature with the
+     * certificate.
+     */
     static boolean matches(PrivateKey key, X509Certificate certificate)
             throws GeneralSecurityException {
-        if (key instanceof RSAKey privateKey && certificate.getPublicKey() instanceof RSAKey publicKey) {
+        if (key instanceof RSAKey privateKey
+                && certificate.getPublicKey() instanceof RSAKey publicKey) {
             return privateKey.getModulus().equals(publicKey.getModulus());
         }
         String algorithm =

@@ -4,7 +4,10 @@ import java.io.ByteArrayOutputStream;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 
-/** Converts the key formats of older OpenSSL releases to PKCS#8 (RFC 5208), the only format that the JDK reads. */
+/**
+ * Converts the key formats of older OpenSSL releases to PKCS#8 (RFC 5208), the only format that the
+ * JDK reads.
+ */
 final class LegacyKeys {
 
     private static final int SEQUENCE = 0x30;
@@ -43,7 +46,10 @@ final class LegacyKeys {
         return element(SEQUENCE, concat(VERSION_0, RSA_ALGORITHM, element(BYTE_STRING, der)));
     }
 
-    /** Converts an {@code EC PRIVATE KEY} (RFC 5915), which names its curve in element [0]. @throws GeneralSecurityException if the curve is missing */
+    /**
+     * Converts an {@code EC PRIVATE KEY} (RFC 5915), which names its curve in element [0]. @throws
+     * GeneralSecurityException if the curve is missing
+     */
     static byte[] fromSec1(byte[] der) throws GeneralSecurityException {
         byte[] algorithm = element(SEQUENCE, concat(EC_KEY_OID, curveOf(der)));
         return element(SEQUENCE, concat(VERSION_0, algorithm, element(BYTE_STRING, der)));

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The bracketed options of a {@code crt-list} line, which override the {@code bind} line (manual 5.1). @param values the values by keyword; an empty string for a flag */
+/**
+ * The bracketed options of a {@code crt-list} line, which override the {@code bind} line (manual
+ * 5.1). @param values the values by keyword; an empty string for a flag
+ */
 record LineOptions(Map<String, String> values) {
 
     static final LineOptions NONE = new LineOptions(Map.of());
@@ -84,7 +87,8 @@ record LineOptions(Map<String, String> values) {
     private static String oneOf(String what, String token, List<String> known) {
         if (!known.contains(token)) {
             throw new IllegalArgumentException(
-                    "unknown %s %s; there are: %s".formatted(what, token, String.join(", ", known)));
+                    "unknown %s %s; there are: %s"
+                            .formatted(what, token, String.join(", ", known)));
         }
         return token;
     }

@@ -37,7 +37,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The TLS contexts of one configuration. Its files are read on creation and can be replaced through {@link #change}. Thread-safe. */
+/**
+ * The TLS contexts of one configuration. Its files are read on creation and can be replaced through
+ * {@link #change}. Thread-safe.
+ */
 public final class LoadedTlsContexts implements TlsContexts {
 
     /** Valid SNI names, which exclude addresses and ports (RFC 6066 section 3). */
@@ -74,11 +77,17 @@ public final class LoadedTlsContexts implements TlsContexts {
 
     /** A modification of the files that may fail. */
     interface FileChange {
-        /** Returns the modified files. @throws GeneralSecurityException if the change is invalid; nothing is modified then */
+        /**
+         * Returns the modified files. @throws GeneralSecurityException if the change is invalid;
+         * nothing is modified then
+         */
         TlsFiles of(TlsFiles now) throws IOException, GeneralSecurityException;
     }
 
-    /** Loads all certificates that the configuration names. @throws TlsLoadException for the first unusable one */
+    /**
+     * Loads all certificates that the configuration names. @throws TlsLoadException for the first
+     * unusable one
+     */
     public static LoadedTlsContexts load(ProxyConfig config) throws TlsLoadException {
         List<Bind> binds = new ArrayList<>();
         List<Outgoing> allOutgoing = new ArrayList<>();
@@ -91,13 +100,21 @@ public final class LoadedTlsContexts implements TlsContexts {
                 config.global().tls().tuning());
     }
 
-    /** Reads the same files as {@code load} without building contexts, for a {@link PrivilegedFileCollector}. */
+    /**
+     * Reads the same files as {@code load} without building contexts, for a {@link
+     * PrivilegedFileCollector}.
+     */
     public static void survey(ProxyConfig config) {
         List<Bind> binds = new ArrayList<>();
         List<Outgoing> allOutgoing = new ArrayList<>();
         collect(config, binds, allOutgoing);
         try {
-            var _ = read(config.acmeCertificates(), binds, allOutgoing, config.global().tls().search());
+            var _ =
+                    read(
+                            config.acmeCertificates(),
+                            binds,
+                            allOutgoing,
+                            config.global().tls().search());
         } catch (TlsLoadException _) {
             // The proxy will fail at the same point and report the error.
         }
@@ -114,13 +131,15 @@ public final class LoadedTlsContexts implements TlsContexts {
         }
         config.logs().forwards().forEach(section -> binds.addAll(section.binds()));
         for (LogRing ring : config.logs().allRings()) {
-            ring.receivers().forEach(each -> allOutgoing.add(new Outgoing(each.tls(), each.position())));
+            ring.receivers()
+                    .forEach(each -> allOutgoing.add(new Outgoing(each.tls(), each.position())));
         }
         for (PeersSection section : config.peers().values()) {
             if (section.bind() != null) {
                 binds.add(section.bind());
             }
-            section.peers().forEach(peer -> allOutgoing.add(new Outgoing(peer.tls(), peer.position())));
+            section.peers()
+                    .forEach(peer -> allOutgoing.add(new Outgoing(peer.tls(), peer.position())));
         }
     }
 
@@ -228,7 +247,10 @@ public final class LoadedTlsContexts implements TlsContexts {
         }
     }
 
-    /** Prepares the context for a dynamically added server. Files already in memory are not read again. @throws TlsLoadException if a file is unusable */
+    /**
+     * Prepares the context for a dynamically added server. Files already in memory are not read
+     * again. @throws TlsLoadException if a file is unusable
+     */
     public synchronized void prepare(@Nullable TlsClient settings, SourcePosition position)
             throws TlsLoadException {
         Outgoing outgoing = new Outgoing(settings, position);
@@ -260,7 +282,10 @@ public final class LoadedTlsContexts implements TlsContexts {
         return files;
     }
 
-    /** Returns a listener's ticket keys, or null if resumption is disabled. Listeners that name the same file share its keys. */
+    /**
+     * Returns a listener's ticket keys, or null if resumption is disabled. Listeners that name the
+     * same file share its keys.
+     */
     private @Nullable TicketKeys ticketKeys(TlsServer settings)
             throws IOException, GeneralSecurityException {
         String name = settings.ticketKeys();
@@ -304,7 +329,10 @@ public final class LoadedTlsContexts implements TlsContexts {
         return Stream.concat(users.stream(), standby.stream()).toList();
     }
 
-    /** Changes files atomically. New handshakes use them; existing connections are unaffected. @throws GeneralSecurityException if a listener or server cannot use them */
+    /**
+     * Changes files atomically. New handshakes use them; existing connections are
+     * unaffected. @throws GeneralSecurityException if a listener or server cannot use them
+     */
     synchronized void change(FileChange change) throws IOException, GeneralSecurityException {
         TlsFiles next = change.of(files);
         Map<TlsServer, Sites> newBinds = new HashMap<>();
@@ -332,7 +360,11 @@ public final class LoadedTlsContexts implements TlsContexts {
         ofChecks.putAll(newChecks);
     }
 
-    /** Installs a renewed certificate and writes it to its file with owner-only permissions. New handshakes use it. @param pem the certificate, chain and key @throws GeneralSecurityException if the key does not match; nothing is changed then */
+    /**
+     * Installs a renewed certificate and writes it to its file with owner-only permissions. New
+     * handshakes use it. @param pem the certificate, chain and key @throws GeneralSecurityException
+     * if the key does not match; nothing is changed then
+     */
     public void renew(String file, String pem) throws IOException, GeneralSecurityException {
         PemBundle renewed = PemBundle.parse(pem).checked(file);
         SecretFile.write(Path.of(file), pem);
@@ -342,7 +374,10 @@ public final class LoadedTlsContexts implements TlsContexts {
     /** The validity period of a certificate. */
     public record Validity(Instant from, Instant until) {}
 
-    /** Returns the validity of a loaded certificate, or null if it is absent or a temporary placeholder. */
+    /**
+     * Returns the validity of a loaded certificate, or null if it is absent or a temporary
+     * placeholder.
+     */
     public @Nullable Validity validity(String file) {
         PemBundle bundle = files.certificates().get(file);
         if (bundle == null
@@ -432,7 +467,10 @@ public final class LoadedTlsContexts implements TlsContexts {
         return own == null ? unverified() : own;
     }
 
-    /** Returns the TLS settings for other blocking clients, or null if one of their files was deleted. */
+    /**
+     * Returns the TLS settings for other blocking clients, or null if one of their files was
+     * deleted.
+     */
     public @Nullable CheckTls forBlockingClient(TlsClient settings) {
         return ofChecks.get(settings);
     }

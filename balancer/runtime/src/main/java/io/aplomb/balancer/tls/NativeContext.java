@@ -7,12 +7,18 @@ import java.lang.invoke.MethodHandles;
 import java.security.GeneralSecurityException;
 import java.util.List;
 
-/** BoringSSL settings that tcnative supports but Netty's builder does not. They must be applied before the context is used. */
+/**
+ * BoringSSL settings that tcnative supports but Netty's builder does not. They must be applied
+ * before the context is used.
+ */
 final class NativeContext {
 
     private NativeContext() {}
 
-    /** Applies an OpenSSL cipher string such as {@code ECDHE+AESGCM:!SHA1}. Returns false if it matches no cipher. */
+    /**
+     * Applies an OpenSSL cipher string such as {@code ECDHE+AESGCM:!SHA1}. Returns false if it
+     * matches no cipher.
+     */
     static boolean useCiphers(ReferenceCountedOpenSslContext context, String ciphers) {
         long address = address(context);
         try {
@@ -69,7 +75,10 @@ final class NativeContext {
         SSLContext.setKeyLogCallback(address(context), log);
     }
 
-    /** Reads the native address reflectively; the field is protected and its class cannot be extended from outside. */
+    /**
+     * Reads the native address reflectively; the field is protected and its class cannot be
+     * extended from outside.
+     */
     private static long address(ReferenceCountedOpenSslContext context) {
         Class<?> type = ReferenceCountedOpenSslContext.class;
         try {
@@ -78,7 +87,8 @@ final class NativeContext {
                             .findVarHandle(type, "ctx", long.class)
                             .get(context);
         } catch (ReflectiveOperationException changed) {
-            throw new LinkageError("unsupported Netty version: native context field not found", changed);
+            throw new LinkageError(
+                    "unsupported Netty version: native context field not found", changed);
         }
     }
 }

@@ -11,7 +11,10 @@ import java.util.function.Supplier;
 import org.bouncycastle.cert.ocsp.CertificateID;
 import org.jspecify.annotations.Nullable;
 
-/** The runtime API commands {@code show|set ssl ocsp-response}, with the responses of HAProxy 2.6 (management guide 9.3). Thread-safe. */
+/**
+ * The runtime API commands {@code show|set ssl ocsp-response}, with the responses of HAProxy 2.6
+ * (management guide 9.3). Thread-safe.
+ */
 public final class OcspCommands {
 
     private final Supplier<LoadedTlsContexts> running;
@@ -52,7 +55,8 @@ public final class OcspCommands {
 
     /** Runs {@code set ssl ocsp-response}, with the base64 data as an argument or a payload. */
     public String set(List<String> arguments, @Nullable String payload) {
-        String base64 = payload == null ? String.join("", arguments) : payload.replaceAll("\\s", "");
+        String base64 =
+                payload == null ? String.join("", arguments) : payload.replaceAll("\\s", "");
         if (base64.isEmpty()) {
             return "'set ssl ocsp-response' expects response in base64 encoding.\n";
         }

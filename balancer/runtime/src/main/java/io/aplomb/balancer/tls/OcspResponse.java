@@ -22,13 +22,19 @@ import org.bouncycastle.cert.ocsp.SingleResp;
 import org.bouncycastle.cert.ocsp.UnknownStatus;
 import org.bouncycastle.operator.DefaultAlgorithmNameFinder;
 
-/** OCSP response for one certificate (RFC 6960 section 4.2). Its signature is left for clients to verify. @param nextUpdate the time from which it is no longer stapled */
+/**
+ * OCSP response for one certificate (RFC 6960 section 4.2). Its signature is left for clients to
+ * verify. @param nextUpdate the time from which it is no longer stapled
+ */
 record OcspResponse(Bytes der, CertificateID id, Instant nextUpdate) {
 
     /** Allowed clock skew of the responder, as in HAProxy. */
     private static final Duration SKEW = Duration.ofMinutes(5);
 
-    /** Parses and validates a response. @throws GeneralSecurityException with HAProxy's message if it is unusable */
+    /**
+     * Parses and validates a response. @throws GeneralSecurityException with HAProxy's message if
+     * it is unusable
+     */
     static OcspResponse parse(byte[] der, Instant now) throws GeneralSecurityException {
         SingleResp[] all = basic(der).getResponses();
         require(

@@ -12,7 +12,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** Key manager that always presents one certificate regardless of the peer's preferences, as OpenSSL does. */
+/**
+ * Key manager that always presents one certificate regardless of the peer's preferences, as OpenSSL
+ * does.
+ */
 final class OneKeyManager extends X509ExtendedKeyManager {
 
     private static final String ALIAS = "only";
@@ -23,7 +26,10 @@ final class OneKeyManager extends X509ExtendedKeyManager {
         this.identity = identity;
     }
 
-    /** Returns a caching factory; without the cache, Netty would parse the chain and key for every handshake. */
+    /**
+     * Returns a caching factory; without the cache, Netty would parse the chain and key for every
+     * handshake.
+     */
     static KeyManagerFactory factory(PemBundle identity) {
         return new OpenSslCachingX509KeyManagerFactory(
                 new KeyManagerFactoryWrapper(new OneKeyManager(identity)));

@@ -7,7 +7,10 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Handshake failure reasons with their OpenSSL 3 codes, for {@code ssl_fc_err} and {@code ssl_bc_err}. BoringSSL uses different codes but the same names, so errors are matched by name. */
+/**
+ * Handshake failure reasons with their OpenSSL 3 codes, for {@code ssl_fc_err} and {@code
+ * ssl_bc_err}. BoringSSL uses different codes but the same names, so errors are matched by name.
+ */
 enum OpenSslError {
     CERTIFICATE_VERIFY_FAILED(134),
     HTTPS_PROXY_REQUEST(155),
@@ -46,7 +49,10 @@ enum OpenSslError {
         this.reason = reason;
     }
 
-    /** Classifies a failure. Returns empty if it is not a TLS error, as when the peer simply disconnects. */
+    /**
+     * Classifies a failure. Returns empty if it is not a TLS error, as when the peer simply
+     * disconnects.
+     */
     static Optional<OpenSslError> of(@Nullable Throwable failed) {
         Optional<RejectedCertificate> rejected = RejectedCertificate.findIn(failed);
         if (rejected.isPresent()) {
@@ -79,7 +85,9 @@ enum OpenSslError {
         return name.replaceFirst("^(SSLV3|TLSV13?)_(ALERT_)?", "");
     }
 
-    /** Returns whether this is an alert that rejects the local certificate (RFC 8446 section 6.2). */
+    /**
+     * Returns whether this is an alert that rejects the local certificate (RFC 8446 section 6.2).
+     */
     boolean refusesCertificate() {
         return this == TLSV1_ALERT_UNKNOWN_CA || name().matches(".*_ALERT_.*CERTIFICATE.*");
     }

@@ -61,7 +61,11 @@ final class PeerTrust extends X509ExtendedTrustManager {
                 : InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0];
     }
 
-    /** Returns the peer host to pass to an engine, which caches sessions under it. A session is thus resumed only for the server and name for which it was verified. The slash keeps it from being sent as SNI. */
+    /**
+     * Returns the peer host to pass to an engine, which caches sessions under it. A session is thus
+     * resumed only for the server and name for which it was verified. The slash keeps it from being
+     * sent as SNI.
+     */
     static String sessionKey(String server, @Nullable String serverName) {
         return "/" + server + "\n" + Objects.requireNonNullElse(serverName, "");
     }
@@ -82,7 +86,8 @@ final class PeerTrust extends X509ExtendedTrustManager {
             return found;
         }
         List<Verification.Violation> violations = new ArrayList<>(found.violations());
-        violations.addFirst(new Verification.Violation(VerifyError.CERT_CHAIN_TOO_LONG, maxDepth + 1));
+        violations.addFirst(
+                new Verification.Violation(VerifyError.CERT_CHAIN_TOO_LONG, maxDepth + 1));
         return new Verification(found.path(), List.copyOf(violations));
     }
 
@@ -110,7 +115,10 @@ final class PeerTrust extends X509ExtendedTrustManager {
         }
     }
 
-    /** OpenSSL applies {@code curves} to certificates too; BoringSSL applies it only to the key exchange. */
+    /**
+     * OpenSSL applies {@code curves} to certificates too; BoringSSL applies it only to the key
+     * exchange.
+     */
     private boolean usesDisallowedCurve(X509Certificate certificate) {
         return !curves.isEmpty()
                 && certificate.getPublicKey() instanceof ECKey key
@@ -156,7 +164,10 @@ final class PeerTrust extends X509ExtendedTrustManager {
         checkServer(chain, "", null);
     }
 
-    /** Verifies the chain and the name: the SNI name, or else {@code verifyhost}, or else none (manual 5.2, "verify"). */
+    /**
+     * Verifies the chain and the name: the SNI name, or else {@code verifyhost}, or else none
+     * (manual 5.2, "verify").
+     */
     private void checkServer(X509Certificate[] chain, String serverName, @Nullable SSLEngine engine)
             throws CertificateException {
         Verification found = verify(List.of(chain), ChainVerifier.Purpose.SERVER);

@@ -17,7 +17,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Contents of a PEM file (RFC 7468), in any order: certificates, one private key (PKCS#8, or the older PKCS#1 and SEC 1 formats) and revocation lists. Other blocks, such as DH parameters, are ignored. @param stapling the OCSP data from the auxiliary files */
+/**
+ * Contents of a PEM file (RFC 7468), in any order: certificates, one private key (PKCS#8, or the
+ * older PKCS#1 and SEC 1 formats) and revocation lists. Other blocks, such as DH parameters, are
+ * ignored. @param stapling the OCSP data from the auxiliary files
+ */
 record PemBundle(
         List<X509Certificate> certificates,
         @Nullable PrivateKey key,
@@ -42,7 +46,10 @@ record PemBundle(
         this(certificates, key, revocations, Stapling.NONE);
     }
 
-    /** Parses PEM text. @throws GeneralSecurityException if a block is malformed or uses an unknown algorithm */
+    /**
+     * Parses PEM text. @throws GeneralSecurityException if a block is malformed or uses an unknown
+     * algorithm
+     */
     static PemBundle parse(String text) throws GeneralSecurityException {
         List<X509Certificate> certificates = new ArrayList<>();
         List<X509CRL> revocations = new ArrayList<>();
@@ -69,7 +76,10 @@ record PemBundle(
         return new PemBundle(certificates, key, revocations);
     }
 
-    /** Returns a copy with the key from another file, such as {@code site.crt.key} for {@code site.crt}. */
+    /**
+     * Returns a copy with the key from another file, such as {@code site.crt.key} for {@code
+     * site.crt}.
+     */
     PemBundle withKeyOf(PemBundle other) {
         return new PemBundle(certificates, other.key, revocations, stapling);
     }
@@ -82,7 +92,11 @@ record PemBundle(
         return new PemBundle(chain, key, revocations, stapling);
     }
 
-    /** Verifies that the key matches the certificate and returns this bundle. @param file the file name for the error message @throws GeneralSecurityException if the key is missing or does not match */
+    /**
+     * Verifies that the key matches the certificate and returns this bundle. @param file the file
+     * name for the error message @throws GeneralSecurityException if the key is missing or does not
+     * match
+     */
     PemBundle checked(String file) throws GeneralSecurityException {
         if (key == null || !KeyMatch.matches(key, certificates.getFirst())) {
             throw new GeneralSecurityException(

@@ -12,7 +12,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects, as root, the files that a configuration needs on behalf of an untrusted, unprivileged process. A file that this process could have modified is not read and counts as empty, so it can neither direct root to other files nor stop it from reading the rest. Not thread-safe. */
+/**
+ * Collects, as root, the files that a configuration needs on behalf of an untrusted, unprivileged
+ * process. A file that this process could have modified is not read and counts as empty, so it can
+ * neither direct root to other files nor stop it from reading the rest. Not thread-safe.
+ */
 public final class PrivilegedFileCollector {
 
     static final ScopedValue<PrivilegedFileCollector> CURRENT = ScopedValue.newInstance();
@@ -24,11 +28,15 @@ public final class PrivilegedFileCollector {
         this.trustCheck = trustCheck;
     }
 
-    /** Runs the action and records all files that it accesses through {@link StartupFiles}, except world-readable ones. */
+    /**
+     * Runs the action and records all files that it accesses through {@link StartupFiles}, except
+     * world-readable ones.
+     */
     public static PrivilegedFileSet of(PathTrustCheck trustCheck, Runnable action) {
         PrivilegedFileCollector collector = new PrivilegedFileCollector(trustCheck);
         ScopedValue.where(CURRENT, collector).run(action);
-        collector.found
+        collector
+                .found
                 .entrySet()
                 .removeIf(
                         each ->
@@ -50,7 +58,10 @@ public final class PrivilegedFileCollector {
     }
 
     private void withhold(Path path, IOException cause) {
-        String reason = cause instanceof PathTrustCheck.UntrustedPathException ? cause.getMessage() : cause.toString();
+        String reason =
+                cause instanceof PathTrustCheck.UntrustedPathException
+                        ? cause.getMessage()
+                        : cause.toString();
         found.put(path.toAbsolutePath(), new PrivilegedFileSet.Withheld(String.valueOf(reason)));
     }
 
@@ -58,12 +69,18 @@ public final class PrivilegedFileCollector {
         return found.get(path.toAbsolutePath()) instanceof PrivilegedFileSet.Withheld;
     }
 
-    /** Tests for existence without collecting the file, since an unneeded key may lie next to a certificate. */
+    /**
+     * Tests for existence without collecting the file, since an unneeded key may lie next to a
+     * certificate.
+     */
     boolean exists(Path path) {
         return resolve(path) != null || isWithheld(path);
     }
 
-    /** Collects a file that the configuration names, so that it is passed on even if a later line is invalid. */
+    /**
+     * Collects a file that the configuration names, so that it is passed on even if a later line is
+     * invalid.
+     */
     boolean isReadable(Path file) {
         try {
             byte[] _ = bytes(file);

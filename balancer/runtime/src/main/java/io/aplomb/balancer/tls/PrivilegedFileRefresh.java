@@ -9,7 +9,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One pass of file reads by a process that has dropped root, during a reload or a poll for changes. At the first file for which {@link StartupFiles} has no copy known to be current, it asks the privileged process, once, for all files of the configuration. Not thread-safe. */
+/**
+ * One pass of file reads by a process that has dropped root, during a reload or a poll for changes.
+ * At the first file for which {@link StartupFiles} has no copy known to be current, it asks the
+ * privileged process, once, for all files of the configuration. Not thread-safe.
+ */
 public final class PrivilegedFileRefresh {
 
     static final ScopedValue<PrivilegedFileRefresh> CURRENT = ScopedValue.newInstance();
@@ -22,7 +26,10 @@ public final class PrivilegedFileRefresh {
 
     /** The privileged process that supplies the files. */
     public interface Source {
-        /** Requests the files and blocks until they arrive. @throws IOException with a complete sentence for the operator */
+        /**
+         * Requests the files and blocks until they arrive. @throws IOException with a complete
+         * sentence for the operator
+         */
         PrivilegedFileSet files() throws IOException;
     }
 
@@ -45,7 +52,10 @@ public final class PrivilegedFileRefresh {
         return List.copyOf(warnings);
     }
 
-    /** Discards the copies that only the previous configuration needed. Called once the new one is active. */
+    /**
+     * Discards the copies that only the previous configuration needed. Called once the new one is
+     * active.
+     */
     public void discardUnused() {
         if (received != null && !received.isEmpty()) {
             StartupFiles.discardReceivedExcept(received.keySet());

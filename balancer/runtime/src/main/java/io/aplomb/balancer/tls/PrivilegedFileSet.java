@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Immutable set of the files that root collected for a configuration, for a process that lacks permission to read them. */
+/**
+ * Immutable set of the files that root collected for a configuration, for a process that lacks
+ * permission to read them.
+ */
 public final class PrivilegedFileSet {
 
     /** The result for one path. */

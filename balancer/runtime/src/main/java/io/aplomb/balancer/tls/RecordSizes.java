@@ -9,7 +9,11 @@ import io.netty.channel.ChannelPromise;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
-/** Dynamic TLS record sizing (manual 3.2, "tune.ssl.maxrecord"). A transfer starts with small records, which the client can decrypt from the first packets, and continues with more efficient large ones. One instance per connection. */
+/**
+ * Dynamic TLS record sizing (manual 3.2, "tune.ssl.maxrecord"). A transfer starts with small
+ * records, which the client can decrypt from the first packets, and continues with more efficient
+ * large ones. One instance per connection.
+ */
 final class RecordSizes extends ChannelOutboundHandlerAdapter {
     /** RFC 8446 section 5.1. */
     private static final int FULL_RECORD_BYTES = 16_384;
@@ -25,7 +29,10 @@ final class RecordSizes extends ChannelOutboundHandlerAdapter {
     private long unflushedBytes;
     private long sentAtNs;
 
-    /** Creates the handler. @param maxBytes {@code tune.ssl.hard-maxrecord}, or 0 for none @param limit sets the size of subsequent records */
+    /**
+     * Creates the handler. @param maxBytes {@code tune.ssl.hard-maxrecord}, or 0 for none @param
+     * limit sets the size of subsequent records
+     */
     RecordSizes(TlsTuning.SmallRecords small, int maxBytes, IntConsumer limit) {
         this.largeBytes = maxBytes > 0 ? maxBytes : FULL_RECORD_BYTES;
         this.smallBytes = Math.min(small.sizeBytes(), largeBytes);

@@ -10,7 +10,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Ticket keys that the process generates and discards after the session lifetime. This also expires TLS 1.3 sessions, whose lifetime the engine cannot configure. */
+/**
+ * Ticket keys that the process generates and discards after the session lifetime. This also expires
+ * TLS 1.3 sessions, whose lifetime the engine cannot configure.
+ */
 final class RotatingTicketKeys implements TicketKeys {
 
     /** Keeps a ticket valid for at least three quarters of the lifetime. */
@@ -34,7 +37,8 @@ final class RotatingTicketKeys implements TicketKeys {
     @Override
     public synchronized List<Bytes> at(Instant now) {
         byCreationTime.headMap(now.minus(lifetime), true).clear();
-        if (byCreationTime.higherKey(now.minusMillis(lifetime.toMillis() / KEYS_PER_LIFETIME)) == null) {
+        if (byCreationTime.higherKey(now.minusMillis(lifetime.toMillis() / KEYS_PER_LIFETIME))
+                == null) {
             byte[] key = new byte[KEY_BYTES];
             random.nextBytes(key);
             byCreationTime.put(now, Bytes.of(key));

@@ -16,7 +16,10 @@ public final class SecretFile {
 
     private SecretFile() {}
 
-    /** Atomically replaces the file's contents, readable only by the owner (mode 600). If the file is a symbolic link, its target is replaced. */
+    /**
+     * Atomically replaces the file's contents, readable only by the owner (mode 600). If the file
+     * is a symbolic link, its target is replaced.
+     */
     public static void write(Path file, String text) throws IOException {
         Path real = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Path directory = real.getParent();

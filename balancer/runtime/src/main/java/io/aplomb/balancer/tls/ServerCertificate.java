@@ -13,14 +13,21 @@ public final class ServerCertificate {
 
     private ServerCertificate() {}
 
-    /** Creates a server TLS context that presents the certificate. @param file PEM with the certificate, its chain and the key, which may instead be in {@code FILE.key} @throws GeneralSecurityException if the certificate or the key is missing or invalid */
+    /**
+     * Creates a server TLS context that presents the certificate. @param file PEM with the
+     * certificate, its chain and the key, which may instead be in {@code FILE.key} @throws
+     * GeneralSecurityException if the certificate or the key is missing or invalid
+     */
     public static SSLContext context(Path file) throws IOException, GeneralSecurityException {
         PemBundle bundle = CertificateFiles.withKey(file);
         char[] noPassword = new char[0]; // The key store exists only in memory.
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, noPassword);
         store.setKeyEntry(
-                "server", bundle.key(), noPassword, bundle.certificates().toArray(Certificate[]::new));
+                "server",
+                bundle.key(),
+                noPassword,
+                bundle.certificates().toArray(Certificate[]::new));
         KeyManagerFactory keys =
                 KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, noPassword);

@@ -14,7 +14,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The sites of one {@code bind} line and the selection among them (manual 5.1, "crt" and "crt-list"). An exact name is preferred to a single-label wildcard, and ECDSA is preferred for clients that support it. Other names get a generated certificate, or the first one unless {@code strict-sni} is set. Thread-safe. */
+/**
+ * The sites of one {@code bind} line and the selection among them (manual 5.1, "crt" and
+ * "crt-list"). An exact name is preferred to a single-label wildcard, and ECDSA is preferred for
+ * clients that support it. Other names get a generated certificate, or the first one unless {@code
+ * strict-sni} is set. Thread-safe.
+ */
 final class Sites {
 
     private final Map<Site.Plan, Site> byPlan = new HashMap<>();
@@ -23,7 +28,10 @@ final class Sites {
     private final boolean strict;
     private final @Nullable GeneratedCertificates generated;
 
-    /** Whether files changed at run time, so that connected clients were accepted under different policies. */
+    /**
+     * Whether files changed at run time, so that connected clients were accepted under different
+     * policies.
+     */
     private final boolean policyChanged;
 
     private record Named(Site site, List<String> filters) {}
@@ -38,7 +46,10 @@ final class Sites {
         }
     }
 
-    /** Builds the sites. @param previous the same line's sites before files changed; unchanged ones keep their sessions */
+    /**
+     * Builds the sites. @param previous the same line's sites before files changed; unchanged ones
+     * keep their sessions
+     */
     Sites(
             TlsServer settings,
             TlsFiles files,
@@ -102,7 +113,10 @@ final class Sites {
         }
     }
 
-    /** Returns whether every client that the previous sites accepted also meets this policy. Renewed certificates do not matter. */
+    /**
+     * Returns whether every client that the previous sites accepted also meets this policy. Renewed
+     * certificates do not matter.
+     */
     boolean admitsAs(Sites previous) {
         Set<ClientPolicy> policies = policiesOf(byPlan.values());
         if (previous.policyChanged
@@ -111,7 +125,10 @@ final class Sites {
             return false;
         }
         if (policies.size() == 1) {
-            return !strict || policiesByName().entrySet().containsAll(previous.policiesByName().entrySet());
+            return !strict
+                    || policiesByName()
+                            .entrySet()
+                            .containsAll(previous.policiesByName().entrySet());
         }
         return policiesOf(defaults).equals(policiesOf(previous.defaults))
                 && policiesByName().equals(previous.policiesByName());

@@ -15,7 +15,11 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaDigestCalculatorProviderBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** OCSP stapling data of a certificate (RFC 6066 section 8). @param wanted whether {@code FILE.ocsp} exists; an empty file is filled by {@code set ssl ocsp-response} @param issuer the certificate from {@code FILE.issuer}, used if the chain lacks the issuer */
+/**
+ * OCSP stapling data of a certificate (RFC 6066 section 8). @param wanted whether {@code FILE.ocsp}
+ * exists; an empty file is filled by {@code set ssl ocsp-response} @param issuer the certificate
+ * from {@code FILE.issuer}, used if the chain lacks the issuer
+ */
 record Stapling(boolean wanted, @Nullable X509Certificate issuer, @Nullable OcspResponse response) {
 
     static final Stapling NONE = new Stapling(false, null, null);
@@ -28,7 +32,9 @@ record Stapling(boolean wanted, @Nullable X509Certificate issuer, @Nullable Ocsp
         return new Stapling(wanted, other, response);
     }
 
-    /** Returns the OCSP id of the chain's leaf, or null if stapling is off or the issuer is unknown. */
+    /**
+     * Returns the OCSP id of the chain's leaf, or null if stapling is off or the issuer is unknown.
+     */
     @Nullable CertificateID id(List<X509Certificate> chain) {
         if (!wanted || chain.isEmpty()) {
             return null;
@@ -65,7 +71,10 @@ record Stapling(boolean wanted, @Nullable X509Certificate issuer, @Nullable Ocsp
         }
     }
 
-    /** Verifies that the response belongs to the chain. @throws GeneralSecurityException if it does not, or the issuer is unknown */
+    /**
+     * Verifies that the response belongs to the chain. @throws GeneralSecurityException if it does
+     * not, or the issuer is unknown
+     */
     void check(List<X509Certificate> chain) throws GeneralSecurityException {
         if (!wanted) {
             return;

@@ -20,12 +20,22 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads TLS and configuration files, and caches those that root read at startup and the configured {@code user} cannot read. These files stay open, so later writes to them are seen. A cached copy is used only if permission is denied, and never if the file is known to have been replaced. During a {@link PrivilegedFileRefresh}, the privileged process refreshes the copies; during a {@link PrivilegedFileCollector}, this process is the privileged one. <p>Static, because privileges apply to the whole process. Thread-safe. */
+/**
+ * Reads TLS and configuration files, and caches those that root read at startup and the configured
+ * {@code user} cannot read. These files stay open, so later writes to them are seen. A cached copy
+ * is used only if permission is denied, and never if the file is known to have been replaced.
+ * During a {@link PrivilegedFileRefresh}, the privileged process refreshes the copies; during a
+ * {@link PrivilegedFileCollector}, this process is the privileged one.
+ *
+ * <p>Static, because privileges apply to the whole process. Thread-safe.
+ */
 public final class StartupFiles {
 
     private static final Logger LOG = LoggerFactory.getLogger(StartupFiles.class);
 
-    /** Each open file uses a descriptor that connections could use. Further files are only cached. */
+    /**
+     * Each open file uses a descriptor that connections could use. Further files are only cached.
+     */
     private static final int MAX_OPEN_FILES = 128;
 
     private static final Map<Path, RandomAccessFile> OPEN = new ConcurrentHashMap<>();
@@ -46,7 +56,10 @@ public final class StartupFiles {
 
     private StartupFiles() {}
 
-    /** Reopens the files read so far that are not world-readable. Must be called before dropping privileges. */
+    /**
+     * Reopens the files read so far that are not world-readable. Must be called before dropping
+     * privileges.
+     */
     public static void holdOpen() {
         FILES.keySet().stream()
                 .filter(file -> Files.isRegularFile(file) && !isPublic(file))
@@ -96,7 +109,10 @@ public final class StartupFiles {
         }
     }
 
-    /** Discards the copies of files that are still readable and stops caching. Called after dropping privileges. */
+    /**
+     * Discards the copies of files that are still readable and stops caching. Called after dropping
+     * privileges.
+     */
     public static void seal() {
         starting = false;
         OPEN.keySet().stream().filter(Files::isReadable).forEach(StartupFiles::close);
@@ -104,7 +120,10 @@ public final class StartupFiles {
         DIRECTORIES.keySet().removeIf(Files::isReadable);
     }
 
-    /** Returns and clears the paths whose copies were used without a staleness check because their directory is inaccessible. */
+    /**
+     * Returns and clears the paths whose copies were used without a staleness check because their
+     * directory is inaccessible.
+     */
     public static List<Path> takeUnchecked() {
         List<Path> taken = UNCHECKED.stream().sorted().toList();
         taken.forEach(UNCHECKED::remove);
@@ -139,9 +158,13 @@ public final class StartupFiles {
         RECEIVED.retainAll(needed);
     }
 
-    /** Asks the privileged process for an unreadable path, unless its copy is known to be current. */
+    /**
+     * Asks the privileged process for an unreadable path, unless its copy is known to be current.
+     */
     private static void requestIfStale(Path path) {
-        if (!PrivilegedFileRefresh.CURRENT.isBound() || Files.isReadable(path) || Files.notExists(path)) {
+        if (!PrivilegedFileRefresh.CURRENT.isBound()
+                || Files.isReadable(path)
+                || Files.notExists(path)) {
             return;
         }
         Copy<?> copy = copyOf(path);
@@ -151,7 +174,8 @@ public final class StartupFiles {
     }
 
     private static boolean isConfirmed(Path path) {
-        return PrivilegedFileRefresh.CURRENT.isBound() && PrivilegedFileRefresh.CURRENT.get().isConfirmed(key(path));
+        return PrivilegedFileRefresh.CURRENT.isBound()
+                && PrivilegedFileRefresh.CURRENT.get().isConfirmed(key(path));
     }
 
     private static @Nullable Copy<?> copyOf(Path path) {
@@ -218,7 +242,10 @@ public final class StartupFiles {
         return read(file, FILES, path -> Bytes.of(Files.readAllBytes(path))).toArray();
     }
 
-    /** Rereads a file through its open descriptor, unless its path is known to refer to another file now. */
+    /**
+     * Rereads a file through its open descriptor, unless its path is known to refer to another file
+     * now.
+     */
     private static synchronized void refresh(Path file) throws IOException {
         RandomAccessFile open = OPEN.get(file);
         Copy<Bytes> copy = FILES.get(file);
@@ -283,7 +310,8 @@ public final class StartupFiles {
             Copy<T> copy = copies.get(key(path));
             if (copy == null) {
                 boolean missing =
-                        PrivilegedFileRefresh.CURRENT.isBound() && PrivilegedFileRefresh.CURRENT.get().isKnownMissing(key(path));
+                        PrivilegedFileRefresh.CURRENT.isBound()
+                                && PrivilegedFileRefresh.CURRENT.get().isKnownMissing(key(path));
                 throw missing ? new NoSuchFileException(path.toString()) : denied;
             }
             if (isConfirmed(path)) {

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The runtime API commands {@code show tls-keys} and {@code set ssl tls-key} (management guide 9.3). Thread-safe. */
+/**
+ * The runtime API commands {@code show tls-keys} and {@code set ssl tls-key} (management guide
+ * 9.3). Thread-safe.
+ */
 public final class TicketKeyCommands {
 
     private final Supplier<LoadedTlsContexts> running;
@@ -23,7 +26,8 @@ public final class TicketKeyCommands {
         if (!all && wanted < 0) {
             return "'show tls-keys' unable to locate referenced filename\n";
         }
-        StringBuilder out = new StringBuilder(arguments.isEmpty() ? "# id (file)\n" : "# id secret\n");
+        StringBuilder out =
+                new StringBuilder(arguments.isEmpty() ? "# id (file)\n" : "# id secret\n");
         for (int id = 0; id < files.size(); id++) {
             TicketKeyFile file = files.get(id);
             if (arguments.isEmpty()) {

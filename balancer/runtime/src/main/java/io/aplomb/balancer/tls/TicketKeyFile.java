@@ -11,7 +11,10 @@ import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The last three keys of a {@code tls-ticket-keys} file (manual 5.1). The middle key encrypts, so that all machines can receive the newest before any uses it. */
+/**
+ * The last three keys of a {@code tls-ticket-keys} file (manual 5.1). The middle key encrypts, so
+ * that all machines can receive the newest before any uses it.
+ */
 final class TicketKeyFile implements TicketKeys {
 
     private static final int KEPT = 3;

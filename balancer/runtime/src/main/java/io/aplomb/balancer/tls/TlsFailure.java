@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reasons for a TLS failure, with HAProxy's codes and messages (manual 7.3.3, {@code fc_err_str}). */
+/**
+ * Reasons for a TLS failure, with HAProxy's codes and messages (manual 7.3.3, {@code fc_err_str}).
+ */
 public enum TlsFailure {
     CLOSED(24, "Connection closed during SSL handshake"),
     CLIENT_CHAIN(30, "SSL client CA chain cannot be verified"),

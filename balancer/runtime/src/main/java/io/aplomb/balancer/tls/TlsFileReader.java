@@ -68,7 +68,9 @@ final class TlsFileReader {
         readTrust(settings.caFile(), settings.crlFile());
     }
 
-    /** Rereads a {@code crt-list} or a directory, and reads the files in it that are not loaded yet. */
+    /**
+     * Rereads a {@code crt-list} or a directory, and reads the files in it that are not loaded yet.
+     */
     void readList(String name) throws IOException, GeneralSecurityException {
         stamp(name);
         CertificateList list =
@@ -111,7 +113,10 @@ final class TlsFileReader {
         PemBundle bundle() throws IOException, GeneralSecurityException;
     }
 
-    /** Loads a file. During a {@link PrivilegedFileCollector}, errors are ignored, because the proxy may be able to read a withheld file itself. */
+    /**
+     * Loads a file. During a {@link PrivilegedFileCollector}, errors are ignored, because the proxy
+     * may be able to read a withheld file itself.
+     */
     private static void load(Map<String, PemBundle> loaded, String name, BundleLoader loading)
             throws IOException, GeneralSecurityException {
         try {
@@ -123,7 +128,10 @@ final class TlsFileReader {
         }
     }
 
-    /** Reads CA certificates from a file, from all files of a directory, or from the system trust store. */
+    /**
+     * Reads CA certificates from a file, from all files of a directory, or from the system trust
+     * store.
+     */
     static PemBundle authorities(String name) throws IOException, GeneralSecurityException {
         if (name.equals(CertificateSearch.SYSTEM_CA)) {
             return PemBundle.EMPTY.withChain(TrustedAuthorities.systemDefaults());

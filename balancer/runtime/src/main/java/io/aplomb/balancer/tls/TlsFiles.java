@@ -15,7 +15,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The active PEM files of one configuration, by their configured names. Immutable. @param loader the loader for current and renewed certificates @param certificates the certificates with their keys; an empty bundle was created by a command and is not filled yet @param lists the crt-lists and certificate directories @param authorities the {@code ca-file} contents @param revocations the {@code crl-file} contents */
+/**
+ * The active PEM files of one configuration, by their configured names. Immutable. @param loader
+ * the loader for current and renewed certificates @param certificates the certificates with their
+ * keys; an empty bundle was created by a command and is not filled yet @param lists the crt-lists
+ * and certificate directories @param authorities the {@code ca-file} contents @param revocations
+ * the {@code crl-file} contents
+ */
 record TlsFiles(
         CertificateLoader loader,
         SortedMap<String, PemBundle> certificates,
@@ -71,7 +77,10 @@ record TlsFiles(
         return changed;
     }
 
-    /** Returns a listener's certificates, the default first. A {@code crt} file becomes an entry without options. */
+    /**
+     * Returns a listener's certificates, the default first. A {@code crt} file becomes an entry
+     * without options.
+     */
     List<CertificateList.Entry> entries(TlsServer settings) {
         List<CertificateList.Entry> entries = new ArrayList<>();
         for (String source : sources(settings)) {
@@ -154,17 +163,24 @@ record TlsFiles(
         return bundle;
     }
 
-    /** Returns whether all files of the settings are loaded. Those of a deleted server may have been deleted too. */
+    /**
+     * Returns whether all files of the settings are loaded. Those of a deleted server may have been
+     * deleted too.
+     */
     boolean hasAllOf(TlsClient settings) {
         return (settings.certificate() == null || certificates.containsKey(settings.certificate()))
                 && (settings.caFile() == null || authorities.containsKey(settings.caFile()))
                 && (settings.crlFile() == null || revocations.containsKey(settings.crlFile()));
     }
 
-    /** Returns whether a server's client certificate and trust settings are the same as with the earlier files. */
+    /**
+     * Returns whether a server's client certificate and trust settings are the same as with the
+     * earlier files.
+     */
     boolean sameAs(TlsFiles before, TlsClient settings) throws GeneralSecurityException {
         String own = settings.certificate();
-        return (own == null || presented(own).equals(before.presented(own))) && trustsAs(before, settings);
+        return (own == null || presented(own).equals(before.presented(own)))
+                && trustsAs(before, settings);
     }
 
     /** Returns whether a server's trust settings are the same as with the earlier files. */

@@ -23,13 +23,17 @@ final class TlsParameters {
             "ECDHE+AESGCM+AES256:ECDHE+CHACHA20:ECDHE+AESGCM:ECDHE+AES:"
                     + "kRSA+AESGCM+AES256:kRSA+AESGCM:kRSA+AES:!PSK";
 
-    /** Prefix that enables no cipher but sorts all into OpenSSL's order for the group keywords that follow. This works because ciphers removed with a minus keep their positions. */
+    /**
+     * Prefix that enables no cipher but sorts all into OpenSSL's order for the group keywords that
+     * follow. This works because ciphers removed with a minus keep their positions.
+     */
     private static final String OPENSSL_ORDER =
             "ECDHE+AESGCM+AES256:ECDHE+CHACHA20:ECDHE+AESGCM:ECDHE+AES256:ECDHE+AES:"
                     + "kRSA+AESGCM+AES256:kRSA+AESGCM:kRSA+AES256:ALL:-ALL:";
 
     /** OpenSSL groups that often appear in curve lists but that BoringSSL lacks. */
-    private static final Pattern UNSUPPORTED_GROUP = Pattern.compile("(?i)x448|ffdhe.*|brainpool.*");
+    private static final Pattern UNSUPPORTED_GROUP =
+            Pattern.compile("(?i)x448|ffdhe.*|brainpool.*");
 
     private TlsParameters() {}
 
@@ -68,7 +72,10 @@ final class TlsParameters {
         }
     }
 
-    /** Converts a {@code ciphers} setting, removing OpenSSL-only security levels and system profiles. */
+    /**
+     * Converts a {@code ciphers} setting, removing OpenSSL-only security levels and system
+     * profiles.
+     */
     static String cipherString(@Nullable String ciphers) {
         String known =
                 ciphers == null ? "" : ciphers.replaceAll(":?(@SECLEVEL=[0-9]|PROFILE=SYSTEM)", "");
@@ -85,7 +92,10 @@ final class TlsParameters {
         return wanted.cipherSuites() == null || wanted.cipherSuites().startsWith("TLS_AES_256");
     }
 
-    /** Returns the enabled versions from lowest to highest, inclusive. A minimum of {@code SSLv3} means the lowest supported version. */
+    /**
+     * Returns the enabled versions from lowest to highest, inclusive. A minimum of {@code SSLv3}
+     * means the lowest supported version.
+     */
     static List<String> versions(@Nullable String minVersion, @Nullable String maxVersion) {
         int from = index(minVersion == null ? DEFAULT_MINIMUM : minVersion, 0);
         int to = index(maxVersion == null ? VERSIONS.getLast() : maxVersion, VERSIONS.size() - 1);

@@ -19,7 +19,10 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/** Details of a connection's completed or failed TLS handshake, for use in expressions. Confined to the connection's event loop. */
+/**
+ * Details of a connection's completed or failed TLS handshake, for use in expressions. Confined to
+ * the connection's event loop.
+ */
 public final class TlsSessionFacts implements TlsFacts {
 
     private static final AttributeKey<TlsSessionFacts> KEY = AttributeKey.valueOf("tls-facts");
@@ -44,13 +47,19 @@ public final class TlsSessionFacts implements TlsFacts {
 
     TlsSessionFacts() {}
 
-    /** Returns the facts of a connection, or of the connection that carries an HTTP/2 stream; null without TLS. */
+    /**
+     * Returns the facts of a connection, or of the connection that carries an HTTP/2 stream; null
+     * without TLS.
+     */
     public static @Nullable TlsSessionFacts of(Channel channel) {
         Channel carrier = Connections.socketOf(channel);
         return carrier.hasAttr(KEY) ? carrier.attr(KEY).get() : null;
     }
 
-    /** Returns the facts of a health check's connection after its handshake, for use on the check's thread. */
+    /**
+     * Returns the facts of a health check's connection after its handshake, for use on the check's
+     * thread.
+     */
     public static TlsSessionFacts of(SSLSocket established) {
         TlsSessionFacts facts = new TlsSessionFacts();
         facts.socket = established;
@@ -82,7 +91,10 @@ public final class TlsSessionFacts implements TlsFacts {
         // In TLS 1.3, the session id exists only for middlebox compatibility (RFC 8446 appendix
         // D.4).
         cacheLookup = hello.resumesById() && !attemptedVersion.equals("TLSv1.3");
-        offer = requested.captureBytes() == 0 ? null : hello.offer().truncatedTo(requested.captureBytes());
+        offer =
+                requested.captureBytes() == 0
+                        ? null
+                        : hello.offer().truncatedTo(requested.captureBytes());
         track(chosen);
     }
 
@@ -91,7 +103,10 @@ public final class TlsSessionFacts implements TlsFacts {
         failureCause = cause;
     }
 
-    /** Records the cipher suite selected so far, because the engine is released if the handshake fails. */
+    /**
+     * Records the cipher suite selected so far, because the engine is released if the handshake
+     * fails.
+     */
     public void handshakeProgressed() {
         if (attemptedCipher == null && handler != null && !handler.handshakeFuture().isDone()) {
             attemptedCipher = EngineFacts.cipher(handler.engine());
@@ -106,7 +121,10 @@ public final class TlsSessionFacts implements TlsFacts {
         return failureCause != null;
     }
 
-    /** Returns whether the server rejected the client certificate after the TLS 1.3 handshake had completed locally, and so read no data. */
+    /**
+     * Returns whether the server rejected the client certificate after the TLS 1.3 handshake had
+     * completed locally, and so read no data.
+     */
     public boolean certificateRefused() {
         return OpenSslError.of(failureCause).filter(OpenSslError::refusesCertificate).isPresent();
     }
@@ -121,7 +139,8 @@ public final class TlsSessionFacts implements TlsFacts {
     private void track(SslHandler sslHandler) {
         handler = sslHandler;
         // Read these now, because logging may need them after the engine is released.
-        sslHandler.handshakeFuture()
+        sslHandler
+                .handshakeFuture()
                 .addListener(
                         done -> {
                             if (done.isSuccess()) {
@@ -319,7 +338,10 @@ public final class TlsSessionFacts implements TlsFacts {
                 : verification();
     }
 
-    /** Verifies the session's chain on first use, because a resumed session carries no verification result. */
+    /**
+     * Verifies the session's chain on first use, because a resumed session carries no verification
+     * result.
+     */
     private Verification verification() {
         if (!handshakeDone()) {
             return rejection().map(RejectedCertificate::verification).orElse(Verification.NONE);
@@ -341,7 +363,9 @@ public final class TlsSessionFacts implements TlsFacts {
     }
 
     private @Nullable Throwable failure() {
-        return handler == null || failureCause != null ? failureCause : handler.handshakeFuture().cause();
+        return handler == null || failureCause != null
+                ? failureCause
+                : handler.handshakeFuture().cause();
     }
 
     private Optional<RejectedCertificate> rejection() {

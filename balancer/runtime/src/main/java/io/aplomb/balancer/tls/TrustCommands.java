@@ -10,7 +10,10 @@ import java.util.function.Supplier;
 import org.bouncycastle.asn1.x509.TBSCertList;
 import org.jspecify.annotations.Nullable;
 
-/** The runtime API commands {@code show|new|set|commit|abort|del ssl ca-file|crl-file}, with the responses of HAProxy 2.6 (management guide 9.3). Thread-safe. */
+/**
+ * The runtime API commands {@code show|new|set|commit|abort|del ssl ca-file|crl-file}, with the
+ * responses of HAProxy 2.6 (management guide 9.3). Thread-safe.
+ */
 public final class TrustCommands {
 
     private final Kind kind;
@@ -52,7 +55,10 @@ public final class TrustCommands {
     /** A file that has been set but not committed. A reload discards it. */
     private record Transaction(LoadedTlsContexts contexts, String file, PemBundle bundle) {}
 
-    /** Creates the commands for one kind of file. @param running supplies the TLS contexts of the active configuration */
+    /**
+     * Creates the commands for one kind of file. @param running supplies the TLS contexts of the
+     * active configuration
+     */
     public TrustCommands(Kind kind, Supplier<LoadedTlsContexts> running) {
         this.kind = kind;
         this.running = running;
@@ -78,7 +84,8 @@ public final class TrustCommands {
         }
         String[] parts = arguments.getFirst().split(":", 2);
         if (parts.length > 1 && !parts[1].matches("[1-9][0-9]{0,8}")) {
-            return "wrong %s index after colons in '%s'!".formatted(kind.name, arguments.getFirst());
+            return "wrong %s index after colons in '%s'!"
+                    .formatted(kind.name, arguments.getFirst());
         }
         int number = parts.length > 1 ? Integer.parseInt(parts[1]) : 0;
         String name = parts[0];
@@ -108,7 +115,10 @@ public final class TrustCommands {
         return "Filename: %s\nStatus: %s\n%s".formatted(name, status, details);
     }
 
-    /** Formats the certificates or CRLs of a file. @param number the 1-based index of the one to show, or 0 for all */
+    /**
+     * Formats the certificates or CRLs of a file. @param number the 1-based index of the one to
+     * show, or 0 for all
+     */
     private String details(PemBundle bundle, int number) {
         StringBuilder out = new StringBuilder();
         int count = 0;
@@ -234,7 +244,10 @@ public final class TrustCommands {
         return "Transaction aborted for certificate '" + file + "'!\n";
     }
 
-    /** Runs {@code new ssl ca-file FILE}, which creates an empty file to be filled and used in a {@code crt-list}. */
+    /**
+     * Runs {@code new ssl ca-file FILE}, which creates an empty file to be filled and used in a
+     * {@code crt-list}.
+     */
     public synchronized String create(List<String> arguments) {
         if (arguments.isEmpty()) {
             return "'new ssl " + kind.keyword() + "' expects a filename\n";

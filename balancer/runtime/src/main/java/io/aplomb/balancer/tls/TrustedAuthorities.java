@@ -28,7 +28,9 @@ public final class TrustedAuthorities {
         return context;
     }
 
-    /** Returns the authorities of the JVM's default trust store, which closely matches Mozilla's. */
+    /**
+     * Returns the authorities of the JVM's default trust store, which closely matches Mozilla's.
+     */
     static List<X509Certificate> systemDefaults() throws GeneralSecurityException {
         return List.of(((X509TrustManager) managers(null)[0]).getAcceptedIssuers());
     }

@@ -8,7 +8,9 @@ import java.io.Serial;
 import java.net.ConnectException;
 import java.net.SocketAddress;
 
-/** Address of an abstract unix socket ({@code abns@}), without its leading and padding NUL bytes. */
+/**
+ * Address of an abstract unix socket ({@code abns@}), without its leading and padding NUL bytes.
+ */
 final class AbstractAddress extends SocketAddress {
 
     @Serial private static final long serialVersionUID = 1L;

@@ -20,7 +20,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handler of one listening socket on its loop, initially paused. It accepts only while the admission has free slots, so that excess connections wait in the kernel's backlog, as with HAProxy. <p>The slot is acquired after {@code accept()}, and another loop may have taken the last one in between. That one connection then waits here until a slot is free. */
+/**
+ * Handler of one listening socket on its loop, initially paused. It accepts only while the
+ * admission has free slots, so that excess connections wait in the kernel's backlog, as with
+ * HAProxy.
+ *
+ * <p>The slot is acquired after {@code accept()}, and another loop may have taken the last one in
+ * between. That one connection then waits here until a slot is free.
+ */
 final class Acceptor extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);
@@ -77,7 +84,9 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
                 });
     }
 
-    /** Makes the kernel refuse clients, after {@link #pause}. Must not be called on an event loop. */
+    /**
+     * Makes the kernel refuse clients, after {@link #pause}. Must not be called on an event loop.
+     */
     void stopListening() throws IOException {
         if (!listening) {
             return;
@@ -167,7 +176,10 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Cleans up. Sockets that Netty did not bind are never active, so only this event signals their close. */
+    /**
+     * Cleans up. Sockets that Netty did not bind are never active, so only this event signals their
+     * close.
+     */
     @Override
     public void channelUnregistered(ChannelHandlerContext ctx) {
         homeLoop.forget(retry);
@@ -186,7 +198,14 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Read policy that keeps accepting until the backlog is empty or the admission is full. Netty's default policy counts bytes and would stop after one connection, so the last connection of a burst would wait one loop iteration for each before it. <p>NIO stays at one connection per iteration, because it accepts a whole batch before the admission sees the first. */
+    /**
+     * Read policy that keeps accepting until the backlog is empty or the admission is full. Netty's
+     * default policy counts bytes and would stop after one connection, so the last connection of a
+     * burst would wait one loop iteration for each before it.
+     *
+     * <p>NIO stays at one connection per iteration, because it accepts a whole batch before the
+     * admission sees the first.
+     */
     private final class GatedAccepts extends DefaultMaxMessagesRecvByteBufAllocator {
 
         GatedAccepts() {

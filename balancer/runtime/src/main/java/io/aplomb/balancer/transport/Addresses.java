@@ -39,7 +39,10 @@ public final class Addresses {
         }
     }
 
-    /** Returns the socket address for listening or connecting. Resolving a host name blocks. @throws IOException if a host name cannot be resolved, or for a descriptor, which has no address */
+    /**
+     * Returns the socket address for listening or connecting. Resolving a host name blocks. @throws
+     * IOException if a host name cannot be resolved, or for a descriptor, which has no address
+     */
     static SocketAddress socketAddress(EndpointSpec endpoint, Transport transport)
             throws IOException {
         return switch (endpoint) {
@@ -69,7 +72,10 @@ public final class Addresses {
                 && inet.getAddress() instanceof java.net.Inet6Address;
     }
 
-    /** Returns the operating system's error text without Netty's prefix {@code bind(..) failed with error(-98): }. */
+    /**
+     * Returns the operating system's error text without Netty's prefix {@code bind(..) failed with
+     * error(-98): }.
+     */
     public static String systemMessage(String message) {
         int lead = message.lastIndexOf("): ");
         return lead < 0 ? message : message.substring(lead + 3);
@@ -80,7 +86,10 @@ public final class Addresses {
         return text(channel.localAddress());
     }
 
-    /** Formats an address for display, such as {@code 127.0.0.1:80} or a unix socket path. Returns "" for null. */
+    /**
+     * Formats an address for display, such as {@code 127.0.0.1:80} or a unix socket path. Returns
+     * "" for null.
+     */
     public static String text(@Nullable SocketAddress address) {
         if (address == null) {
             return "";

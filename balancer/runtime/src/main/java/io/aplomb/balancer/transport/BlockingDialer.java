@@ -18,14 +18,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Connector for blocking callers on virtual threads, for cases that JDK sockets do not support: unix sockets, including abstract ones, and a server's source address, interface or namespace. It uses one event loop, started on first use. Thread-safe. */
+/**
+ * Connector for blocking callers on virtual threads, for cases that JDK sockets do not support:
+ * unix sockets, including abstract ones, and a server's source address, interface or namespace. It
+ * uses one event loop, started on first use. Thread-safe.
+ */
 public final class BlockingDialer implements AutoCloseable {
 
     private final Transport transport = Transport.best();
     private @Nullable EventLoopGroup group;
     private boolean closed;
 
-    /** Connects to a unix socket. @throws SocketTimeoutException if the timeout expires @throws IOException with the operating system's message if connecting fails */
+    /**
+     * Connects to a unix socket. @throws SocketTimeoutException if the timeout expires @throws
+     * IOException with the operating system's message if connecting fails
+     */
     public BlockingStream connect(EndpointSpec endpoint, long timeoutMs) throws IOException {
         BlockingStream stream = new BlockingStream();
         Bootstrap bootstrap =
@@ -91,7 +98,10 @@ public final class BlockingDialer implements AutoCloseable {
         return stream;
     }
 
-    /** Extracts the reason from a Netty message such as {@code connect(..) failed with error(-111): Connection refused: path}. */
+    /**
+     * Extracts the reason from a Netty message such as {@code connect(..) failed with error(-111):
+     * Connection refused: path}.
+     */
     private static IOException failure(Throwable cause) {
         String message = Addresses.systemMessage(String.valueOf(cause.getMessage()));
         int path = message.indexOf(": ");

@@ -18,7 +18,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Connection from a {@code BlockingDialer}, used by one blocking thread. The event loop reads only on demand, so at most one read is buffered. Not thread-safe. */
+/**
+ * Connection from a {@code BlockingDialer}, used by one blocking thread. The event loop reads only
+ * on demand, so at most one read is buffered. Not thread-safe.
+ */
 public final class BlockingStream implements AutoCloseable {
 
     private static final byte[] EMPTY = new byte[0];
@@ -51,7 +54,11 @@ public final class BlockingStream implements AutoCloseable {
         return channel == null ? null : channel.localAddress();
     }
 
-    /** Reads the available bytes, waiting for at least one. @return the number of bytes read, or -1 at the end of the stream @throws SocketTimeoutException if the timeout expires @throws IOException if the connection failed */
+    /**
+     * Reads the available bytes, waiting for at least one. @return the number of bytes read, or -1
+     * at the end of the stream @throws SocketTimeoutException if the timeout expires @throws
+     * IOException if the connection failed
+     */
     public int read(byte[] into, int offset, long timeoutMs) throws IOException {
         if (position == current.length) {
             Channel from = Check.present(channel, "connected socket");
@@ -97,7 +104,10 @@ public final class BlockingStream implements AutoCloseable {
         }
     }
 
-    /** Sends all the data. @throws SocketTimeoutException if the timeout expires @throws IOException if the connection failed */
+    /**
+     * Sends all the data. @throws SocketTimeoutException if the timeout expires @throws IOException
+     * if the connection failed
+     */
     public void write(byte[] data, long timeoutMs) throws IOException {
         ChannelFuture writing =
                 Check.present(channel, "connected socket")
@@ -112,7 +122,8 @@ public final class BlockingStream implements AutoCloseable {
         }
         if (!writing.isSuccess()) {
             Throwable cause = Connections.causeOf(writing);
-            throw new IOException(Addresses.systemMessage(String.valueOf(cause.getMessage())), cause);
+            throw new IOException(
+                    Addresses.systemMessage(String.valueOf(cause.getMessage())), cause);
         }
     }
 

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** TCP sockets that a privileged process binds for an unprivileged one. They are not listening yet, so they take no clients from sockets that are. */
+/**
+ * TCP sockets that a privileged process binds for an unprivileged one. They are not listening yet,
+ * so they take no clients from sockets that are.
+ */
 public final class BoundSockets {
 
     private BoundSockets() {}
@@ -28,13 +31,18 @@ public final class BoundSockets {
         };
     }
 
-    /** Returns a token by which both processes identify a bind line's address and socket options. */
+    /**
+     * Returns a token by which both processes identify a bind line's address and socket options.
+     */
     public static String name(Bind bind) {
         byte[] key = ListenKey.of(bind).toString().getBytes(StandardCharsets.UTF_8);
         return UUID.nameUUIDFromBytes(key).toString();
     }
 
-    /** Binds as many sockets as a process with this many event loops would open, and returns their descriptors. Call on a platform thread. */
+    /**
+     * Binds as many sockets as a process with this many event loops would open, and returns their
+     * descriptors. Call on a platform thread.
+     */
     public static List<Integer> bind(Bind bind, int loops) throws BindFailure {
         List<Integer> bound = new ArrayList<>();
         try {

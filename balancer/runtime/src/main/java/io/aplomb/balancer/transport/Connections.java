@@ -14,7 +14,11 @@ import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.util.function.Consumer;
 
-/** Factory for outgoing connections, which also configures accepted ones. Each gets a write buffer of about {@code tune.bufsize}, TCP_NODELAY (Netty's default), and half-close handling by its handlers. */
+/**
+ * Factory for outgoing connections, which also configures accepted ones. Each gets a write buffer
+ * of about {@code tune.bufsize}, TCP_NODELAY (Netty's default), and half-close handling by its
+ * handlers.
+ */
 public final class Connections {
 
     private final Transport transport;
@@ -41,7 +45,10 @@ public final class Connections {
         return Addresses.socketAddress(endpoint, transport);
     }
 
-    /** Creates a configured channel, which the caller registers and passes to {@link #connect}. @throws IOException if an abstract unix socket refuses the connection */
+    /**
+     * Creates a configured channel, which the caller registers and passes to {@link
+     * #connect}. @throws IOException if an abstract unix socket refuses the connection
+     */
     public Channel newConnection(SocketAddress remote) throws IOException {
         if (remote instanceof AbstractAddress address) {
             Channel channel = address.connected();

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** CPU affinity of the event loops ({@code cpu-map}). Restores the affinity of loops that a reload no longer maps. */
+/**
+ * CPU affinity of the event loops ({@code cpu-map}). Restores the affinity of loops that a reload
+ * no longer maps.
+ */
 final class CpuMap {
 
     private static final Logger LOG = LoggerFactory.getLogger(CpuMap.class);
@@ -17,7 +20,10 @@ final class CpuMap {
     /** Each loop's affinity before it was first changed. */
     private final Map<Loop, Set<Integer>> original = new ConcurrentHashMap<>();
 
-    /** Sets the affinity of a loop. @param processors the processors, or null to restore the original set */
+    /**
+     * Sets the affinity of a loop. @param processors the processors, or null to restore the
+     * original set
+     */
     void apply(Loop loop, @Nullable Set<Integer> processors) {
         Set<Integer> target = processors == null ? original.get(loop) : processors;
         if (target != null) {

@@ -2,7 +2,10 @@ package io.aplomb.balancer.transport;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reusable timer managed by a {@link TimerWheel}. One instance serves all successive timeouts of a connection. Confined to its wheel's event loop. */
+/**
+ * Reusable timer managed by a {@link TimerWheel}. One instance serves all successive timeouts of a
+ * connection. Confined to its wheel's event loop.
+ */
 public abstract class Deadline {
 
     static final long NEVER = Long.MAX_VALUE;
@@ -17,7 +20,10 @@ public abstract class Deadline {
     @Nullable Deadline next;
     int slot = -1;
 
-    /** Called on expiry. The deadline is disarmed and may be rearmed from this method. @param nowMs the loop's clock */
+    /**
+     * Called on expiry. The deadline is disarmed and may be rearmed from this method. @param nowMs
+     * the loop's clock
+     */
     protected abstract void expired(long nowMs);
 
     /** Returns whether the deadline is armed. */

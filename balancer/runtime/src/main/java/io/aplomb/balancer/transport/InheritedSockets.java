@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Sockets received from a previous process, or bound by the privileged process for a reload, held until bind lines claim them. Not thread-safe. */
+/**
+ * Sockets received from a previous process, or bound by the privileged process for a reload, held
+ * until bind lines claim them. Not thread-safe.
+ */
 public final class InheritedSockets implements AutoCloseable {
 
     // Linux: <asm-generic/socket.h>, <netinet/in.h>, <net/if.h>.
@@ -69,7 +72,9 @@ public final class InheritedSockets implements AutoCloseable {
         return sockets;
     }
 
-    /** Returns the cookie of an {@code ip netns} namespace, or of this process's namespace for null. */
+    /**
+     * Returns the cookie of an {@code ip netns} namespace, or of this process's namespace for null.
+     */
     private static long network(@Nullable String namespace) throws IOException {
         Socket probe =
                 namespace == null
@@ -82,7 +87,10 @@ public final class InheritedSockets implements AutoCloseable {
         }
     }
 
-    /** Returns a socket's namespace cookie, which distinguishes namespaces with equal addresses; 0 before Linux 5.14. */
+    /**
+     * Returns a socket's namespace cookie, which distinguishes namespaces with equal addresses; 0
+     * before Linux 5.14.
+     */
     private static long networkOf(int descriptor) {
         ByteBuffer cookie = ByteBuffer.allocateDirect(Long.BYTES);
         try {

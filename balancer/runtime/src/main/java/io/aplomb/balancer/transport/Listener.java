@@ -12,7 +12,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listening sockets of one {@code bind} line: one per event loop if the kernel can distribute connections among them ({@code SO_REUSEPORT}), otherwise a single one. <p>A new listener does not accept; connections wait in the kernel until {@link #startAccepting}. Several listeners can therefore be opened, and closed again if one fails, without serving any client. <p>A listener survives reloads, which replace its admission while it accepts. */
+/**
+ * Listening sockets of one {@code bind} line: one per event loop if the kernel can distribute
+ * connections among them ({@code SO_REUSEPORT}), otherwise a single one.
+ *
+ * <p>A new listener does not accept; connections wait in the kernel until {@link #startAccepting}.
+ * Several listeners can therefore be opened, and closed again if one fails, without serving any
+ * client.
+ *
+ * <p>A listener survives reloads, which replace its admission while it accepts.
+ */
 public final class Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
@@ -36,7 +45,10 @@ public final class Listener {
         return loops;
     }
 
-    /** Returns the loops with these thread numbers. Numbers above {@code nbthread} wrap around, as in HAProxy. */
+    /**
+     * Returns the loops with these thread numbers. Numbers above {@code nbthread} wrap around, as
+     * in HAProxy.
+     */
     List<Loop> loops(Set<Integer> threads) {
         return threads.stream()
                 .map(thread -> loops.get((thread - 1) % loops.size()))
@@ -52,7 +64,10 @@ public final class Listener {
         acceptors.add(acceptor);
     }
 
-    /** Returns the sockets to hand to a successor process. For a unix path, that is only the first, which owns the file. */
+    /**
+     * Returns the sockets to hand to a successor process. For a unix path, that is only the first,
+     * which owns the file.
+     */
     List<ServerChannel> handOver() {
         ownsPort = false;
         if (file != null) {
@@ -72,7 +87,10 @@ public final class Listener {
         file = socketFile;
     }
 
-    /** Moves a unix socket to its final path, replacing any previous socket. Does nothing for other sockets. @throws IOException if that fails; the previous socket then keeps the path */
+    /**
+     * Moves a unix socket to its final path, replacing any previous socket. Does nothing for other
+     * sockets. @throws IOException if that fails; the previous socket then keeps the path
+     */
     public void publish() throws IOException {
         if (file != null) {
             file.publish();
@@ -121,7 +139,10 @@ public final class Listener {
         }
     }
 
-    /** Stops accepting and keeps the sockets ({@code disable frontend}). An unshared TCP port then refuses clients, so that they try elsewhere. Must not be called on an event loop. */
+    /**
+     * Stops accepting and keeps the sockets ({@code disable frontend}). An unshared TCP port then
+     * refuses clients, so that they try elsewhere. Must not be called on an event loop.
+     */
     public synchronized void pause() {
         for (Acceptor acceptor : acceptors) {
             acceptor.pause();
@@ -138,7 +159,9 @@ public final class Listener {
         }
     }
 
-    /** Ends a {@link #pause()}. @return false if another program has taken the port in the meantime */
+    /**
+     * Ends a {@link #pause()}. @return false if another program has taken the port in the meantime
+     */
     public synchronized boolean unpause() {
         try {
             for (Acceptor acceptor : acceptors) {

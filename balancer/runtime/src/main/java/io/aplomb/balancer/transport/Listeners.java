@@ -21,7 +21,10 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** Factory that opens the listeners of bind lines. Called from control threads; it blocks only on system calls. */
+/**
+ * Factory that opens the listeners of bind lines. Called from control threads; it blocks only on
+ * system calls.
+ */
 public final class Listeners {
 
     private static final int DEFAULT_BACKLOG = 4096;
@@ -37,7 +40,10 @@ public final class Listeners {
         this.loops = loops;
     }
 
-    /** Listens on a bind line without accepting yet. @throws BindFailure if the kernel refuses; nothing is left open */
+    /**
+     * Listens on a bind line without accepting yet. @throws BindFailure if the kernel refuses;
+     * nothing is left open
+     */
     public Listener open(Bind bind, Admission admission, InheritedSockets inherited)
             throws BindFailure {
         Listener listener = new Listener(admission, loops, backlog(bind));
@@ -81,7 +87,8 @@ public final class Listeners {
     }
 
     /** Accepts from all the sockets of a previous process, since each has its own backlog. */
-    private void takeOver(Listener listener, Bind bind, List<Integer> inheritedDescriptors) throws IOException {
+    private void takeOver(Listener listener, Bind bind, List<Integer> inheritedDescriptors)
+            throws IOException {
         if (bind.endpoint() instanceof EndpointSpec.Unix(String path)) {
             // The path gets a new socket, with this bind line's owner and mode.
             openUnix(listener, bind, path);
@@ -126,7 +133,10 @@ public final class Listeners {
                 channel -> setInetOptions(channel, bind, v6));
     }
 
-    /** Runs on an event loop, because the caller may be a virtual thread, which cannot enter a namespace. */
+    /**
+     * Runs on an event loop, because the caller may be a virtual thread, which cannot enter a
+     * namespace.
+     */
     private <T> T onLoop(Callable<T> opening) throws IOException {
         Future<T> opened = loops.getFirst().executor().submit(opening).awaitUninterruptibly();
         if (!opened.isSuccess()) {
@@ -162,7 +172,10 @@ public final class Listeners {
         file.setAccess(bind.access());
     }
 
-    /** Accepts on a duplicate of an inherited descriptor, so that the original stays open for a reload. The socket must be bound and may already be listening (manual 4.2 "bind"). */
+    /**
+     * Accepts on a duplicate of an inherited descriptor, so that the original stays open for a
+     * reload. The socket must be bound and may already be listening (manual 4.2 "bind").
+     */
     private void openInherited(Listener listener, Bind bind, int number) throws IOException {
         listenOn(listener, bind, Descriptors.dupCloseOnExec(number, MIN_DUPLICATE_FD));
     }

@@ -12,12 +12,19 @@ import io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One event loop with its index, clock and timers. A round is one iteration of the loop. <p>Methods must be called on the loop's own thread unless they state otherwise. */
+/**
+ * One event loop with its index, clock and timers. A round is one iteration of the loop.
+ *
+ * <p>Methods must be called on the loop's own thread unless they state otherwise.
+ */
 public final class Loop {
 
     private static final long NS_PER_MS = 1_000_000;
 
-    /** A loop that does not run a task within this time is considered hung, and the caller stops waiting. */
+    /**
+     * A loop that does not run a task within this time is considered hung, and the caller stops
+     * waiting.
+     */
     private static final long TASK_TIMEOUT_MS = 1_000;
 
     private final int index;
@@ -73,7 +80,10 @@ public final class Loop {
         return SpareBuffers.current().forWrite(allocator, bytes);
     }
 
-    /** Takes ownership of received bytes and returns them for sending. Small amounts are copied, which is cheaper than allocating a new buffer for the next read. */
+    /**
+     * Takes ownership of received bytes and returns them for sending. Small amounts are copied,
+     * which is cheaper than allocating a new buffer for the next read.
+     */
     public ByteBuf compact(ByteBuf read) {
         if (read.readableBytes() > SpareBuffers.SMALL_BYTES) {
             return read;
@@ -83,12 +93,18 @@ public final class Loop {
         return copy;
     }
 
-    /** Runs a task after all events of this round are handled and their output is sent. Data that the task writes may be delayed until the next event. */
+    /**
+     * Runs a task after all events of this round are handled and their output is sent. Data that
+     * the task writes may be delayed until the next event.
+     */
     public void afterRound(Runnable task) {
         round.endOfRoundTasks().add(task);
     }
 
-    /** Flushes the context after all events of this round are handled. A caller that closes the channel earlier must flush first. */
+    /**
+     * Flushes the context after all events of this round are handled. A caller that closes the
+     * channel earlier must flush first.
+     */
     public void flushSoon(ChannelHandlerContext context) {
         flushes.add(context);
     }
@@ -143,7 +159,10 @@ public final class Loop {
         timers.remove(deadline);
     }
 
-    /** Runs a task on the loop and waits up to one second for it. Must not be called on an event loop. */
+    /**
+     * Runs a task on the loop and waits up to one second for it. Must not be called on an event
+     * loop.
+     */
     public void run(Runnable task) {
         Future<?> done = executor.submit(task);
         boolean _ = done.awaitUninterruptibly(TASK_TIMEOUT_MS);
@@ -178,7 +197,10 @@ public final class Loop {
         return ((SingleThreadEventExecutor) executor).pendingTasks();
     }
 
-    /** Returns the number of queued tasks and timers. Callable from any thread, which may see a stale count. */
+    /**
+     * Returns the number of queued tasks and timers. Callable from any thread, which may see a
+     * stale count.
+     */
     public int tasks() {
         return readyTasks() + timers.size();
     }

@@ -11,7 +11,10 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Factory for the I/O handlers of the event loops. It gives each a clock and a flush queue that follow its rounds: poll, handle all events, run tasks. */
+/**
+ * Factory for the I/O handlers of the event loops. It gives each a clock and a flush queue that
+ * follow its rounds: poll, handle all events, run tasks.
+ */
 final class LoopRounds implements IoHandlerFactory {
 
     private final IoHandlerFactory handlers;
@@ -31,7 +34,9 @@ final class LoopRounds implements IoHandlerFactory {
 
         private void end() {
             flushes.sendAll();
-            for (Runnable task = endOfRoundTasks.poll(); task != null; task = endOfRoundTasks.poll()) {
+            for (Runnable task = endOfRoundTasks.poll();
+                    task != null;
+                    task = endOfRoundTasks.poll()) {
                 try {
                     task.run();
                 } catch (RuntimeException | Error bug) { // must not terminate the loop

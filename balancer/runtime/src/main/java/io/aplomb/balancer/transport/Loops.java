@@ -19,7 +19,10 @@ public final class Loops {
 
     private static final long STOP_TIMEOUT_MS = 2_000;
 
-    /** java.util.regex recurses for each repetition of a group, so {@code (a|b)*} recurses for each byte of a head. Only the part of the stack that is used takes memory. */
+    /**
+     * java.util.regex recurses for each repetition of a group, so {@code (a|b)*} recurses for each
+     * byte of a head. Only the part of the stack that is used takes memory.
+     */
     private static final long STACK_BYTES = 32L << 20;
 
     static {
@@ -113,7 +116,9 @@ public final class Loops {
         return allocator;
     }
 
-    /** Returns how many loops run a task within the time limit. Must not be called on an event loop. */
+    /**
+     * Returns how many loops run a task within the time limit. Must not be called on an event loop.
+     */
     public int countResponsive(long limitMs) {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
         List<Future<?>> probes = new ArrayList<>();

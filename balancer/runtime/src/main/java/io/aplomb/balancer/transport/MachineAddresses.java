@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** Cache of the addresses of this machine's interfaces. Thread-safe. */
 public final class MachineAddresses {
 
-    /** Cache lifetime. Listing the addresses costs more than a request; a moved virtual IP is noticed up to this much later. */
+    /**
+     * Cache lifetime. Listing the addresses costs more than a request; a moved virtual IP is
+     * noticed up to this much later.
+     */
     private static final long CACHE_TTL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private record Listing(Set<IpAddress> addresses, long createdNs) {}

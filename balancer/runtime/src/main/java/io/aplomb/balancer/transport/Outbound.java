@@ -19,7 +19,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Parameters of an outgoing TCP connection from a server line: namespace, interface, source address and ports, socket options and SOCKS proxy. @param client the session's address for {@code usesrc}, or null @param sendsFirst whether data follows immediately; only then may the handshake be deferred until the first write */
+/**
+ * Parameters of an outgoing TCP connection from a server line: namespace, interface, source address
+ * and ports, socket options and SOCKS proxy. @param client the session's address for {@code
+ * usesrc}, or null @param sendsFirst whether data follows immediately; only then may the handshake
+ * be deferred until the first write
+ */
 public record Outbound(
         InetSocketAddress server,
         ConnectOptions options,
@@ -32,7 +37,11 @@ public record Outbound(
     /** A prime larger than any port range, so that stepping by it visits each port once. */
     private static final int PORT_STRIDE = 100_003;
 
-    /** Starts connecting; call on the given loop. Finds a free source port by trial, because the kernel knows the ports of all loops and previous processes and rejects a used one immediately. */
+    /**
+     * Starts connecting; call on the given loop. Finds a free source port by trial, because the
+     * kernel knows the ports of all loops and previous processes and rejects a used one
+     * immediately.
+     */
     ChannelFuture connect(Transport transport, EventLoop loop, Consumer<Channel> configure)
             throws IOException {
         EndpointSpec.Inet socks = options.socks4();

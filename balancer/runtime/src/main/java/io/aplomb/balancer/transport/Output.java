@@ -11,7 +11,16 @@ import io.netty.util.IllegalReferenceCountException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Output of one session's handler, with a fast path for small writes. Confined to the channel's event loop. <p>Most rounds produce one small buffer per connection, which the kernel accepts whole. That buffer is held here and written directly to the socket at the end of the round, bypassing Netty's pipeline and queue. Everything else goes through Netty: a second write, the rest of a partial write, errors, and pipelines with another handler in front. To preserve ordering, any other write, flush or close must use {@link #context()}. */
+/**
+ * Output of one session's handler, with a fast path for small writes. Confined to the channel's
+ * event loop.
+ *
+ * <p>Most rounds produce one small buffer per connection, which the kernel accepts whole. That
+ * buffer is held here and written directly to the socket at the end of the round, bypassing Netty's
+ * pipeline and queue. Everything else goes through Netty: a second write, the rest of a partial
+ * write, errors, and pipelines with another handler in front. To preserve ordering, any other
+ * write, flush or close must use {@link #context()}.
+ */
 public final class Output {
 
     private final ChannelHandlerContext context;
@@ -51,7 +60,10 @@ public final class Output {
         return context;
     }
 
-    /** Writes a message and takes ownership of it. It is sent after {@link #flushSoon} at the latest. */
+    /**
+     * Writes a message and takes ownership of it. It is sent after {@link #flushSoon} at the
+     * latest.
+     */
     public void write(Object message, Loop loop) {
         if (message instanceof ByteBuf bytes && mayHold(bytes)) {
             held = bytes;

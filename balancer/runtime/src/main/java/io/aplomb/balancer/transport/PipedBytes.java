@@ -6,7 +6,10 @@ import io.netty.util.AbstractReferenceCounted;
 import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 
-/** Outbound message for the bytes in a pipe. Queuing it keeps them in order with copied bytes, and ahead of a shutdown or close. Releasing it returns the pipe to the pool. */
+/**
+ * Outbound message for the bytes in a pipe. Queuing it keeps them in order with copied bytes, and
+ * ahead of a shutdown or close. Releasing it returns the pipe to the pool.
+ */
 final class PipedBytes extends AbstractReferenceCounted implements FileRegion {
 
     private final Pipes.Pool pool;

@@ -14,12 +14,18 @@ public final class PipelineErrors {
 
     private PipelineErrors() {}
 
-    /** Returns the number of connections closed because of bugs in this process. Fuzz and soak tests monitor it. */
+    /**
+     * Returns the number of connections closed because of bugs in this process. Fuzz and soak tests
+     * monitor it.
+     */
     public static long bugs() {
         return BUGS.get();
     }
 
-    /** Logs and counts an exception as a bug, unless it is a routine peer error such as a reset or TLS alert. */
+    /**
+     * Logs and counts an exception as a bug, unless it is a routine peer error such as a reset or
+     * TLS alert.
+     */
     public static void report(Throwable cause) {
         boolean peerError =
                 cause instanceof IOException

@@ -88,10 +88,15 @@ public final class Pipes {
             return pipe;
         }
 
-        /** Returns a pipe to the pool. One that still holds bytes is closed, because they must never reach another session. */
+        /**
+         * Returns a pipe to the pool. One that still holds bytes is closed, because they must never
+         * reach another session.
+         */
         void release(SplicePipe pipe) {
             used.decrement();
-            if (pipe.bufferedBytes() == 0 && idle.size() < MAX_IDLE_PER_LOOP && open.get() <= limit) {
+            if (pipe.bufferedBytes() == 0
+                    && idle.size() < MAX_IDLE_PER_LOOP
+                    && open.get() <= limit) {
                 idle.push(pipe);
             } else {
                 discard(pipe);

@@ -19,12 +19,32 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Layer between the channels of one loop and its epoll instance. Confined to that loop. <ul> <li>It commits interest changes to the kernel once, before the loop polls. Netty changes them twice for each accepted connection and four times for each outgoing one. <li>It offers a socket's input to a {@link Splicer}, or else to {@link ShortReads}, before Netty reads it. <li>Netty 4.2.18 removes a descriptor from epoll when its interest set becomes empty, and forgets that it did. The next change then fails with ENOENT, which loses the connection and its pending output. This class keeps such a descriptor registered, edge-triggered, because level triggering would report the peer's close continuously. <li>It switches a socket to edge triggering once single reads have drained it many times in a row, which saves the kernel a second check after each event. Netty relies on level triggering, so that is restored as soon as Netty gets an event, and the kernel then reports all conditions that still hold. </ul> */
+/**
+ * Layer between the channels of one loop and its epoll instance. Confined to that loop.
+ *
+ * <ul>
+ *   <li>It commits interest changes to the kernel once, before the loop polls. Netty changes them
+ *       twice for each accepted connection and four times for each outgoing one.
+ *   <li>It offers a socket's input to a {@link Splicer}, or else to {@link ShortReads}, before
+ *       Netty reads it.
+ *   <li>Netty 4.2.18 removes a descriptor from epoll when its interest set becomes empty, and
+ *       forgets that it did. The next change then fails with ENOENT, which loses the connection and
+ *       its pending output. This class keeps such a descriptor registered, edge-triggered, because
+ *       level triggering would report the peer's close continuously.
+ *   <li>It switches a socket to edge triggering once single reads have drained it many times in a
+ *       row, which saves the kernel a second check after each event. Netty relies on level
+ *       triggering, so that is restored as soon as Netty gets an event, and the kernel then reports
+ *       all conditions that still hold.
+ * </ul>
+ */
 final class Registrations {
 
     private static final Logger LOG = LoggerFactory.getLogger(Registrations.class);
 
-    /** Changing the mode is a system call, which costs as much as edge triggering saves on about eight events. */
+    /**
+     * Changing the mode is a system call, which costs as much as edge triggering saves on about
+     * eight events.
+     */
     private static final int SHORT_READS_BEFORE_EDGES = 16;
 
     /** Entries with uncommitted changes, each at most once. */
@@ -61,7 +81,10 @@ final class Registrations {
         }
     }
 
-    /** Registration that relays a channel's interest changes to epoll. Netty's epoll constants live here because they load only where epoll is available. */
+    /**
+     * Registration that relays a channel's interest changes to epoll. Netty's epoll constants live
+     * here because they load only where epoll is available.
+     */
     private final class Entry implements IoRegistration {
         /** Includes EPOLLPRI, because a read stops at urgent data even if more data follows. */
         private static final EpollIoOps EDGES = EpollIoOps.EPOLLET.with(EpollIoOps.valueOf(0x2));
@@ -80,7 +103,8 @@ final class Registrations {
 
         @Override
         public long submit(IoOps ops) {
-            boolean becomesEmpty = ops.equals(EpollIoOps.NONE) && !committed.equals(EpollIoOps.NONE);
+            boolean becomesEmpty =
+                    ops.equals(EpollIoOps.NONE) && !committed.equals(EpollIoOps.NONE);
             requested = becomesEmpty ? EpollIoOps.EPOLLET : (EpollIoOps) ops;
             change();
             return 0;

@@ -17,7 +17,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Queue that defers the events of one round in order to sort them by priority, run them in batches and time them. Every event runs in its own round, so none starves. Unless the configuration enables one of these three features, the queue is inactive and events bypass it. <p>Confined to one event loop. */
+/**
+ * Queue that defers the events of one round in order to sort them by priority, run them in batches
+ * and time them. Every event runs in its own round, so none starves. Unless the configuration
+ * enables one of these three features, the queue is inactive and events bypass it.
+ *
+ * <p>Confined to one event loop.
+ */
 public final class RunQueue {
     private static final Logger LOG = LoggerFactory.getLogger(RunQueue.class);
 
@@ -42,7 +48,10 @@ public final class RunQueue {
     private boolean measuring;
     private long averageRoundNs;
 
-    /** The owner of the current timed event, or null between events. The next field is that event's queueing delay. */
+    /**
+     * The owner of the current timed event, or null between events. The next field is that event's
+     * queueing delay.
+     */
     private @Nullable Owner running;
 
     private long waitedNs;
@@ -106,7 +115,10 @@ public final class RunQueue {
         return tuning.busyPolling();
     }
 
-    /** Creates the task of a new stream, and charges the current event and the client socket's events to it. */
+    /**
+     * Creates the task of a new stream, and charges the current event and the client socket's
+     * events to it.
+     */
     public Task startTask(Channel client, int nice) {
         Task task = new Task(nice);
         assign(client, Kind.CLIENT_IO, task);
@@ -117,7 +129,10 @@ public final class RunQueue {
         return task;
     }
 
-    /** Charges a socket's events to a task. Does nothing for an HTTP/2 stream, which has no socket of its own. */
+    /**
+     * Charges a socket's events to a task. Does nothing for an HTTP/2 stream, which has no socket
+     * of its own.
+     */
     public void assign(Channel channel, Kind kind, @Nullable Task task) {
         if (task != null && channel instanceof UnixChannel socket && socket.isOpen()) {
             assign(socket.fd().intValue(), kind, task);
@@ -139,7 +154,10 @@ public final class RunQueue {
         ready.add(new Event(owner, owner.task.nice() + (last ? BULK_RANK : 0), work));
     }
 
-    /** Runs all queued events. The output of higher-priority events is flushed before the others run. */
+    /**
+     * Runs all queued events. The output of higher-priority events is flushed before the others
+     * run.
+     */
     void run() {
         if (ready.isEmpty()) {
             return;
@@ -182,7 +200,10 @@ public final class RunQueue {
         running = null;
     }
 
-    /** Runs an event. As in Netty's own loop, an exception from one connection must not terminate the thread. */
+    /**
+     * Runs an event. As in Netty's own loop, an exception from one connection must not terminate
+     * the thread.
+     */
     private static void runGuarded(Event event) {
         try {
             event.work.run();

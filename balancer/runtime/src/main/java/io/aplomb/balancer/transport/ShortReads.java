@@ -12,7 +12,11 @@ import io.netty.channel.unix.Socket;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Fast path that reads a TCP socket once and passes the bytes to its first handler, bypassing Netty's read loop. That suffices for most events; Netty still handles end of input, paused reading and bulk transfers. Confined to the channel's event loop. */
+/**
+ * Fast path that reads a TCP socket once and passes the bytes to its first handler, bypassing
+ * Netty's read loop. That suffices for most events; Netty still handles end of input, paused
+ * reading and bulk transfers. Confined to the channel's event loop.
+ */
 final class ShortReads {
 
     private final Channel channel;
@@ -33,7 +37,10 @@ final class ShortReads {
         this.bufferBytes = bufferBytes;
     }
 
-    /** Returns an instance, or null unless the handle is a TCP connection configured by {@link Connections}. */
+    /**
+     * Returns an instance, or null unless the handle is a TCP connection configured by {@link
+     * Connections}.
+     */
     static @Nullable ShortReads of(EpollIoHandle handle) {
         return handle instanceof Channel.Unsafe unsafe
                         && unsafe.voidPromise().channel() instanceof EpollSocketChannel channel

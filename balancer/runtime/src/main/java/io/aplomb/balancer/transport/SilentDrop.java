@@ -5,7 +5,10 @@ import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.unix.IntegerUnixChannelOption;
 
-/** Implementation of {@code silent-drop} (manual 4.2), which closes a connection without notifying the peer. */
+/**
+ * Implementation of {@code silent-drop} (manual 4.2), which closes a connection without notifying
+ * the peer.
+ */
 public final class SilentDrop {
     private static final IntegerUnixChannelOption TCP_QUICKACK =
             new IntegerUnixChannelOption("drop.TCP_QUICKACK", 6, 12);
@@ -18,7 +21,10 @@ public final class SilentDrop {
 
     private SilentDrop() {}
 
-    /** Makes the next close silent. For an HTTP/2 stream, also closes its connection. Call on the channel's loop. */
+    /**
+     * Makes the next close silent. For an HTTP/2 stream, also closes its connection. Call on the
+     * channel's loop.
+     */
     public static void onClose(Channel channel) {
         Channel socket = Connections.socketOf(channel);
         if (socket != channel) {

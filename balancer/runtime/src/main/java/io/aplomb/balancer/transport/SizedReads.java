@@ -5,7 +5,10 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;
 
-/** Read buffer sizing policy. It starts at {@code tune.bufsize} and grows up to four times that while reads fill the buffer, which saves system calls for a long body on a fast link. */
+/**
+ * Read buffer sizing policy. It starts at {@code tune.bufsize} and grows up to four times that
+ * while reads fill the buffer, which saves system calls for a long body on a fast link.
+ */
 final class SizedReads extends DefaultMaxMessagesRecvByteBufAllocator {
 
     private static final int MAX_GROWTH = 4;

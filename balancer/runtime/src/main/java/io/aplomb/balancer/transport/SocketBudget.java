@@ -4,7 +4,10 @@ import io.aplomb.balancer.model.LoopTuning;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
-/** File descriptor budget that keeps idle server connections from starving clients (manual 3.2 "tune.pool-low-fd-ratio", "tune.pool-high-fd-ratio"). Thread-safe. */
+/**
+ * File descriptor budget that keeps idle server connections from starving clients (manual 3.2
+ * "tune.pool-low-fd-ratio", "tune.pool-high-fd-ratio"). Thread-safe.
+ */
 public final class SocketBudget {
     private static final long UNBOUNDED = Long.MAX_VALUE;
     private static final int WHOLE_PERCENT = 100;

@@ -22,7 +22,15 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Both ends of HAProxy's {@code _getsocks} protocol, which passes the listening sockets, with their backlogs, to a new process. Blocks, so it must not run on an event loop. <p>The response is the number of sockets, followed by messages with descriptors, each acknowledged with a number. For each socket, a message holds the namespace name and the interface name, each prefixed by a one-byte length, and four unused bytes. Numbers are 32 bits in native byte order. */
+/**
+ * Both ends of HAProxy's {@code _getsocks} protocol, which passes the listening sockets, with their
+ * backlogs, to a new process. Blocks, so it must not run on an event loop.
+ *
+ * <p>The response is the number of sockets, followed by messages with descriptors, each
+ * acknowledged with a number. For each socket, a message holds the namespace name and the interface
+ * name, each prefixed by a one-byte length, and four unused bytes. Numbers are 32 bits in native
+ * byte order.
+ */
 public final class SocketTransfer {
 
     /** The runtime socket command that requests the sockets. */
@@ -43,7 +51,10 @@ public final class SocketTransfer {
 
     private SocketTransfer() {}
 
-    /** Fetches the sockets of the process behind a {@code stats socket} with {@code expose-fd listeners}. */
+    /**
+     * Fetches the sockets of the process behind a {@code stats socket} with {@code expose-fd
+     * listeners}.
+     */
     public static InheritedSockets fetch(Path runtimeSocket) throws IOException {
         if (!Epoll.isAvailable()) {
             throw new IOException("a socket opened elsewhere needs epoll");
@@ -135,7 +146,10 @@ public final class SocketTransfer {
                 .array();
     }
 
-    /** Duplicates the descriptors of the listeners. The duplicates stay valid after the listeners close. */
+    /**
+     * Duplicates the descriptors of the listeners. The duplicates stay valid after the listeners
+     * close.
+     */
     public static List<Integer> copies(List<Listener> listeners) throws IOException {
         List<Integer> copies = new ArrayList<>();
         try {

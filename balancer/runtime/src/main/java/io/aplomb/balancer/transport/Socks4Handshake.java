@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 
-/** Handler that asks a SOCKS4 proxy to connect to a server, then removes itself from the pipeline. */
+/**
+ * Handler that asks a SOCKS4 proxy to connect to a server, then removes itself from the pipeline.
+ */
 final class Socks4Handshake extends ChannelInboundHandlerAdapter {
 
     private static final int VERSION = 4;
@@ -30,7 +32,11 @@ final class Socks4Handshake extends ChannelInboundHandlerAdapter {
         this.done = done;
     }
 
-    /** Runs the handshake once the proxy connection is established. @param toProxy the pending connection to the proxy @param server an IPv4 address @return a future that succeeds when the channel reaches the server */
+    /**
+     * Runs the handshake once the proxy connection is established. @param toProxy the pending
+     * connection to the proxy @param server an IPv4 address @return a future that succeeds when the
+     * channel reaches the server
+     */
     static ChannelFuture after(ChannelFuture toProxy, InetSocketAddress server) {
         Channel channel = toProxy.channel();
         ChannelPromise done = channel.newPromise();

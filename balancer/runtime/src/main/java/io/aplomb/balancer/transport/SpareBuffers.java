@@ -5,7 +5,17 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.concurrent.FastThreadLocal;
 import org.jspecify.annotations.Nullable;
 
-/** Reusable buffers of one loop: one for reads, and one for each head written in a round. Netty's pool returns the least recently used buffer, through two queues, whereas these are still in the CPU cache. <p>Borrowers release them like any other buffer. This class keeps one reference, so a count of one means that a buffer is free. A buffer that is still in use when needed is left to its borrowers and replaced. <p>Confined to one event loop. */
+/**
+ * Reusable buffers of one loop: one for reads, and one for each head written in a round. Netty's
+ * pool returns the least recently used buffer, through two queues, whereas these are still in the
+ * CPU cache.
+ *
+ * <p>Borrowers release them like any other buffer. This class keeps one reference, so a count of
+ * one means that a buffer is free. A buffer that is still in use when needed is left to its
+ * borrowers and replaced.
+ *
+ * <p>Confined to one event loop.
+ */
 final class SpareBuffers {
 
     static final int SMALL_BYTES = 1024;
@@ -34,7 +44,10 @@ final class SpareBuffers {
         return OF_THREAD.get();
     }
 
-    /** Returns an empty buffer of this capacity, for data that is usually consumed before the next read. */
+    /**
+     * Returns an empty buffer of this capacity, for data that is usually consumed before the next
+     * read.
+     */
     ByteBuf forRead(ByteBufAllocator allocator, int bytes) {
         return lend(FOR_READS, allocator, bytes);
     }

@@ -8,7 +8,12 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.epoll.EpollSocketChannel;
 import java.util.Objects;
 
-/** Forwarder of one direction of a session inside the kernel. Netty reads whatever it does not handle: end of input, errors, and data for which no pipe is available. While a pipe waits for the receiver, the receiver's channel is not writable. A direction therefore holds at most one pipe, and back pressure works as for copied data. Confined to the event loop of both channels. */
+/**
+ * Forwarder of one direction of a session inside the kernel. Netty reads whatever it does not
+ * handle: end of input, errors, and data for which no pipe is available. While a pipe waits for the
+ * receiver, the receiver's channel is not writable. A direction therefore holds at most one pipe,
+ * and back pressure works as for copied data. Confined to the event loop of both channels.
+ */
 public final class Splicer {
 
     /** Index of the user-defined writability flag; Netty's traffic shapers use 1 to 3. */
@@ -16,10 +21,16 @@ public final class Splicer {
 
     /** The session that the bytes belong to. */
     public interface Owner {
-        /** Returns whether the next bytes may be forwarded uninspected, with no earlier bytes still buffered. */
+        /**
+         * Returns whether the next bytes may be forwarded uninspected, with no earlier bytes still
+         * buffered.
+         */
         boolean maySplice();
 
-        /** Reports forwarded bytes; 0 means that the receiver is not writable and reading must pause. */
+        /**
+         * Reports forwarded bytes; 0 means that the receiver is not writable and reading must
+         * pause.
+         */
         void spliced(int bytes);
 
         /** Returns the maximum number of bytes to splice next. Called after {@link #maySplice}. */
@@ -47,7 +58,10 @@ public final class Splicer {
         this.owner = owner;
     }
 
-    /** Splices until {@code from} closes or the owner ends splicing. Does nothing unless both channels are TCP sockets. */
+    /**
+     * Splices until {@code from} closes or the owner ends splicing. Does nothing unless both
+     * channels are TCP sockets.
+     */
     public static void start(Loop loop, Channel from, Output to, Owner owner) {
         if (isTcp(from) && isTcp(to.channel())) {
             loop.round()
@@ -62,7 +76,10 @@ public final class Splicer {
         return channel instanceof EpollSocketChannel && channel.isActive();
     }
 
-    /** Returns whether the session's handler is the only one, so that no other, such as TLS, needs the bytes. */
+    /**
+     * Returns whether the session's handler is the only one, so that no other, such as TLS, needs
+     * the bytes.
+     */
     private static boolean hasSingleHandler(Channel channel) {
         return Objects.equals(channel.pipeline().first(), channel.pipeline().last());
     }

@@ -2,7 +2,9 @@ package io.aplomb.balancer.transport;
 
 import io.aplomb.balancer.expr.facts.TaskFacts;
 
-/** Priority and CPU accounting of one stream in the {@link RunQueue}. Confined to one event loop. */
+/**
+ * Priority and CPU accounting of one stream in the {@link RunQueue}. Confined to one event loop.
+ */
 public final class Task implements TaskFacts {
     /** More events than a request with a small body and a small response causes. */
     static final int BULK_EVENTS = 8;

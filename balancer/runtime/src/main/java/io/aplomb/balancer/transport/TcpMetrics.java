@@ -37,7 +37,10 @@ public final class TcpMetrics implements TcpFacts {
         }
     }
 
-    /** Returns the number of bytes that the server of an outgoing connection has acknowledged, counting the SYN as one, or 0 if unknown. */
+    /**
+     * Returns the number of bytes that the server of an outgoing connection has acknowledged,
+     * counting the SYN as one, or 0 if unknown.
+     */
     public static long acknowledgedBytes(Channel channel) {
         if (!(channel instanceof EpollSocketChannel) || !channel.isOpen()) {
             return 0;

@@ -27,7 +27,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** TCP socket options, using Linux's option numbers (socket(7), ip(7), tcp(7)). An option that the kernel rejects causes a {@link ChannelException}. Without epoll, only the options that the JDK supports are set. */
+/**
+ * TCP socket options, using Linux's option numbers (socket(7), ip(7), tcp(7)). An option that the
+ * kernel rejects causes a {@link ChannelException}. Without epoll, only the options that the JDK
+ * supports are set.
+ */
 public final class TcpSockets {
 
     private static final Logger LOG = LoggerFactory.getLogger(TcpSockets.class);
@@ -68,14 +72,20 @@ public final class TcpSockets {
         }
     }
 
-    /** Sends an ACK immediately, for a client that may be holding back the rest of its request (Nagle's algorithm). */
+    /**
+     * Sends an ACK immediately, for a client that may be holding back the rest of its request
+     * (Nagle's algorithm).
+     */
     public static void acknowledgeNow(Channel channel) {
         if (channel instanceof EpollSocketChannel && channel.isOpen()) {
             channel.config().setOption(TCP_QUICKACK, 1);
         }
     }
 
-    /** Flushes before a close. Without TLS, the FIN shares a packet with the last bytes, because two system calls cost less than a packet and its acknowledgement. */
+    /**
+     * Flushes before a close. Without TLS, the FIN shares a packet with the last bytes, because two
+     * system calls cost less than a packet and its acknowledgement.
+     */
     public static ChannelFuture flushLast(ChannelHandlerContext ctx) {
         if (!(ctx.channel() instanceof EpollSocketChannel channel)
                 || !channel.isActive()
@@ -126,7 +136,10 @@ public final class TcpSockets {
         bindToDevice(channel, bind.networkInterface());
     }
 
-    /** Allows binding a non-local address. Without the privilege for transparent mode, IP_FREEBIND still allows a virtual IP that another node currently holds. */
+    /**
+     * Allows binding a non-local address. Without the privilege for transparent mode, IP_FREEBIND
+     * still allows a virtual IP that another node currently holds.
+     */
     private static void allowForeignAddress(Channel channel) {
         try {
             channel.config().setOption(EpollChannelOption.IP_TRANSPARENT, true);
@@ -149,9 +162,13 @@ public final class TcpSockets {
         }
     }
 
-    /** Creates a socket and sets its options, closing it on failure. Call on a platform thread. @param namespace the network namespace, or null for the thread's own */
+    /**
+     * Creates a socket and sets its options, closing it on failure. Call on a platform
+     * thread. @param namespace the network namespace, or null for the thread's own
+     */
     static <C extends Channel> C open(
-            @Nullable String namespace, Supplier<C> factory, Consumer<C> options) throws IOException {
+            @Nullable String namespace, Supplier<C> factory, Consumer<C> options)
+            throws IOException {
         C channel = null;
         try {
             channel = namespace == null ? factory.get() : Namespaces.inNetwork(namespace, factory);

@@ -2,7 +2,19 @@ package io.aplomb.balancer.transport;
 
 import org.jspecify.annotations.Nullable;
 
-/** Hashed timing wheel for the deadlines of one event loop (Varghese and Lauck, "Hashed and Hierarchical Timing Wheels", scheme 6), optimized for deadlines that almost always move before they expire. <p><b>Laziness.</b> Postponing or disarming a deadline only writes its due time. The wheel corrects its slot on reaching it, so a busy connection costs one visit per revolution rather than one per request. Only a move to an earlier slot relinks it. <p><b>Precision.</b> A deadline expires at most {@value #TICK_MS} ms late, and never early. <p>Not thread-safe. It has no clock; the caller passes monotonic milliseconds. */
+/**
+ * Hashed timing wheel for the deadlines of one event loop (Varghese and Lauck, "Hashed and
+ * Hierarchical Timing Wheels", scheme 6), optimized for deadlines that almost always move before
+ * they expire.
+ *
+ * <p><b>Laziness.</b> Postponing or disarming a deadline only writes its due time. The wheel
+ * corrects its slot on reaching it, so a busy connection costs one visit per revolution rather than
+ * one per request. Only a move to an earlier slot relinks it.
+ *
+ * <p><b>Precision.</b> A deadline expires at most {@value #TICK_MS} ms late, and never early.
+ *
+ * <p>Not thread-safe. It has no clock; the caller passes monotonic milliseconds.
+ */
 public final class TimerWheel {
 
     static final int TICK_MS = 8;
@@ -25,7 +37,9 @@ public final class TimerWheel {
         tick = tickAtOrBefore(nowMs);
     }
 
-    /** Arms or moves a deadline. @param dueMs the expiry time; a past time expires at the next tick */
+    /**
+     * Arms or moves a deadline. @param dueMs the expiry time; a past time expires at the next tick
+     */
     public void set(Deadline deadline, long dueMs) {
         deadline.dueMs = dueMs;
         if (deadline.slot >= 0) {
@@ -63,7 +77,9 @@ public final class TimerWheel {
         }
     }
 
-    /** Returns when {@link #advance} next has work, or {@link Long#MAX_VALUE} if the wheel is empty. */
+    /**
+     * Returns when {@link #advance} next has work, or {@link Long#MAX_VALUE} if the wheel is empty.
+     */
     public long nextWakeMs() {
         int start = (int) ((tick + 1) & (SLOTS - 1));
         int word = start / WORD_BITS;

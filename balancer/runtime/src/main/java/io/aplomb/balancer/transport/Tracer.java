@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handler that implements {@code filter trace} on one connection, between TLS and the protocol handler. Confined to its event loop. */
+/**
+ * Handler that implements {@code filter trace} on one connection, between TLS and the protocol
+ * handler. Confined to its event loop.
+ */
 public final class Tracer extends ChannelDuplexHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(Tracer.class);

@@ -21,7 +21,9 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 public enum Transport {
     /** Linux epoll through Netty's native library, which supports all features. */
     EPOLL,
-    /** The JDK's selectors, with one listening socket for all loops and no inherited descriptors. */
+    /**
+     * The JDK's selectors, with one listening socket for all loops and no inherited descriptors.
+     */
     NIO;
 
     /** Returns the best transport available on this machine. */
@@ -29,7 +31,10 @@ public enum Transport {
         return Epoll.isAvailable() ? EPOLL : NIO;
     }
 
-    /** Returns the I/O handler factory. @param maxEvents the maximum number of events per poll, or 0 for no limit */
+    /**
+     * Returns the I/O handler factory. @param maxEvents the maximum number of events per poll, or 0
+     * for no limit
+     */
     IoHandlerFactory ioHandlers(int maxEvents) {
         return switch (this) {
             case EPOLL ->

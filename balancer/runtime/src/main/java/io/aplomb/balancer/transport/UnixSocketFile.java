@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** File of a listening unix socket. The socket is bound to a temporary name and renamed atomically, so clients always find either the previous socket or this one. A caller that opens several sockets can also roll back cleanly. Not thread-safe. */
+/**
+ * File of a listening unix socket. The socket is bound to a temporary name and renamed atomically,
+ * so clients always find either the previous socket or this one. A caller that opens several
+ * sockets can also roll back cleanly. Not thread-safe.
+ */
 final class UnixSocketFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnixSocketFile.class);
@@ -44,7 +48,10 @@ final class UnixSocketFile {
     private @Nullable Object identity;
     private boolean published;
 
-    /** Removes any stale temporary file. @throws IOException if the path is a directory or a symbolic link */
+    /**
+     * Removes any stale temporary file. @throws IOException if the path is a directory or a
+     * symbolic link
+     */
     UnixSocketFile(String path) throws IOException {
         this.path = Path.of(path);
         String prefix = path + "." + ProcessHandle.current().pid();
@@ -72,7 +79,10 @@ final class UnixSocketFile {
         return path.toString();
     }
 
-    /** Returns a bound descriptor that is not listening yet, so that no client can connect before the permissions are set. Requires epoll. */
+    /**
+     * Returns a bound descriptor that is not listening yet, so that no client can connect before
+     * the permissions are set. Requires epoll.
+     */
     int bind(SocketAccess access) throws IOException {
         Socket socket = Socket.newSocketDomain();
         try {
@@ -135,7 +145,11 @@ final class UnixSocketFile {
         published = true;
     }
 
-    /** Moves a regular file out of the way. {@code socat stdio PATH} creates one if there is no socket, and a script that runs while the proxy is down must not prevent it from starting. HAProxy deletes the file. */
+    /**
+     * Moves a regular file out of the way. {@code socat stdio PATH} creates one if there is no
+     * socket, and a script that runs while the proxy is down must not prevent it from starting.
+     * HAProxy deletes the file.
+     */
     private void displaceFile() throws IOException {
         if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
             Path aside = Path.of(path + ".displaced");
@@ -175,7 +189,10 @@ final class UnixSocketFile {
         }
     }
 
-    /** Prevents removal of the file, because another process shares the socket and may keep using it. */
+    /**
+     * Prevents removal of the file, because another process shares the socket and may keep using
+     * it.
+     */
     void disown() {
         identity = null;
     }

@@ -9,7 +9,10 @@ import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.EventLoop;
 import java.net.SocketAddress;
 
-/** Channel for one of several exchanges multiplexed on a socket, which its handlers see as a separate connection. Confined to the socket's event loop. */
+/**
+ * Channel for one of several exchanges multiplexed on a socket, which its handlers see as a
+ * separate connection. Confined to the socket's event loop.
+ */
 public abstract class VirtualChannel extends AbstractChannel {
     private static final ChannelMetadata METADATA = new ChannelMetadata(false);
 
@@ -30,7 +33,9 @@ public abstract class VirtualChannel extends AbstractChannel {
         config.setWriteBufferWaterMark(socket.config().getWriteBufferWaterMark());
     }
 
-    /** Called when the handler pauses or resumes reading. Not called after the channel has closed. */
+    /**
+     * Called when the handler pauses or resumes reading. Not called after the channel has closed.
+     */
     protected abstract void onPauseChanged();
 
     /** Called once, when the channel closes. */

@@ -18,11 +18,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reporter of one request's outcomes to its backend's {@link Safeguards} and load balancer. Every attempt counts for its server, but only the last counts for the circuit breaker. Confined to the stream's event loop. */
+/**
+ * Reporter of one request's outcomes to its backend's {@link Safeguards} and load balancer. Every
+ * attempt counts for its server, but only the last counts for the circuit breaker. Confined to the
+ * stream's event loop.
+ */
 final class Attempts {
     private static final double NS_PER_US = 1_000;
 
-    /** A failure counts as a slow response; otherwise a server that fails fast would attract all requests. */
+    /**
+     * A failure counts as a slow response; otherwise a server that fails fast would attract all
+     * requests.
+     */
     private static final double PENALTY_FACTOR = 4;
 
     private static final double MIN_PENALTY_US = 100_000;
@@ -154,7 +161,10 @@ final class Attempts {
         }
     }
 
-    /** Records that no further attempt follows. @param unreachable whether the request ends because no server was reachable */
+    /**
+     * Records that no further attempt follows. @param unreachable whether the request ends because
+     * no server was reachable
+     */
     void end(boolean unreachable) {
         CircuitBreaker breaker = safeguards.breaker();
         if (breaker == null || permit == CircuitBreaker.NO_PERMIT) {
@@ -169,7 +179,10 @@ final class Attempts {
         permit = CircuitBreaker.NO_PERMIT;
     }
 
-    /** Returns the duration of the attempt, which is at least 1 although the loop's clock is constant within a round. */
+    /**
+     * Returns the duration of the attempt, which is at least 1 although the loop's clock is
+     * constant within a round.
+     */
     private double elapsedUs() {
         return Math.max(1, (loop.nowNs() - startedNs) / NS_PER_US);
     }

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Extraction of the request bytes that a backend's load balancing algorithm hashes (manual 4.2 "balance"). */
+/**
+ * Extraction of the request bytes that a backend's load balancing algorithm hashes (manual 4.2
+ * "balance").
+ */
 public final class BalancingKey {
 
     /** Stays small, because the names come from configurations. */

@@ -41,7 +41,10 @@ public final class Dialer {
         this.connections = connections;
     }
 
-    /** Starts connecting to a server. @param stream the stream whose addresses the connection may send or use as its source @return null if it failed immediately, after notifying the handler */
+    /**
+     * Starts connecting to a server. @param stream the stream whose addresses the connection may
+     * send or use as its source @return null if it failed immediately, after notifying the handler
+     */
     public @Nullable Channel open(ServerRuntime server, Stream stream, ServerHandler handler) {
         try {
             SocketAddress remote = connections.address(targetOf(server, stream));
@@ -118,7 +121,8 @@ public final class Dialer {
                             || server.tls() != null
                             || config.sendProxy().version() != SendProxy.Version.NONE;
             return connections.connect(
-                    new Outbound(inet, config.connect(), transparentSource(config, stream), sendsFirst),
+                    new Outbound(
+                            inet, config.connect(), transparentSource(config, stream), sendsFirst),
                     loop);
         }
         Channel channel = connections.newConnection(remote);
@@ -181,7 +185,10 @@ public final class Dialer {
         return tls.sni() == null ? null : tls.sni().evaluateText(stream);
     }
 
-    /** Returns whether the address is a wildcard, which means the destination chosen by the client or a rule. */
+    /**
+     * Returns whether the address is a wildcard, which means the destination chosen by the client
+     * or a rule.
+     */
     private static boolean isAny(@Nullable IpAddress address) {
         return address == null || (address.high() == 0 && address.low() == 0);
     }
@@ -203,7 +210,10 @@ public final class Dialer {
         return new EndpointSpec.Inet(target, targetPort);
     }
 
-    /** Returns a key for the connection properties that depend on the stream, or null if there are none. Streams with equal keys can share connections. */
+    /**
+     * Returns a key for the connection properties that depend on the stream, or null if there are
+     * none. Streams with equal keys can share connections.
+     */
     public static @Nullable String sharingKey(ServerRuntime server, Stream stream) {
         Server config = server.config();
         TlsClient tls = server.tls();

@@ -49,7 +49,10 @@ public final class Dispatch {
 
     /** Callbacks to the exchange or session that needs the server. */
     public interface Owner {
-        /** Connects to the server or reuses an idle connection, then calls {@link Dispatch#connected} or {@link Dispatch#connectFailed}, possibly synchronously. */
+        /**
+         * Connects to the server or reuses an idle connection, then calls {@link
+         * Dispatch#connected} or {@link Dispatch#connectFailed}, possibly synchronously.
+         */
         void dial(ServerRuntime server);
 
         /** Abandons the connection attempt, which has timed out. */
@@ -58,7 +61,10 @@ public final class Dispatch {
         /** Reports that the dispatch has failed. No slot is held. */
         void unreachable(ErrorKind failure);
 
-        /** Returns the maximum memory, in bytes, that the stream may hold while waiting for a server to come up. */
+        /**
+         * Returns the maximum memory, in bytes, that the stream may hold while waiting for a server
+         * to come up.
+         */
         long waitingBytes();
 
         /** Sets the key that the backend's load balancing algorithm needs. */
@@ -102,7 +108,10 @@ public final class Dispatch {
     private @Nullable ServerRuntime previousServer;
     private boolean persistent;
 
-    /** Whether the client was admitted under outdated settings and must not reach newly added servers. */
+    /**
+     * Whether the client was admitted under outdated settings and must not reach newly added
+     * servers.
+     */
     private boolean confined;
 
     private int attempts;
@@ -111,7 +120,8 @@ public final class Dispatch {
     private final BackendLog log;
     private @Nullable Attempts results;
 
-    public Dispatch(Loop loop, Stream stream, ServerRequest serverRequest, BackendLog log, Owner owner) {
+    public Dispatch(
+            Loop loop, Stream stream, ServerRequest serverRequest, BackendLog log, Owner owner) {
         this.log = log;
         this.loop = loop;
         this.stream = stream;
@@ -138,7 +148,10 @@ public final class Dispatch {
         Check.state(state == State.IDLE, "a dispatch is already in progress");
         backend = target;
         BackendRuntime newer = target.successor();
-        confined = newer != null && stream.acceptingListener().isClosed() && newer.hasAddressNotIn(target);
+        confined =
+                newer != null
+                        && stream.acceptingListener().isClosed()
+                        && newer.hasAddressNotIn(target);
         previousServer = null;
         attempts = 0;
         replays = 0;
@@ -195,7 +208,10 @@ public final class Dispatch {
         return confined ? null : backend().successor();
     }
 
-    /** Switches to the newest backend after a reload, since only its servers receive health checks and commands. */
+    /**
+     * Switches to the newest backend after a reload, since only its servers receive health checks
+     * and commands.
+     */
     private BackendRuntime newestBackend() {
         BackendRuntime next = successor();
         if (next != null) {
@@ -219,7 +235,8 @@ public final class Dispatch {
         serverRequest.bound(isBound());
         if (persistent) {
             PersistenceState persistence = stream.persistence();
-            serverRequest.prefer(sameNameInBackend(persistence.preferred()), persistence.evenIfDown());
+            serverRequest.prefer(
+                    sameNameInBackend(persistence.preferred()), persistence.evenIfDown());
         } else if (previousServer == null) {
             serverRequest.prefer(LastServer.preferred(target, stream), false);
         }
@@ -385,14 +402,20 @@ public final class Dispatch {
         }
     }
 
-    /** Reports that the server sent no valid response. Has no effect after {@link #responseReceived}. */
+    /**
+     * Reports that the server sent no valid response. Has no effect after {@link
+     * #responseReceived}.
+     */
     public void noResponse() {
         if (results != null) {
             results.failed();
         }
     }
 
-    /** Returns whether {@code retries} and the retry budget allow a retry, and withdraws it from the budget. */
+    /**
+     * Returns whether {@code retries} and the retry budget allow a retry, and withdraws it from the
+     * budget.
+     */
     private boolean takeRetry() {
         return attempts < retries() && (results == null || results.mayRetry());
     }
@@ -426,7 +449,11 @@ public final class Dispatch {
         tryAgain(failed, failure == ErrorKind.CONNECT_FAILED);
     }
 
-    /** Sends the request again ({@code retry-on}). @param releaseConnection releases the current connection before the next is requested @return false, with nothing changed, if no retry remains */
+    /**
+     * Sends the request again ({@code retry-on}). @param releaseConnection releases the current
+     * connection before the next is requested @return false, with nothing changed, if no retry
+     * remains
+     */
     public boolean retryRequest(Runnable releaseConnection) {
         Check.state(state == State.CONNECTED, "retry without a connection");
         if (!takeRetry()) {
@@ -439,7 +466,12 @@ public final class Dispatch {
         return true;
     }
 
-    /** Resends a safely repeatable request after its server failed without responding, to another server if there is one ({@code option hold}). Limited by {@code retries}, so that a request that crashes servers cannot crash them all. @param releaseConnection as for {@link #retryRequest} @return false, with nothing changed, if the limit is reached */
+    /**
+     * Resends a safely repeatable request after its server failed without responding, to another
+     * server if there is one ({@code option hold}). Limited by {@code retries}, so that a request
+     * that crashes servers cannot crash them all. @param releaseConnection as for {@link
+     * #retryRequest} @return false, with nothing changed, if the limit is reached
+     */
     public boolean replay(Runnable releaseConnection) {
         Check.state(state == State.CONNECTED, "replay without a connection");
         if (replays >= retries()) {
@@ -454,7 +486,10 @@ public final class Dispatch {
         return true;
     }
 
-    /** Reconnects to the same server after a reused connection turned out to be dead before the server saw the request. Does not count as a retry. */
+    /**
+     * Reconnects to the same server after a reused connection turned out to be dead before the
+     * server saw the request. Does not count as a retry.
+     */
     public void dialAgain() {
         Check.state(state == State.CONNECTED, "dial again without a connection");
         stream.timers().forgetConnection();
@@ -469,7 +504,10 @@ public final class Dispatch {
         BackendPart part = backend().part();
         if (mayChange(failed, part)) {
             leaveServer(failed);
-            if (refused && !failed.isSuspended() && !failed.isEjected() && !hasInterchangeableServers(part)) {
+            if (refused
+                    && !failed.isSuspended()
+                    && !failed.isEjected()
+                    && !hasInterchangeableServers(part)) {
                 turnAround();
             } else {
                 choose();
@@ -505,7 +543,10 @@ public final class Dispatch {
         loop.armIn(deadline, connectMs > 0 ? Math.min(TURNAROUND_MS, connectMs) : TURNAROUND_MS);
     }
 
-    /** Returns whether this retry may use another server (manual 4.2 "option redispatch"). Like HAProxy, it redispatches immediately for round robin and similar algorithms. */
+    /**
+     * Returns whether this retry may use another server (manual 4.2 "option redispatch"). Like
+     * HAProxy, it redispatches immediately for round robin and similar algorithms.
+     */
     private boolean mayChange(ServerRuntime failed, BackendPart part) {
         int interval = part.redispatchInterval();
         if (interval == 0 || stream.persistence().isForced()) {
@@ -521,7 +562,10 @@ public final class Dispatch {
         return redispatchDue || (!persistent && hasInterchangeableServers(part));
     }
 
-    /** Returns whether the algorithm treats the servers as interchangeable, so that waiting for this one is pointless. */
+    /**
+     * Returns whether the algorithm treats the servers as interchangeable, so that waiting for this
+     * one is pointless.
+     */
     private boolean hasInterchangeableServers(BackendPart part) {
         return backend().usableServers() > 1
                 && switch (part.balance()) {
@@ -568,7 +612,10 @@ public final class Dispatch {
         }
     }
 
-    /** Handles a queue timeout. A held request becomes an ordinary queued one if servers are up again, and vice versa. */
+    /**
+     * Handles a queue timeout. A held request becomes an ordinary queued one if servers are up
+     * again, and vice versa.
+     */
     private void queueTimeout() {
         if (backend().usableServers() > 0) {
             if (hold.isHeld()) {

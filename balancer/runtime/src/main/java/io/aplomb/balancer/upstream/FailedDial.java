@@ -24,7 +24,10 @@ final class FailedDial extends IOException {
         this.remote = remote;
     }
 
-    /** Returns the cause of a failed connect, with its addresses if a local one was assigned. Call before closing the channel. */
+    /**
+     * Returns the cause of a failed connect, with its addresses if a local one was assigned. Call
+     * before closing the channel.
+     */
     static Throwable of(ChannelFuture failed, SocketAddress remote) {
         Throwable cause = Connections.causeOf(failed);
         return failed.channel().localAddress() instanceof InetSocketAddress local

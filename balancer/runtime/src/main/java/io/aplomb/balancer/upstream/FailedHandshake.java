@@ -44,7 +44,10 @@ public final class FailedHandshake extends SSLException {
         }
     }
 
-    /** Records a TLS failure after the handshake. In TLS 1.3, that is how a client learns that its certificate was rejected (RFC 8446 section 4.4.2.4). */
+    /**
+     * Records a TLS failure after the handshake. In TLS 1.3, that is how a client learns that its
+     * certificate was rejected (RFC 8446 section 4.4.2.4).
+     */
     public static void recordLateFailure(Throwable cause, Stream stream) {
         if (stream.serverSide().tls() instanceof TlsSessionFacts facts
                 && facts.failedLater(cause)) {
@@ -52,7 +55,10 @@ public final class FailedHandshake extends SSLException {
         }
     }
 
-    /** Returns whether the server rejected the client certificate, which counts as a connection failure rather than a response failure. */
+    /**
+     * Returns whether the server rejected the client certificate, which counts as a connection
+     * failure rather than a response failure.
+     */
     public static boolean isCertificateRejected(Stream stream) {
         return stream.serverSide().tls() instanceof TlsSessionFacts facts
                 && facts.certificateRefused();

@@ -8,7 +8,10 @@ import io.aplomb.balancer.transport.Loop;
 import io.aplomb.base.Check;
 import org.jspecify.annotations.Nullable;
 
-/** State of one stream under {@code option hold}: its slot among the streams waiting for a server to come up, and its remaining time. Confined to the stream's event loop. */
+/**
+ * State of one stream under {@code option hold}: its slot among the streams waiting for a server to
+ * come up, and its remaining time. Confined to the stream's event loop.
+ */
 final class Hold {
 
     private static final long NOT_STARTED = -1;
@@ -31,7 +34,11 @@ final class Hold {
         untilMs = NOT_STARTED;
     }
 
-    /** Acquires a hold slot, or keeps the current one. @param size the maximum memory, in bytes, that the stream may need while waiting @return false if holding is disabled, the limits are reached, or the time has expired */
+    /**
+     * Acquires a hold slot, or keeps the current one. @param size the maximum memory, in bytes,
+     * that the stream may need while waiting @return false if holding is disabled, the limits are
+     * reached, or the time has expired
+     */
     boolean mayWait(long size) {
         BackendRuntime target = Check.present(backend, "backend of a hold");
         HoldLimits limits = target.held().limits();
@@ -54,7 +61,10 @@ final class Hold {
         return true;
     }
 
-    /** Moves to the backend's successor after a reload. The stream needs a new slot there, and its deadline is unchanged. */
+    /**
+     * Moves to the backend's successor after a reload. The stream needs a new slot there, and its
+     * deadline is unchanged.
+     */
     void moveTo(BackendRuntime successor) {
         leave();
         backend = successor;
@@ -78,7 +88,10 @@ final class Hold {
         }
     }
 
-    /** Records that the stream reached a server. If that server fails, a new wait gets the full time. */
+    /**
+     * Records that the stream reached a server. If that server fails, a new wait gets the full
+     * time.
+     */
     void served() {
         leave();
         untilMs = NOT_STARTED;

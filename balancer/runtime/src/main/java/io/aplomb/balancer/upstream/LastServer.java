@@ -6,7 +6,11 @@ import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.ServerRuntime;
 import org.jspecify.annotations.Nullable;
 
-/** Implementation of {@code option prefer-last-server} (manual 4.2), which also applies after NTLM authentication. It is not persistence: hash algorithms and queue limits take precedence, and cookies are set as for any selection. */
+/**
+ * Implementation of {@code option prefer-last-server} (manual 4.2), which also applies after NTLM
+ * authentication. It is not persistence: hash algorithms and queue limits take precedence, and
+ * cookies are set as for any selection.
+ */
 final class LastServer {
 
     private LastServer() {}

@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Writer for the TLVs of a PROXY protocol version 2 header, in HAProxy's order (proxy-protocol.txt, section 2.2). */
+/**
+ * Writer for the TLVs of a PROXY protocol version 2 header, in HAProxy's order (proxy-protocol.txt,
+ * section 2.2).
+ */
 final class ProxyFieldWriter {
 
     private static final int CLIENT_SSL = 0x01;

@@ -11,7 +11,10 @@ import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Encoder of PROXY protocol headers (versions 1 and 2), which pass the client's address to a server. */
+/**
+ * Encoder of PROXY protocol headers (versions 1 and 2), which pass the client's address to a
+ * server.
+ */
 public final class ProxyProtocol {
 
     private static final byte[] V2_SIGNATURE = {
@@ -38,7 +41,12 @@ public final class ProxyProtocol {
         };
     }
 
-    /** Returns the header for a health check, which has no client and describes its own connection. @param version the version used for the server's traffic; version 1 is used if there is none @param neverLocal whether version 2 includes the addresses instead of the LOCAL command */
+    /**
+     * Returns the header for a health check, which has no client and describes its own
+     * connection. @param version the version used for the server's traffic; version 1 is used if
+     * there is none @param neverLocal whether version 2 includes the addresses instead of the LOCAL
+     * command
+     */
     public static byte[] ofCheck(
             SendProxy.Version version, StreamConnection own, boolean neverLocal) {
         ByteBuf out = Unpooled.buffer(INITIAL_CAPACITY_BYTES);
@@ -46,7 +54,8 @@ public final class ProxyProtocol {
             return ByteBufUtil.getBytes(v1(own, out));
         }
         addresses(out.writeBytes(V2_SIGNATURE), neverLocal ? own : new StreamConnection());
-        return ByteBufUtil.getBytes(out.setShort(V2_LENGTH_OFFSET, out.writerIndex() - V2_HEAD_BYTES));
+        return ByteBufUtil.getBytes(
+                out.setShort(V2_LENGTH_OFFSET, out.writerIndex() - V2_HEAD_BYTES));
     }
 
     /** Returns a header without addresses, or an empty array if none is configured. */

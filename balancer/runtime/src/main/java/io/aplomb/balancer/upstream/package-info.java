@@ -1,4 +1,7 @@
-/** Steps from a chosen backend to an open server connection: selection, queuing, connecting, retries and redispatch. Shared by HTTP requests and TCP sessions. */
+/**
+ * Steps from a chosen backend to an open server connection: selection, queuing, connecting, retries
+ * and redispatch. Shared by HTTP requests and TCP sessions.
+ */
 @NullMarked
 package io.aplomb.balancer.upstream;
 

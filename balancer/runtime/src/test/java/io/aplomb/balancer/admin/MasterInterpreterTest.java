@@ -7,7 +7,9 @@ import io.aplomb.balancer.observability.stats.SampleProxies;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Compares responses with those of HAProxy 2.6.12's master socket, with one process in both roles. */
+/**
+ * Compares responses with those of HAProxy 2.6.12's master socket, with one process in both roles.
+ */
 final class MasterInterpreterTest {
 
     private static final long PID = ProcessHandle.current().pid();
@@ -61,7 +63,8 @@ final class MasterInterpreterTest {
     @Test
     void worker_selectedByNumberPidOrPermanently_receivesCommands() {
         assertThat(execute("@1 show version; show version")).isEqualTo("2.6.12\n\n2.6.12\n\n");
-        assertThat(execute("@1 get weight none/x")).isEqualTo(execute("@!" + PID + " get weight none/x"));
+        assertThat(execute("@1 get weight none/x"))
+                .isEqualTo(execute("@!" + PID + " get weight none/x"));
         assertThat(master.prompt(session)).isEqualTo("master[ReloadFailed]> ");
 
         assertThat(execute("@1")).isEmpty();

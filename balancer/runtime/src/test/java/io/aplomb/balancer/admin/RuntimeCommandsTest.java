@@ -54,7 +54,8 @@ class RuntimeCommandsTest {
                         new CertificateRenewals(InstantSource.system()),
                         _ -> "",
                         new Rings(),
-                        new DebugContext(new Traces((_, _) -> {}), _ -> {}, List::of, new LongAdder()),
+                        new DebugContext(
+                                new Traces((_, _) -> {}), _ -> {}, List::of, new LongAdder()),
                         () -> {
                             throw new AssertionError("no engine here");
                         },

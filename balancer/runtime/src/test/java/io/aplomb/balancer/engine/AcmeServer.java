@@ -11,14 +11,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Pebble, the Let's Encrypt test CA, on private ports, with a DNS server that resolves every name to this machine. */
+/**
+ * Pebble, the Let's Encrypt test CA, on private ports, with a DNS server that resolves every name
+ * to this machine.
+ */
 final class AcmeServer implements AutoCloseable {
 
     private final int port = Ports.free();
     private final Process dnsServer;
     private final Process authority;
 
-    /** Starts the CA. @param directory the directory for its configuration @param httpPort the port on which it validates HTTP challenges @param tlsPort the port on which it validates TLS-ALPN challenges */
+    /**
+     * Starts the CA. @param directory the directory for its configuration @param httpPort the port
+     * on which it validates HTTP challenges @param tlsPort the port on which it validates TLS-ALPN
+     * challenges
+     */
     AcmeServer(Path directory, int httpPort, int tlsPort) throws Exception {
         int namePort = Ports.free();
         String certificate = ServerUnderTest.certificate("self-pkcs8.pem");
@@ -79,8 +86,7 @@ final class AcmeServer implements AutoCloseable {
     }
 
     private static void awaitPort(Process process, int port) throws Exception {
-        Polling.await(
-                "port " + port, () -> !process.isAlive() || accepts(port), process::toString);
+        Polling.await("port " + port, () -> !process.isAlive() || accepts(port), process::toString);
     }
 
     private static boolean accepts(int port) {

@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that a keep-alive connection ends, without using the new configuration, if a reload changes the admission settings. */
+/**
+ * Tests that a keep-alive connection ends, without using the new configuration, if a reload changes
+ * the admission settings.
+ */
 class ChangedAdmissionTest {
 
     private static final String RULES =
@@ -142,8 +145,7 @@ class ChangedAdmissionTest {
     }
 
     @Test
-    void http2_neverIdle_getsGracefulThenFinalGoAway()
-            throws Exception {
+    void http2_neverIdle_getsGracefulThenFinalGoAway() throws Exception {
         String global =
                 ServerUnderTest.global(
                         "tune.h2.max-concurrent-streams 3\nclose-spread-time infinite");
@@ -279,7 +281,8 @@ class ChangedAdmissionTest {
 
                 proxy.reload(listen("", RULES + lines + "server new 127.0.0.1:1\n"));
                 last.send();
-                Polling.await("a queue", () -> previous.totalQueued() == 1, () -> "the queue is empty");
+                Polling.await(
+                        "a queue", () -> previous.totalQueued() == 1, () -> "the queue is empty");
                 busy.send(ControlledServer.response("first"));
 
                 origin.accept().expect("GET ");
@@ -342,7 +345,8 @@ class ChangedAdmissionTest {
 
     private void trust(String authority) throws IOException {
         Files.write(
-                directory.resolve("ca"), Files.readAllBytes(Path.of(KeepAliveClient.PKI, authority)));
+                directory.resolve("ca"),
+                Files.readAllBytes(Path.of(KeepAliveClient.PKI, authority)));
     }
 
     private void write(String file, String text) throws IOException {

@@ -51,7 +51,9 @@ class ChosenProtocolTest {
         return context;
     }
 
-    /** An extended trust manager, because the JDK wraps any other kind in its own host name check. */
+    /**
+     * An extended trust manager, because the JDK wraps any other kind in its own host name check.
+     */
     private static final class TrustingAll extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}

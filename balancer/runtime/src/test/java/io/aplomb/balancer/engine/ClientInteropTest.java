@@ -26,7 +26,10 @@ class ClientInteropTest {
         origin.close();
     }
 
-    /** Runs a program against the proxy, in a directory containing the file "page", and returns its output. */
+    /**
+     * Runs a program against the proxy, in a directory containing the file "page", and returns its
+     * output.
+     */
     private String run(String program, String options, String scheme) throws Exception {
         List<String> command = new ArrayList<>(List.of(RequiredTool.path(program).toString()));
         command.addAll(List.of(options.split("(?<!:) ")));

@@ -14,7 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the state that a client connection keeps when a reload moves it to another configuration. */
+/**
+ * Tests the state that a client connection keeps when a reload moves it to another configuration.
+ */
 class ConnectionMigrationTest {
 
     private static final String CHALLENGE =

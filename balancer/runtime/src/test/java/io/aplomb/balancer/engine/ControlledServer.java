@@ -15,7 +15,10 @@ final class ControlledServer implements AutoCloseable {
     private final String global;
     private final ServerUnderTest proxy;
 
-    /** Starts it with the given lines for backend {@code be}. Requests go to the backend named in their path, or else to {@code be}. */
+    /**
+     * Starts it with the given lines for backend {@code be}. Requests go to the backend named in
+     * their path, or else to {@code be}.
+     */
     ControlledServer(String backend) throws ServerStartException {
         this("maxconn 100", backend);
     }

@@ -183,7 +183,10 @@ class DiagnosisCommandsTest {
         }
     }
 
-    /** Returns the trace events so far. A marker passes through the loop's and the ring's queues behind them. */
+    /**
+     * Returns the trace events so far. A marker passes through the loop's and the ring's queues
+     * behind them.
+     */
     private static List<String> events(ServerUnderTest proxy) throws Exception {
         proxy.server().command(EXPERT + "debug dev loop 0; debug dev log the mark");
         return awaitEvent(proxy, "the mark").lines().filter(line -> line.contains("|")).toList();

@@ -7,7 +7,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Test server that echoes the request body, or returns {@link #PAGE} if there is none. It can simulate crashes. */
+/**
+ * Test server that echoes the request body, or returns {@link #PAGE} if there is none. It can
+ * simulate crashes.
+ */
 final class EchoOrigin implements AutoCloseable {
     /** Longer than an HTTP/2 window, and without repeating parts. */
     static final String PAGE =
@@ -21,7 +24,10 @@ final class EchoOrigin implements AutoCloseable {
         return server.port();
     }
 
-    /** Enables crash simulation, which resets connections alternately before and in the middle of a response. */
+    /**
+     * Enables crash simulation, which resets connections alternately before and in the middle of a
+     * response.
+     */
     void crashing(boolean now) {
         crashing = now;
     }
@@ -40,7 +46,9 @@ final class EchoOrigin implements AutoCloseable {
                             + "\r\n\r\n"
                             + body;
             if (crashing) {
-                wire.send(response.substring(0, crashes.incrementAndGet() % 2 * response.length() / 2))
+                wire.send(
+                                response.substring(
+                                        0, crashes.incrementAndGet() % 2 * response.length() / 2))
                         .reset();
             }
             wire.send(response);

@@ -25,7 +25,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Test servers that respond with their name and the request they received. A path containing {@code die} gets no response, {@code slow} no timely response, {@code busy} a 503, {@code moved} a redirect, and {@code cookie} a cookie. */
+/**
+ * Test servers that respond with their name and the request they received. A path containing {@code
+ * die} gets no response, {@code slow} no timely response, {@code busy} a 503, {@code moved} a
+ * redirect, and {@code cookie} a cookie.
+ */
 final class EchoServers implements AutoCloseable {
 
     private static final List<String> NAMES = List.of("ONE", "TWO", "THREE", "FOUR");
@@ -70,7 +74,10 @@ final class EchoServers implements AutoCloseable {
         return all;
     }
 
-    /** Starts a server whose backlog is full, so that connections are neither established nor refused. */
+    /**
+     * Starts a server whose backlog is full, so that connections are neither established nor
+     * refused.
+     */
     private String full() throws IOException {
         ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         unanswered.add(server);
@@ -139,7 +146,9 @@ final class EchoServers implements AutoCloseable {
         }
     }
 
-    /** Sends a request written in a configuration's notation, and returns a summary of the response. */
+    /**
+     * Sends a request written in a configuration's notation, and returns a summary of the response.
+     */
     String send(int port, String request) throws IOException {
         List<String> parts = List.of(request.split(" \\| "));
         StringBuilder head = new StringBuilder(parts.getFirst()).append(" HTTP/1.1\r\n");

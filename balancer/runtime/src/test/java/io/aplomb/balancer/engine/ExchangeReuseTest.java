@@ -98,8 +98,7 @@ class ExchangeReuseTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void previousConfiguration_onAnIdleLoop_isFreed(boolean answeredLate)
-            throws Exception {
+    void previousConfiguration_onAnIdleLoop_isFreed(boolean answeredLate) throws Exception {
         try (var origin = ScriptedServer.listening()) {
             String relay =
                     "listen shop\nbind 127.0.0.1:%d\nserver s 127.0.0.1:%d\n"
@@ -136,7 +135,8 @@ class ExchangeReuseTest {
         return "<shop @ @ yes @ %d>".replace("@", address).formatted(requests);
     }
 
-    private static KeepAliveClient client(int port, boolean http2, String address) throws IOException {
+    private static KeepAliveClient client(int port, boolean http2, String address)
+            throws IOException {
         KeepAliveClient client = new KeepAliveClient(port, http2, false);
         client.wire().send("PROXY TCP4 %s 192.0.2.9 1 2\r\n".formatted(address));
         return client;

@@ -5,7 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Committed inputs of a fuzz target. The build replays them without Jazzer's agent, which would slow down all later tests in the process. */
+/**
+ * Committed inputs of a fuzz target. The build replays them without Jazzer's agent, which would
+ * slow down all later tests in the process.
+ */
 public final class FuzzInputs {
     private FuzzInputs() {}
 

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replays recorded HAProxy 2.6.12 traffic and logs against a complete load balancer on real sockets. {@code transcripts/README.md} describes the format. */
+/**
+ * Replays recorded HAProxy 2.6.12 traffic and logs against a complete load balancer on real
+ * sockets. {@code transcripts/README.md} describes the format.
+ */
 final class HaproxyTranscriptTest {
     private static final String HEAD =
             """

@@ -58,7 +58,11 @@ class HealthChecksTest {
 
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
-    /** One thread propagates a change of server a to its trackers. After it has notified the first and moves to the one in b, another thread holds a's lock and wants b's. Taking a's lock while holding b's would deadlock. */
+    /**
+     * One thread propagates a change of server a to its trackers. After it has notified the first
+     * and moves to the one in b, another thread holds a's lock and wants b's. Taking a's lock while
+     * holding b's would deadlock.
+     */
     @Test
     void follower_ofAnotherBackend_isChangedWithoutTheLeadersLock() throws Exception {
         try (ScriptedServer checked = ScriptedServer.listening()) {
@@ -215,7 +219,8 @@ class HealthChecksTest {
                         .startsWith(
                                 "Server app/s is DOWN, reason: Layer7 wrong status, code: 0, info:"
                                         + " \"via agent : down (for a test)\",");
-                assertThat(received.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("app/s\n");
+                assertThat(received.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                        .isEqualTo("app/s\n");
                 ServerRuntime server = server(proxies, "app/s");
                 assertThat(server.isUp()).isFalse();
                 assertThat(server.userWeight()).isEqualTo(50);

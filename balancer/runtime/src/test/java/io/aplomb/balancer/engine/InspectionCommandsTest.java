@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.testkit.ScriptedServer;
 import org.junit.jupiter.api.Test;
 
-/** Tests commands whose output is specific to Aplomb. cli-settings.vtc covers those shared with HAProxy. */
+/**
+ * Tests commands whose output is specific to Aplomb. cli-settings.vtc covers those shared with
+ * HAProxy.
+ */
 class InspectionCommandsTest {
     @Test
     void showErrors_junkResponse_isKeptOverAReload() throws Exception {

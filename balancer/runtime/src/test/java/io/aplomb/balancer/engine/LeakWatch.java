@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 
-/** Detector of buffers and sockets that this process acquires after its creation and does not release. */
+/**
+ * Detector of buffers and sockets that this process acquires after its creation and does not
+ * release.
+ */
 final class LeakWatch implements AutoCloseable {
     private static final String MARKER = "marker of the leak watch";
 
@@ -34,7 +37,11 @@ final class LeakWatch implements AutoCloseable {
         initialDescriptors = descriptors();
     }
 
-    /** Returns the last access of each leaked buffer. Netty reports leaks on an allocation after a garbage collection. One deliberately leaked buffer shows that reporting has started, and a second that it has finished. */
+    /**
+     * Returns the last access of each leaked buffer. Netty reports leaks on an allocation after a
+     * garbage collection. One deliberately leaked buffer shows that reporting has started, and a
+     * second that it has finished.
+     */
     List<String> leakedBuffers() throws Exception {
         for (int round = 0; round < 2; round++) {
             String marker = MARKER + System.nanoTime();

@@ -22,7 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the effects of the {@code global} and {@code bind} settings for event loops and file descriptors. */
+/**
+ * Tests the effects of the {@code global} and {@code bind} settings for event loops and file
+ * descriptors.
+ */
 @Timeout(180)
 class LoopTuningTest {
     private static final int RACES = 100;
@@ -50,7 +53,11 @@ class LoopTuningTest {
         }
     }
 
-    /** Blocks the loop until both requests are queued in the kernel, since one event per round leaves nothing to sort. Each request is sent first in half of the races, which is the share it would win without sorting. */
+    /**
+     * Blocks the loop until both requests are queued in the kernel, since one event per round
+     * leaves nothing to sort. Each request is sent first in half of the races, which is the share
+     * it would win without sorting.
+     */
     @ParameterizedTest
     @CsvSource({
         "'', nice -5, '', true",
@@ -210,8 +217,8 @@ class LoopTuningTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void externalCheck_unlessSetuidIsWanted_gainsNoPrivileges(boolean wanted, @TempDir Path directory)
-            throws Exception {
+    void externalCheck_unlessSetuidIsWanted_gainsNoPrivileges(
+            boolean wanted, @TempDir Path directory) throws Exception {
         Path script =
                 Files.writeString(
                         directory.resolve("check"),
@@ -233,7 +240,8 @@ class LoopTuningTest {
             Polling.await(
                     "the check reports",
                     () ->
-                            statistics.get()
+                            statistics
+                                    .get()
                                     .contains(wanted && !inherited ? "PROCERR,70" : "PROCERR,71"),
                     statistics);
         }

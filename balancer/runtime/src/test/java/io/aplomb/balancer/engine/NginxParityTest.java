@@ -18,7 +18,15 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Serves the configurations in {@code src/test/resources/nginx} with both nginx and Aplomb. The same requests must get the same responses from the same servers, which must receive the same requests. <p>A line {@code #> METHOD PATH | FIELD: VALUE} is a request. ONE to FOUR are servers, DEAD is an unused port, FULL a server with a full backlog, HERE the listening address, and PAGES a directory. */
+/**
+ * Serves the configurations in {@code src/test/resources/nginx} with both nginx and Aplomb. The
+ * same requests must get the same responses from the same servers, which must receive the same
+ * requests.
+ *
+ * <p>A line {@code #> METHOD PATH | FIELD: VALUE} is a request. ONE to FOUR are servers, DEAD is an
+ * unused port, FULL a server with a full backlog, HERE the listening address, and PAGES a
+ * directory.
+ */
 @Timeout(120)
 class NginxParityTest {
 
@@ -56,7 +64,8 @@ class NginxParityTest {
                         "ann:$apr1$dZfsUx88$1MBkGdvlLHc.GO3.9yAeJ1\nbob:{PLAIN}pw\n");
         SoftAssertions all = new SoftAssertions();
         try (EchoServers servers = EchoServers.start()) {
-            String configuration = servers.withAddresses(text.replace("PAGES", directory.toString()));
+            String configuration =
+                    servers.withAddresses(text.replace("PAGES", directory.toString()));
             List<String> expected = servedByNginx(nginx, configuration, requests, servers);
 
             List<String> actual = servedByAplomb(configuration, requests, servers);

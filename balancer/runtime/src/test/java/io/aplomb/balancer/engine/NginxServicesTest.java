@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests nginx features that responses to plain requests do not show, such as mirrors, client certificates and logs. */
+/**
+ * Tests nginx features that responses to plain requests do not show, such as mirrors, client
+ * certificates and logs.
+ */
 class NginxServicesTest {
 
     private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
@@ -276,7 +279,8 @@ class NginxServicesTest {
 
     @ParameterizedTest
     @CsvSource({"on, body", "off, ''"})
-    void twoMirrors_eachGetsACopy_withTheBodyIfWanted(String expected, String body) throws Exception {
+    void twoMirrors_eachGetsACopy_withTheBodyIfWanted(String expected, String body)
+            throws Exception {
         try (ScriptedServer real = ScriptedServer.answering(OK);
                 ScriptedServer shadow = ScriptedServer.listening();
                 ServerUnderTest _ =

@@ -46,7 +46,9 @@ class PreservedStateTest {
     void reload_withoutDisabled_startsInTheInitialState() throws Exception {
         try (var silent = ScriptedServer.listening()) {
             String lines =
-                    "option httpchk\nserver s " + ControlledServer.address(silent) + " check inter 1h";
+                    "option httpchk\nserver s "
+                            + ControlledServer.address(silent)
+                            + " check inter 1h";
             try (var proxy = new ControlledServer(lines + " disabled")) {
                 proxy.reload(lines);
 
@@ -99,7 +101,8 @@ class PreservedStateTest {
     @Test
     void stateText_agentAtAnIpv6Address_hasTheFullAddress() throws Exception {
         try (var proxy =
-                new ControlledServer("server s 127.0.0.1:1 agent-check agent-addr ::1 agent-port 1")) {
+                new ControlledServer(
+                        "server s 127.0.0.1:1 agent-check agent-addr ::1 agent-port 1")) {
             assertThat(proxy.command("show servers state")).endsWith(" - ::1 1");
         }
     }

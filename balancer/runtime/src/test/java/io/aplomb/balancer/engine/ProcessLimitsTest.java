@@ -23,7 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests {@code maxconnrate} and similar limits: excess connections wait and are eventually served. */
+/**
+ * Tests {@code maxconnrate} and similar limits: excess connections wait and are eventually served.
+ */
 @Timeout(120)
 class ProcessLimitsTest {
 

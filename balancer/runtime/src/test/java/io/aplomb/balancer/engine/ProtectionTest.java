@@ -24,7 +24,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Attacks the configuration from docs/guides/protection.md, each attacker from its own address, while a legitimate client is served. */
+/**
+ * Attacks the configuration from docs/guides/protection.md, each attacker from its own address,
+ * while a legitimate client is served.
+ */
 class ProtectionTest {
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n";
     private static final String POST = "POST / HTTP/1.1\r\nHost: h\r\n";
@@ -291,7 +294,9 @@ class ProtectionTest {
         assertThat(isServed(trickle(from(7), "\r\n"), "")).isFalse();
     }
 
-    /** Reads slower than the server for longer than the grace period, but above the minimum rate. */
+    /**
+     * Reads slower than the server for longer than the grace period, but above the minimum rate.
+     */
     private void legitimateDownload() throws InterruptedException {
         Wire client = from(8).send(GET.replace("GET /", "GET /endless") + "\r\n");
         for (int i = 0; i < 30; i++) {

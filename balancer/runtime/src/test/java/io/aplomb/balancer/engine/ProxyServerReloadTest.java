@@ -229,7 +229,9 @@ class ProxyServerReloadTest {
         }
     }
 
-    /** Sends requests, twenty per connection, and checks that a valid configuration answers each. */
+    /**
+     * Sends requests, twenty per connection, and checks that a valid configuration answers each.
+     */
     private int requests(AtomicBoolean enough, AtomicInteger answered) {
         int count = 0;
         do {

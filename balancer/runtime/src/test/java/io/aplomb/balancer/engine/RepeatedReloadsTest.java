@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests repeated accepted and rejected reloads of a feature-rich configuration while old connections stay open. */
+/**
+ * Tests repeated accepted and rejected reloads of a feature-rich configuration while old
+ * connections stay open.
+ */
 class RepeatedReloadsTest {
 
     private static final int RELOADS = 5;
@@ -51,7 +54,12 @@ class RepeatedReloadsTest {
         try (var origin = ControlledServer.origin("ok")) {
             String config =
                     CONFIG.formatted(
-                            web, tcp, Ports.free(), origin.port(), Ports.free(), KeepAliveClient.PKI);
+                            web,
+                            tcp,
+                            Ports.free(),
+                            origin.port(),
+                            Ports.free(),
+                            KeepAliveClient.PKI);
             try (var proxy = ServerUnderTest.start(config.replace("ROUND", ""));
                     var tunnel = new KeepAliveClient(tcp, false, false);
                     var client = new KeepAliveClient(web, true, true)) {

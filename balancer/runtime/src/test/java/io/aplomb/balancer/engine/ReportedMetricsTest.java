@@ -11,7 +11,10 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Tests the metrics other than plain traffic that {@code show info}, {@code show stat} and the exporter report. */
+/**
+ * Tests the metrics other than plain traffic that {@code show info}, {@code show stat} and the
+ * exporter report.
+ */
 class ReportedMetricsTest {
     private final int port = Ports.free();
 

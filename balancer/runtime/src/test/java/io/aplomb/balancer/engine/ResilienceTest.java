@@ -34,7 +34,10 @@ class ResilienceTest {
         servers.forEach(ScriptedServer::close);
     }
 
-    /** Starts a server that responds with the status and its name as the body, and returns its server line. */
+    /**
+     * Starts a server that responds with the status and its name as the body, and returns its
+     * server line.
+     */
     private String server(char name, Supplier<String> status) {
         return "server %s 127.0.0.1:%d"
                 .formatted(
@@ -73,7 +76,10 @@ class ResilienceTest {
         return responders(proxy.port("f"), count);
     }
 
-    /** Sends requests, each as a different user, and returns which server answered each; '-' means the proxy itself. */
+    /**
+     * Sends requests, each as a different user, and returns which server answered each; '-' means
+     * the proxy itself.
+     */
     private static String responders(int port, int count) {
         StringBuilder names = new StringBuilder();
         for (int i = 0; i < count; i++) {
@@ -256,7 +262,8 @@ class ResilienceTest {
                                 "http-response del-header X-Load",
                                 server('a', () -> "200 OK\r\nx-load: " + ofA),
                                 server('b', () -> "200 OK\r\nx-load: " + ofB)))) {
-            assertThat(count(responders(proxy, 52).substring(2), 'a')).isBetween(share - 1, share + 1);
+            assertThat(count(responders(proxy, 52).substring(2), 'a'))
+                    .isBetween(share - 1, share + 1);
         }
     }
 
@@ -271,7 +278,9 @@ class ResilienceTest {
         int port = Ports.free();
         try (var _ = ServerUnderTest.start(lines.replace(":1\n", ":" + port + "\n"))) {
             Polling.await(
-                    "a fifth", () -> count(responders(port, 20), 'a') == 4, () -> responders(port, 20));
+                    "a fifth",
+                    () -> count(responders(port, 20), 'a') == 4,
+                    () -> responders(port, 20));
         }
     }
 
@@ -300,7 +309,8 @@ class ResilienceTest {
                     "the load",
                     () -> metrics.get().contains("load_percent{proxy=\"m\",server=\"c\"} 7"),
                     metrics);
-            String page = Files.readString(ProjectDirectory.root().resolve("docs/guides/resilience.md"));
+            String page =
+                    Files.readString(ProjectDirectory.root().resolve("docs/guides/resilience.md"));
             assertThat(metrics.get())
                     .contains(
                             Pattern.compile("haproxy_\\w+")

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a balancer and a server in two network namespaces, where the server routes to clients through the balancer. */
+/**
+ * Tests a balancer and a server in two network namespaces, where the server routes to clients
+ * through the balancer.
+ */
 class RoutedNetworkTest {
     private static final String GET =
             "PROXY TCP4 198.51.100.7 192.0.2.1 4321 80\r\nGET / HTTP/1.1\r\nhost: a\r\n\r\n";

@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Test fixture that runs a complete load balancer in this process, with a configuration given as text. */
+/**
+ * Test fixture that runs a complete load balancer in this process, with a configuration given as
+ * text.
+ */
 final class ServerUnderTest implements AutoCloseable {
 
     private static final String DEFAULTS =
@@ -143,7 +146,10 @@ final class ServerUnderTest implements AutoCloseable {
         }
     }
 
-    /** File resolver that reports every file as present, so that the failure occurs when the file is used. */
+    /**
+     * File resolver that reports every file as present, so that the failure occurs when the file is
+     * used.
+     */
     private static final class EveryFile implements NginxFiles {
         @Override
         public @Nullable String address(String host) {

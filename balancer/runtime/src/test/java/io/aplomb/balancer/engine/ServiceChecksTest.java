@@ -25,7 +25,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests database checks, external checks and email alerts. The expected traffic was recorded from HAProxy 2.6. */
+/**
+ * Tests database checks, external checks and email alerts. The expected traffic was recorded from
+ * HAProxy 2.6.
+ */
 class ServiceChecksTest {
 
     /** Reached only on failure. */
@@ -123,7 +126,8 @@ class ServiceChecksTest {
     }
 
     @Test
-    void externalCheck_getsTheServerDetails_andDecidesItsState(@TempDir Path directory) throws Exception {
+    void externalCheck_getsTheServerDetails_andDecidesItsState(@TempDir Path directory)
+            throws Exception {
         Path reported = directory.resolve("told");
         program(
                 directory.resolve("judge"),
@@ -154,7 +158,8 @@ class ServiceChecksTest {
                             "Health check for server app/s failed, reason: External check error,"
                                     + " code: 3,");
         }
-        assertThat(reported).hasContent("NOT_USED NOT_USED 192.0.2.1 8080 app/s [] 1 7 h1 " + directory);
+        assertThat(reported)
+                .hasContent("NOT_USED NOT_USED 192.0.2.1 8080 app/s [] 1 7 h1 " + directory);
     }
 
     @Test

@@ -105,7 +105,9 @@ record SoakScenarios(int clearPort, int tlsPort, int tcpPort) {
         }
     }
 
-    /** For each protocol, aborts in the body, aborts in the response, and reads a complete response. */
+    /**
+     * For each protocol, aborts in the body, aborts in the response, and reads a complete response.
+     */
     private void requestOtherProtocols() {
         for (String path : List.of("/fcgi", "/multiplexed", "/shared")) {
             ScriptedClient.connect(clearPort).send(post(path).substring(0, 30_000)).close();
@@ -138,7 +140,9 @@ record SoakScenarios(int clearPort, int tlsPort, int tcpPort) {
         client.send(Frames.frame(Frames.RST_STREAM, 0, 1, Frames.number(8))).reset();
     }
 
-    /** Sends a request to the crashing servers. Any outcome is acceptable as long as it terminates. */
+    /**
+     * Sends a request to the crashing servers. Any outcome is acceptable as long as it terminates.
+     */
     private void requestCrashingServers() {
         try (Wire client = ScriptedClient.connect(clearPort)) {
             client.send(

@@ -22,7 +22,11 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Soak test that simulates one hour in sixty shortened minutes: the load rises and falls, a reload happens every five minutes, and servers crash for three minutes out of ten. Afterwards everything must be idle, with no leaks. {@code -Daplomb.soak.seconds=3600} runs it in real time. */
+/**
+ * Soak test that simulates one hour in sixty shortened minutes: the load rises and falls, a reload
+ * happens every five minutes, and servers crash for three minutes out of ten. Afterwards everything
+ * must be idle, with no leaks. {@code -Daplomb.soak.seconds=3600} runs it in real time.
+ */
 @Isolated
 class SoakTest {
     private static final int MINUTES = 60;

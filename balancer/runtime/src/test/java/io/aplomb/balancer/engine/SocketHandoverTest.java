@@ -24,7 +24,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code -x}, with which a new process takes over the listening sockets of the previous one. */
+/**
+ * Tests {@code -x}, with which a new process takes over the listening sockets of the previous one.
+ */
 class SocketHandoverTest {
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n";
     private static final int CLIENTS = 4;
@@ -181,6 +183,8 @@ class SocketHandoverTest {
 
     private void awaitResponsesFrom(String name) throws Exception {
         Polling.await(
-                name + " answers", () -> responses.getOrDefault(name, 0) > 100, responses::toString);
+                name + " answers",
+                () -> responses.getOrDefault(name, 0) > 100,
+                responses::toString);
     }
 }

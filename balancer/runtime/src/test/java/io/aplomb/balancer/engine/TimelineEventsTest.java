@@ -85,7 +85,8 @@ class TimelineEventsTest {
         assertThat(emitted).containsExactly("SERVER_SET_ASIDE app/web1", "NO_SERVER app");
     }
 
-    private void change(ServerEventEmitter emitter, Function<ServerHealth, List<HealthEffect>> event) {
+    private void change(
+            ServerEventEmitter emitter, Function<ServerHealth, List<HealthEffect>> event) {
         ServerRuntime server = Check.present(backend.server("web1"), "server");
         var _ = backend.change(server, event);
         emitter.update(server);

@@ -75,7 +75,8 @@ class TlsClosureTest {
             }
             Polling.pause(100); // the proxy has stopped reading, so only a write detects the reset
             plain.reset();
-            assertThatThrownBy(() -> writeRepeatedly(server)).isInstanceOf(UncheckedIOException.class);
+            assertThatThrownBy(() -> writeRepeatedly(server))
+                    .isInstanceOf(UncheckedIOException.class);
         }
     }
 

@@ -13,7 +13,10 @@ import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests TLS half-close through two TCP relays with TLS between them, which covers both the client and server roles. */
+/**
+ * Tests TLS half-close through two TCP relays with TLS between them, which covers both the client
+ * and server roles.
+ */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class TlsHalfCloseTest {
     private static final String RELAYS =

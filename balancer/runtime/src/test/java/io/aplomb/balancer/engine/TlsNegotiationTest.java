@@ -131,7 +131,8 @@ class TlsNegotiationTest {
             Polling.await(
                     "the alert is reported",
                     () ->
-                            request().contains(
+                            request()
+                                    .contains(
                                             "err=43 error:0A00045C:SSL routines::tlsv13 alert certificate required"),
                     this::request);
         }

@@ -42,7 +42,10 @@ final class TranscriptFrames {
                 .replaceAll(frame -> Matcher.quoteReplacement(encode(frame)));
     }
 
-    /** Reads as many frames as the text contains and compares them. Only the order within each stream matters. */
+    /**
+     * Reads as many frames as the text contains and compares them. Only the order within each
+     * stream matters.
+     */
     static void expect(Wire wire, String text) {
         if (text.startsWith(PREFACE_MARK)) {
             wire.expect(PREFACE);

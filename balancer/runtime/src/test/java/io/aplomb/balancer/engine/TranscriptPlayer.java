@@ -23,7 +23,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Player that acts as client, server and syslog server of a load balancer, following the steps of a transcript. */
+/**
+ * Player that acts as client, server and syslog server of a load balancer, following the steps of a
+ * transcript.
+ */
 final class TranscriptPlayer implements AutoCloseable {
     /** Reached only on failure. */
     private static final int TIMEOUT_MS = 60_000;
@@ -137,7 +140,8 @@ final class TranscriptPlayer implements AutoCloseable {
     }
 
     private static String unescaped(String text) {
-        return ESCAPE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(decodeEscape(found)));
+        return ESCAPE.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(decodeEscape(found)));
     }
 
     private static String decodeEscape(MatchResult escape) {

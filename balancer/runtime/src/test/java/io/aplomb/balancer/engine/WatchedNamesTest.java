@@ -271,7 +271,10 @@ class WatchedNamesTest {
                 () -> servers(proxy).toString());
     }
 
-    /** Returns each server's address, or that it is waiting for one. State flag 64 only means that it was renamed. */
+    /**
+     * Returns each server's address, or that it is waiting for one. State flag 64 only means that
+     * it was renamed.
+     */
     private static List<String> servers(ServerUnderTest proxy) {
         return proxy.server()
                 .command("show servers state app")

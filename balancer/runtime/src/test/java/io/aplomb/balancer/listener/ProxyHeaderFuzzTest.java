@@ -20,7 +20,12 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fuzz target for PROXY protocol headers. Every build replays the committed inputs; to search for new ones, set {@code JAZZER_FUZZ=1} and run this class alone. <p>The first input byte is the size of the pieces in which the rest arrives. */
+/**
+ * Fuzz target for PROXY protocol headers. Every build replays the committed inputs; to search for
+ * new ones, set {@code JAZZER_FUZZ=1} and run this class alone.
+ *
+ * <p>The first input byte is the size of the pieces in which the rest arrives.
+ */
 class ProxyHeaderFuzzTest {
     /** Events and data that the handler after the reader receives. */
     private record Seen(List<Object> events, String payload, boolean open) {}

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the processes of {@code program} sections. */
 class ProgramSupervisorTest {
     private final CompletableFuture<Integer> failure = new CompletableFuture<>();
-    private final ProgramSupervisor programs = new ProgramSupervisor(Path.of("/"), failure::complete);
+    private final ProgramSupervisor programs =
+            new ProgramSupervisor(Path.of("/"), failure::complete);
 
     @AfterEach
     void stop() {

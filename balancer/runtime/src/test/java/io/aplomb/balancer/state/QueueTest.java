@@ -114,7 +114,12 @@ class QueueTest {
                 var client = proxy.connect("l")) {
             BackendRuntime backend = proxy.backend("l");
             List.of("1", "2")
-                    .forEach(who -> requestServer(backend, who, serverRequest().prefer(backend.server("a"), false)));
+                    .forEach(
+                            who ->
+                                    requestServer(
+                                            backend,
+                                            who,
+                                            serverRequest().prefer(backend.server("a"), false)));
             client.send("GET / HTTP/1.1\r\n\r\n");
             assertThat(proxy.nextLog()).startsWith(logged);
         }
@@ -134,7 +139,8 @@ class QueueTest {
     void leastconn_withMaxqueue_fillsTheServersQueueFirst() {
         try (var proxy = proxy("balance leastconn", "server a 127.0.0.1:9 maxqueue 2")) {
             BackendRuntime backend = proxy.backend("l");
-            List.of("1", "2", "3", "4").forEach(who -> requestServer(backend, who, serverRequest()));
+            List.of("1", "2", "3", "4")
+                    .forEach(who -> requestServer(backend, who, serverRequest()));
             assertThat(backend.servers().getFirst().queued()).isEqualTo(2);
             assertThat(backend.queued()).isEqualTo(1);
         }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.balancer.state.StepTimes.Step;
 import org.junit.jupiter.api.Test;
 
-/** Tests the averages and maxima of statistics columns 58 to 61 and 90 to 93 (management guide 9.1). */
+/**
+ * Tests the averages and maxima of statistics columns 58 to 61 and 90 to 93 (management guide 9.1).
+ */
 class StepTimesTest {
 
     private final StepTimes times = new StepTimes(2);

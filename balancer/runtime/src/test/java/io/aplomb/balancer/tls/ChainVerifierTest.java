@@ -22,7 +22,13 @@ class ChainVerifierTest {
     void chain_inAnyOrderWithUnrelatedCertificates_isValid() throws Exception {
         TestCertificate root = TestCertificate.root("root");
         TestCertificate middle = root.issue("middle", 1, TestCertificate.authority(0));
-        assertThat(violations(root, middle.issue("leaf", 1), TestCertificate.root("middle"), root, middle))
+        assertThat(
+                        violations(
+                                root,
+                                middle.issue("leaf", 1),
+                                TestCertificate.root("middle"),
+                                root,
+                                middle))
                 .isEmpty();
     }
 
@@ -79,7 +85,8 @@ class ChainVerifierTest {
 
     @Test
     void trustedIntermediate_withoutItsRoot_isNotEnough() throws Exception {
-        TestCertificate middle = TestCertificate.root("root").issue("middle", 1, TestCertificate.authority(0));
+        TestCertificate middle =
+                TestCertificate.root("root").issue("middle", 1, TestCertificate.authority(0));
         assertThat(violations(middle, middle.issue("leaf", 1))).containsExactly("2@1");
     }
 
@@ -105,7 +112,8 @@ class ChainVerifierTest {
                         Extension.create(
                                 Extension.nameConstraints, true, new NameConstraints(ours, null)));
         assertThat(violations(root, root.issue("a.ours.test", 1))).isEmpty();
-        assertThat(violations(root, root.issue("a.theirs.test", -1))).containsExactly("10@0", "47@0");
+        assertThat(violations(root, root.issue("a.theirs.test", -1)))
+                .containsExactly("10@0", "47@0");
     }
 
     @Test
@@ -138,7 +146,8 @@ class ChainVerifierTest {
         return violations(trusted, List.of(), sent);
     }
 
-    private static List<String> violations(TestCertificate trusted, List<X509CRL> lists, TestCertificate... sent) {
+    private static List<String> violations(
+            TestCertificate trusted, List<X509CRL> lists, TestCertificate... sent) {
         Trust trust = new Trust(List.of(trusted.certificate()), List.of(), lists, !lists.isEmpty());
         return ChainVerifier.verify(
                         Stream.of(sent).map(TestCertificate::certificate).toList(),

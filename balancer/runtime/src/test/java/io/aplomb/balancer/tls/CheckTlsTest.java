@@ -69,7 +69,8 @@ final class CheckTlsTest {
     }
 
     /** Returns the subject of the certificate that the server saw, or an empty string. */
-    private static String handshake(TlsClient client, @Nullable String name, boolean requestsClientCertificate)
+    private static String handshake(
+            TlsClient client, @Nullable String name, boolean requestsClientCertificate)
             throws Exception {
         CheckTls settings = settings(client);
         SSLContext serving = settings(client(true, "ca.pem", null, "site-pkcs1.pem")).context();
@@ -78,7 +79,8 @@ final class CheckTlsTest {
                 (SSLServerSocket) serving.getServerSocketFactory().createServerSocket(0, 1, here)) {
             listening.setNeedClientAuth(requestsClientCertificate);
             CompletableFuture<String> seen =
-                    CompletableFuture.supplyAsync(() -> accept(listening, requestsClientCertificate));
+                    CompletableFuture.supplyAsync(
+                            () -> accept(listening, requestsClientCertificate));
             try (Socket plain = new Socket(here, listening.getLocalPort());
                     SSLSocket tls = settings.over(plain, "127.0.0.1", name)) {
                 tls.startHandshake();
@@ -97,7 +99,9 @@ final class CheckTlsTest {
     private static String accept(SSLServerSocket listening, boolean requestsClientCertificate) {
         try (SSLSocket accepted = (SSLSocket) listening.accept()) {
             accepted.getOutputStream().write('+');
-            return requestsClientCertificate ? accepted.getSession().getPeerPrincipal().getName() : "";
+            return requestsClientCertificate
+                    ? accepted.getSession().getPeerPrincipal().getName()
+                    : "";
         } catch (IOException e) {
             return e.toString();
         }

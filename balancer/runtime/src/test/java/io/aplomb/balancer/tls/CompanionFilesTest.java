@@ -90,7 +90,8 @@ class CompanionFilesTest {
     @Test
     void list_withAMisspeltOption_isRefusedWithItsLine() throws Exception {
         Path list =
-                Files.writeString(directory.resolve("list"), "# sites\nsite.pem [verfy required]\n");
+                Files.writeString(
+                        directory.resolve("list"), "# sites\nsite.pem [verfy required]\n");
         assertThatThrownBy(() -> CertificateFiles.list(list.toString(), CertificateSearch.DEFAULT))
                 .hasMessageStartingWith("line 2: unknown ssl keyword verfy");
     }

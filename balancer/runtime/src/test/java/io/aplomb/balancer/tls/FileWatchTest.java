@@ -84,7 +84,9 @@ class FileWatchTest {
             watch.poll();
         }
 
-        /** Returns the name in the certificate presented to a client that requests the other site. */
+        /**
+         * Returns the name in the certificate presented to a client that requests the other site.
+         */
         String presentedName() throws Exception {
             return LoadedTlsContextsTest.presentedName(contexts, "other.example.test");
         }

@@ -356,7 +356,9 @@ final class LoadedTlsContextsTest {
         return java.nio.file.Files.readString(Path.of(file(name)));
     }
 
-    /** Loads contexts for one listener with these certificates and a client that does not verify. */
+    /**
+     * Loads contexts for one listener with these certificates and a client that does not verify.
+     */
     static LoadedTlsContexts contexts(Path certificates) throws TlsLoadException {
         return LoadedTlsContexts.load(
                 List.of(bind(List.of(certificates.toString()), false)),
@@ -366,7 +368,8 @@ final class LoadedTlsContextsTest {
     /** Returns the name in the certificate presented to a client. */
     static String presentedName(LoadedTlsContexts contexts, String serverName) throws Exception {
         Bind bind = contexts.binds().getFirst();
-        return "CN=" + subject(handshakes(contexts, bind, target(unverified()), serverName).client());
+        return "CN="
+                + subject(handshakes(contexts, bind, target(unverified()), serverName).client());
     }
 
     private static String file(String name) {

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests that bytes arrive once and in order on every write path, and that an error affects only one connection. */
+/**
+ * Tests that bytes arrive once and in order on every write path, and that an error affects only one
+ * connection.
+ */
 @Timeout(60)
 class OutputTest {
 

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests configured socket options by reading them back from the kernel or observing them at the peer. */
+/**
+ * Tests configured socket options by reading them back from the kernel or observing them at the
+ * peer.
+ */
 class SocketOptionsTest {
 
     private static final int SOL_SOCKET = 1;
@@ -50,7 +53,9 @@ class SocketOptionsTest {
                 .replace(';', '\n');
     }
 
-    /** Returns this process's sockets with these endpoints. Listening sockets have no remote one. */
+    /**
+     * Returns this process's sockets with these endpoints. Listening sockets have no remote one.
+     */
     private static List<Socket> sockets(SocketAddress local, @Nullable SocketAddress remote)
             throws IOException {
         List<Socket> found = new ArrayList<>();
@@ -90,7 +95,10 @@ class SocketOptionsTest {
         return server;
     }
 
-    /** Returns TCP_KEEPIDLE, TCP_KEEPINTVL, TCP_KEEPCNT, TCP_USER_TIMEOUT and the buffer sizes, which Linux doubles. */
+    /**
+     * Returns TCP_KEEPIDLE, TCP_KEEPINTVL, TCP_KEEPCNT, TCP_USER_TIMEOUT and the buffer sizes,
+     * which Linux doubles.
+     */
     private static List<Integer> optionValues(Socket socket) throws IOException {
         return List.of(
                 socket.getIntOpt(IPPROTO_TCP, 4),

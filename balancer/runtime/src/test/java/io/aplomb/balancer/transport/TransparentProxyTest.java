@@ -15,7 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests source addresses, including non-local ones. The origin is a frontend that reports the client address it sees, in a network namespace that routes 198.51.100.0/24 to itself without owning any of those addresses. */
+/**
+ * Tests source addresses, including non-local ones. The origin is a frontend that reports the
+ * client address it sees, in a network namespace that routes 198.51.100.0/24 to itself without
+ * owning any of those addresses.
+ */
 class TransparentProxyTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nhost: a\r\n\r\n";
@@ -142,7 +146,10 @@ class TransparentProxyTest {
         }
     }
 
-    /** With the cookie from the first connection, later ones are usable before their handshake completes. */
+    /**
+     * With the cookie from the first connection, later ones are usable before their handshake
+     * completes.
+     */
     @Test
     void fastOpen_withACookie_isAnswered() throws Exception {
         ip("netns exec %s sysctl -q net.ipv4.tcp_fastopen=3");

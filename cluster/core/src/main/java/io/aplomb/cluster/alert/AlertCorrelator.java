@@ -15,7 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups events into incidents, so that one root cause raises one alarm and its consequences are attached to it.
+ * Groups events into incidents, so that one root cause raises one alarm and its consequences are
+ * attached to it.
  *
  * <pre>
  *   cause             consequences                       ends when
@@ -28,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  *   fencing fails     further attempts                   it succeeds, or the node is back
  * </pre>
  *
- * <p>Dependencies come from groups, ordering and colocation constraints ({@link CorrelationContext#dependencies}), like
- * {@code depend} in mon(8). Pure, so every node computes the same result.
+ * <p>Dependencies come from groups, ordering and colocation constraints ({@link
+ * CorrelationContext#dependencies}), like {@code depend} in mon(8). Pure, so every node computes
+ * the same result.
  */
 public final class AlertCorrelator {
     private static final long CAUSE = -1;
@@ -38,7 +40,8 @@ public final class AlertCorrelator {
     private AlertCorrelator() {}
 
     /** Returns the log with an event appended and the open incidents updated accordingly. */
-    public static AlertLog record(AlertLog before, AlertEvent event, long atMs, CorrelationContext context) {
+    public static AlertLog record(
+            AlertLog before, AlertEvent event, long atMs, CorrelationContext context) {
         if (!before.hasRecipients()) {
             return before;
         }
@@ -47,8 +50,10 @@ public final class AlertCorrelator {
             case NodeChanged node ->
                     node.online()
                             ? nodeJoined(before, node, at)
-                            : nodeLeft(before, node, at, wanted(node.exclusiveResources(), context));
-            case Fenced fenced -> fenced(before, fenced, at, wanted(fenced.exclusiveResources(), context));
+                            : nodeLeft(
+                                    before, node, at, wanted(node.exclusiveResources(), context));
+            case Fenced fenced ->
+                    fenced(before, fenced, at, wanted(fenced.exclusiveResources(), context));
             case OperationFinished operated -> operated(before, operated, at, context);
             case AttributeChanged attribute ->
                     before.with(attribute, at, incidentId(before, attribute.name()));
@@ -56,7 +61,10 @@ public final class AlertCorrelator {
         };
     }
 
-    /** Returns the log with the open incidents re-evaluated after a configuration or membership change. */
+    /**
+     * Returns the log with the open incidents re-evaluated after a configuration or membership
+     * change.
+     */
     public static AlertLog reevaluate(AlertLog before, long atMs, CorrelationContext context) {
         AlertLog log = before;
         long at = atMs > 0 ? atMs : before.clockMs();
@@ -68,7 +76,10 @@ public final class AlertCorrelator {
                 log = close(log, incident, IncidentOutcome.DROPPED, at);
             } else if (left.missing().size() < incident.missing().size()) {
                 log = log.with(left);
-                log = left.hasNoMissingResources() ? resourcesRestored(log, left, IncidentOutcome.DROPPED, at) : log;
+                log =
+                        left.hasNoMissingResources()
+                                ? resourcesRestored(log, left, IncidentOutcome.DROPPED, at)
+                                : log;
             }
         }
         return log;
@@ -81,14 +92,18 @@ public final class AlertCorrelator {
                 .orElse(null);
     }
 
-    private static List<ActiveResource> wanted(Set<ActiveResource> exclusive, CorrelationContext context) {
+    private static List<ActiveResource> wanted(
+            Set<ActiveResource> exclusive, CorrelationContext context) {
         return exclusive.stream()
                 .filter(active -> context.shouldRun(active.resource()))
-                .sorted(Comparator.comparing(ActiveResource::resource).thenComparing(ActiveResource::promoted))
+                .sorted(
+                        Comparator.comparing(ActiveResource::resource)
+                                .thenComparing(ActiveResource::promoted))
                 .toList();
     }
 
-    private static AlertLog nodeLeft(AlertLog before, NodeChanged node, long at, List<ActiveResource> missed) {
+    private static AlertLog nodeLeft(
+            AlertLog before, NodeChanged node, long at, List<ActiveResource> missed) {
         Incident known = find(before, Kind.NODE, node.node());
         if (known != null) {
             AlertLog updated = before.with(node, at, known.id());
@@ -98,7 +113,8 @@ public final class AlertCorrelator {
             return before.with(node, at, NONE);
         }
         AlertLog updated = before.with(node, at, CAUSE);
-        return updated.withOpened(Incident.of(updated.last(), Kind.NODE, node.node(), at).missing(missed));
+        return updated.withOpened(
+                Incident.of(updated.last(), Kind.NODE, node.node(), at).missing(missed));
     }
 
     private static AlertLog nodeJoined(AlertLog before, NodeChanged node, long at) {
@@ -117,7 +133,8 @@ public final class AlertCorrelator {
                 : log.with(lost.withNodeBack(true));
     }
 
-    private static AlertLog fenced(AlertLog before, Fenced fenced, long at, List<ActiveResource> missed) {
+    private static AlertLog fenced(
+            AlertLog before, Fenced fenced, long at, List<ActiveResource> missed) {
         Incident failed = find(before, Kind.FENCING, fenced.target());
         Incident lost = find(before, Kind.NODE, fenced.target());
         if (!fenced.succeeded()) {
@@ -125,7 +142,8 @@ public final class AlertCorrelator {
                 return before.with(fenced, at, failed.id());
             }
             AlertLog updated = before.with(fenced, at, CAUSE);
-            return updated.withOpened(Incident.of(updated.last(), Kind.FENCING, fenced.target(), at));
+            return updated.withOpened(
+                    Incident.of(updated.last(), Kind.FENCING, fenced.target(), at));
         }
         AlertLog log;
         if (lost != null) {
@@ -151,7 +169,8 @@ public final class AlertCorrelator {
 
     private static AlertLog failed(
             AlertLog before, OperationFinished operated, long at, CorrelationContext context) {
-        ActiveResource missed = new ActiveResource(operated.resource(), operated.operation().equals("promote"));
+        ActiveResource missed =
+                new ActiveResource(operated.resource(), operated.operation().equals("promote"));
         Incident node = find(before, Kind.NODE, operated.node());
         if (node != null && !node.nodeIsBack()) {
             return before.with(operated, at, node.id());
@@ -181,16 +200,24 @@ public final class AlertCorrelator {
         for (Incident incident : before.open()) {
             Incident left =
                     incident.without(
-                            active -> operated.provesRunning(active) || isStoppedAfterFailure(incident, operated));
+                            active ->
+                                    operated.provesRunning(active)
+                                            || isStoppedAfterFailure(incident, operated));
             if (left.missing().size() < incident.missing().size()) {
                 log = log.with(left);
-                log = left.hasNoMissingResources() ? resourcesRestored(log, left, IncidentOutcome.RECOVERED, at) : log;
+                log =
+                        left.hasNoMissingResources()
+                                ? resourcesRestored(log, left, IncidentOutcome.RECOVERED, at)
+                                : log;
             }
         }
         return log;
     }
 
-    /** Returns whether a resource that failed to stop or demote has now stopped, whether or not it starts elsewhere. */
+    /**
+     * Returns whether a resource that failed to stop or demote has now stopped, whether or not it
+     * starts elsewhere.
+     */
     private static boolean isStoppedAfterFailure(Incident incident, OperationFinished operated) {
         return incident.isAbout(Kind.RESOURCE, operated.resource())
                 && Set.of("stop", "demote").contains(incident.operation())
@@ -198,7 +225,10 @@ public final class AlertCorrelator {
                 && operated.succeeded();
     }
 
-    /** Returns the incident that waits for this resource, or else the newest one that waits for any resource. */
+    /**
+     * Returns the incident that waits for this resource, or else the newest one that waits for any
+     * resource.
+     */
     private static long incidentId(AlertLog before, OperationFinished operated) {
         long incidentId = NONE;
         for (Incident incident : before.open()) {
@@ -212,7 +242,9 @@ public final class AlertCorrelator {
         return operated.intervalMs() > 0 ? NONE : incidentId;
     }
 
-    /** Returns the incident of the failure that a fail-count or last-failure attribute refers to. */
+    /**
+     * Returns the incident of the failure that a fail-count or last-failure attribute refers to.
+     */
     private static long incidentId(AlertLog before, String attribute) {
         int prefix =
                 attribute.startsWith("fail-count-")
@@ -232,17 +264,20 @@ public final class AlertCorrelator {
     }
 
     /** Handles an incident whose resources all run again; its node may still be away. */
-    private static AlertLog resourcesRestored(AlertLog before, Incident incident, IncidentOutcome outcome, long at) {
+    private static AlertLog resourcesRestored(
+            AlertLog before, Incident incident, IncidentOutcome outcome, long at) {
         return incident.kind() == Kind.NODE && !incident.nodeIsBack()
                 ? before.with(transition(incident, IncidentOutcome.RESTORED), at, incident.id())
                 : close(before, incident, outcome, at);
     }
 
-    private static AlertLog close(AlertLog before, Incident incident, IncidentOutcome outcome, long at) {
+    private static AlertLog close(
+            AlertLog before, Incident incident, IncidentOutcome outcome, long at) {
         return before.with(transition(incident, outcome), at, incident.id()).without(incident);
     }
 
     private static IncidentTransition transition(Incident incident, IncidentOutcome outcome) {
-        return new IncidentTransition(outcome, incident.kind(), incident.subject(), incident.sinceMs());
+        return new IncidentTransition(
+                outcome, incident.kind(), incident.subject(), incident.sinceMs());
     }
 }

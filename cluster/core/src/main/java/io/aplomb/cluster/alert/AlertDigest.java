@@ -40,7 +40,10 @@ final class AlertDigest {
                 .orElseGet(() -> selection.matches(alert.event()));
     }
 
-    /** Returns the category of the event that started the record's incident, or empty if it is unknown. */
+    /**
+     * Returns the category of the event that started the record's incident, or empty if it is
+     * unknown.
+     */
     private Optional<Category> cause(AlertRecord alert, List<AlertRecord> all) {
         if (alert.incident() == 0) {
             return Optional.empty();
@@ -51,7 +54,8 @@ final class AlertDigest {
             }
         }
         for (AlertRecord other : all) {
-            if (other.incident() == alert.incident() && other.event() instanceof IncidentTransition transition) {
+            if (other.incident() == alert.incident()
+                    && other.event() instanceof IncidentTransition transition) {
                 return Optional.of(category(transition.kind()));
             }
         }
@@ -76,16 +80,23 @@ final class AlertDigest {
                                                 .anyMatch(
                                                         open ->
                                                                 open.id() == alert.incident()
-                                                                        && !open.hasNoMissingResources())
+                                                                        && !open
+                                                                                .hasNoMissingResources())
                                         && !hasTransition(records, alert.incident()));
     }
 
     private static boolean hasTransition(List<AlertRecord> alert, long incident) {
         return alert.stream()
-                .anyMatch(each -> each.incident() == incident && each.event() instanceof IncidentTransition);
+                .anyMatch(
+                        each ->
+                                each.incident() == incident
+                                        && each.event() instanceof IncidentTransition);
     }
 
-    /** Returns one message per incident, and one for the remaining records. If there is exactly one incident, standalone records are merged into it unless one of them is a node event. */
+    /**
+     * Returns one message per incident, and one for the remaining records. If there is exactly one
+     * incident, standalone records are merged into it unless one of them is a node event.
+     */
     List<AlertMessage> messages(List<AlertRecord> records) {
         Map<Long, List<AlertRecord>> byIncident = new LinkedHashMap<>();
         records.forEach(
@@ -94,17 +105,23 @@ final class AlertDigest {
                                 .computeIfAbsent(alert.incident(), _ -> new ArrayList<>())
                                 .add(alert));
         List<AlertRecord> rest = byIncident.get(0L);
-        if (rest != null && byIncident.size() == 2 && rest.stream().noneMatch(AlertDigest::isIndependent)) {
+        if (rest != null
+                && byIncident.size() == 2
+                && rest.stream().noneMatch(AlertDigest::isIndependent)) {
             long only = byIncident.keySet().stream().mapToLong(id -> id).max().orElseThrow();
             byIncident.remove(0L);
             byIncident.put(only, records);
         }
         List<AlertMessage> messages = new ArrayList<>();
-        byIncident.forEach((id, alert) -> messages.add(new AlertMessage(status(id, alert), id, alert)));
+        byIncident.forEach(
+                (id, alert) -> messages.add(new AlertMessage(status(id, alert), id, alert)));
         return messages;
     }
 
-    /** Returns whether the record is a node joining or leaving normally, which is reported separately. */
+    /**
+     * Returns whether the record is a node joining or leaving normally, which is reported
+     * separately.
+     */
     private static boolean isIndependent(AlertRecord alert) {
         return alert.event() instanceof NodeChanged;
     }

@@ -9,7 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Decides which alerts to deliver next, given the alert log, the recipients and the time. Each recipient receives its alerts one at a time and in order, independently of other recipients. <p>A per-event recipient receives each event separately. A recipient that groups by cause receives a root cause immediately, and its consequences after {@link #QUIET_NS} without a new event. <p>Not thread-safe. */
+/**
+ * Decides which alerts to deliver next, given the alert log, the recipients and the time. Each
+ * recipient receives its alerts one at a time and in order, independently of other recipients.
+ *
+ * <p>A per-event recipient receives each event separately. A recipient that groups by cause
+ * receives a root cause immediately, and its consequences after {@link #QUIET_NS} without a new
+ * event.
+ *
+ * <p>Not thread-safe.
+ */
 public final class AlertDispatcher {
     /** Quiet period after which the collected consequences are delivered. */
     static final long QUIET_NS = 2_000_000_000L;
@@ -26,14 +35,21 @@ public final class AlertDispatcher {
     /** When this node first saw each record, by record number. */
     private final Map<Long, Long> seenNs = new HashMap<>();
 
-    /** Messages to send to one recipient. @param upTo the number of the last record that this delivery covers */
+    /**
+     * Messages to send to one recipient. @param upTo the number of the last record that this
+     * delivery covers
+     */
     public record Delivery(Recipient recipient, List<AlertMessage> messages, long upTo) {
         public Delivery {
             messages = List.copyOf(messages);
         }
     }
 
-    /** Returns the deliveries to start now. A recipient gets no further delivery until {@link #finished} or {@link #abandoned} is called. @param recipients the currently enabled recipients @param nowNs the monotonic time */
+    /**
+     * Returns the deliveries to start now. A recipient gets no further delivery until {@link
+     * #finished} or {@link #abandoned} is called. @param recipients the currently enabled
+     * recipients @param nowNs the monotonic time
+     */
     public List<Delivery> next(AlertLog log, List<Recipient> recipients, long nowNs) {
         offsets.keySet().retainAll(log.withDelivered().keySet());
         seenNs.keySet().retainAll(numbers(log));
@@ -69,7 +85,10 @@ public final class AlertDispatcher {
         inFlight.remove(delivery.recipient().key());
     }
 
-    /** Returns the delivery offsets that are ahead of the replicated log; empty if all are committed. */
+    /**
+     * Returns the delivery offsets that are ahead of the replicated log; empty if all are
+     * committed.
+     */
     public Map<String, Long> uncommittedOffsets(AlertLog log) {
         Map<String, Long> ahead = new LinkedHashMap<>();
         log.withDelivered()
@@ -109,7 +128,8 @@ public final class AlertDispatcher {
 
     private static Delivery byEvent(Recipient recipient, List<AlertRecord> pending) {
         for (AlertRecord alert : pending) {
-            if (!(alert.event() instanceof IncidentTransition) && recipient.selection().matches(alert.event())) {
+            if (!(alert.event() instanceof IncidentTransition)
+                    && recipient.selection().matches(alert.event())) {
                 return new Delivery(recipient, List.of(AlertMessage.of(alert)), alert.number());
             }
         }

@@ -5,16 +5,31 @@ import java.util.Set;
 /** A cluster event that can trigger an alert. Immutable. */
 public sealed interface AlertEvent {
 
-    /** A node joined or left the cluster. @param nodeId the node's number, as in Corosync and Pacemaker @param online true if the node joined @param cleanShutdown for a node that left: whether it shut down cleanly on request @param cause why the node left; empty if it joined @param exclusiveResources the resources that ran only on this node */
+    /**
+     * A node joined or left the cluster. @param nodeId the node's number, as in Corosync and
+     * Pacemaker @param online true if the node joined @param cleanShutdown for a node that left:
+     * whether it shut down cleanly on request @param cause why the node left; empty if it
+     * joined @param exclusiveResources the resources that ran only on this node
+     */
     record NodeChanged(
-            String node, int nodeId, boolean online, boolean cleanShutdown, String cause, Set<ActiveResource> exclusiveResources)
+            String node,
+            int nodeId,
+            boolean online,
+            boolean cleanShutdown,
+            String cause,
+            Set<ActiveResource> exclusiveResources)
             implements AlertEvent {
         public NodeChanged {
             exclusiveResources = Set.copyOf(exclusiveResources);
         }
     }
 
-    /** A fencing attempt, successful or not. @param action {@code off}, {@code reboot} or {@code on} @param device the fence device used @param by the node that performed the fencing @param wasOnline whether the cluster considered the target online @param detail the reason for the failure; empty on success @param exclusiveResources the resources that ran only on the target */
+    /**
+     * A fencing attempt, successful or not. @param action {@code off}, {@code reboot} or {@code
+     * on} @param device the fence device used @param by the node that performed the fencing @param
+     * wasOnline whether the cluster considered the target online @param detail the reason for the
+     * failure; empty on success @param exclusiveResources the resources that ran only on the target
+     */
     record Fenced(
             String target,
             String action,
@@ -33,7 +48,11 @@ public sealed interface AlertEvent {
         }
     }
 
-    /** A resource operation finished, or the result of a recurring one changed. @param status Pacemaker's {@code op-status} @param targetRc the expected exit code @param executedMs the execution time @param reason the agent's exit reason; may be empty */
+    /**
+     * A resource operation finished, or the result of a recurring one changed. @param status
+     * Pacemaker's {@code op-status} @param targetRc the expected exit code @param executedMs the
+     * execution time @param reason the agent's exit reason; may be empty
+     */
     record OperationFinished(
             String node,
             String resource,
@@ -54,7 +73,10 @@ public sealed interface AlertEvent {
             return status == 0 && rc == targetRc;
         }
 
-        /** Returns whether this is a probe: a one-time monitor that detects the resource's initial state. */
+        /**
+         * Returns whether this is a probe: a one-time monitor that detects the resource's initial
+         * state.
+         */
         public boolean isProbe() {
             return operation.equals("monitor") && intervalMs == 0;
         }
@@ -64,7 +86,9 @@ public sealed interface AlertEvent {
             return isProbe() && status == 0 && (rc == targetRc || rc == NOT_RUNNING);
         }
 
-        /** Returns whether this result proves that the resource now runs in at least the given role. */
+        /**
+         * Returns whether this result proves that the resource now runs in at least the given role.
+         */
         boolean provesRunning(ActiveResource active) {
             boolean up =
                     switch (operation) {
@@ -72,7 +96,8 @@ public sealed interface AlertEvent {
                         case "promote" -> succeeded();
                         case "monitor" ->
                                 status == 0
-                                        && (rc == PROMOTED || (rc == RUNNING && !active.promoted()));
+                                        && (rc == PROMOTED
+                                                || (rc == RUNNING && !active.promoted()));
                         default -> false;
                     };
             return up && resource.equals(active.resource());
@@ -83,8 +108,13 @@ public sealed interface AlertEvent {
     record AttributeChanged(String node, int nodeId, String name, String value)
             implements AlertEvent {}
 
-    /** An incident changed state. Sent only to recipients that group alerts by cause. @param subject the affected node or resource @param sinceMs when the incident started, in milliseconds since the epoch */
-    record IncidentTransition(IncidentOutcome outcome, Incident.Kind kind, String subject, long sinceMs)
+    /**
+     * An incident changed state. Sent only to recipients that group alerts by cause. @param subject
+     * the affected node or resource @param sinceMs when the incident started, in milliseconds since
+     * the epoch
+     */
+    record IncidentTransition(
+            IncidentOutcome outcome, Incident.Kind kind, String subject, long sinceMs)
             implements AlertEvent {}
 
     /** The new state of an incident. */

@@ -4,7 +4,13 @@ import io.aplomb.cluster.model.Element;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Filter for the categories of events that an alert receives. <p>Source: Pacemaker Explained, "Alert filters". Without {@code select}, all categories except attributes match; {@code select_attributes} without names matches every attribute. @param attributes the attribute names; empty for all */
+/**
+ * Filter for the categories of events that an alert receives.
+ *
+ * <p>Source: Pacemaker Explained, "Alert filters". Without {@code select}, all categories except
+ * attributes match; {@code select_attributes} without names matches every attribute. @param
+ * attributes the attribute names; empty for all
+ */
 record AlertFilter(Set<Category> categories, Set<String> attributes) {
 
     /** The values of {@code CRM_alert_kind}. */
@@ -22,7 +28,8 @@ record AlertFilter(Set<Category> categories, Set<String> attributes) {
 
     static AlertFilter of(Element alert) {
         if (alert.child("select").isEmpty()) {
-            return new AlertFilter(Set.of(Category.NODE, Category.FENCING, Category.RESOURCE), Set.of());
+            return new AlertFilter(
+                    Set.of(Category.NODE, Category.FENCING, Category.RESOURCE), Set.of());
         }
         Set<Category> categories = new HashSet<>();
         Set<String> attributes = new HashSet<>();
@@ -44,12 +51,16 @@ record AlertFilter(Set<Category> categories, Set<String> attributes) {
         return new AlertFilter(categories, attributes);
     }
 
-    /** Returns whether the event passes the filter. An incident transition has the category of its root cause. */
+    /**
+     * Returns whether the event passes the filter. An incident transition has the category of its
+     * root cause.
+     */
     boolean matches(AlertEvent event) {
         return switch (event) {
             case AlertEvent.NodeChanged _ -> categories.contains(Category.NODE);
             case AlertEvent.Fenced _ -> categories.contains(Category.FENCING);
-            case AlertEvent.OperationFinished operated -> categories.contains(Category.RESOURCE) && !operated.isRoutineProbe();
+            case AlertEvent.OperationFinished operated ->
+                    categories.contains(Category.RESOURCE) && !operated.isRoutineProbe();
             case AlertEvent.AttributeChanged changed ->
                     categories.contains(Category.ATTRIBUTE)
                             && (attributes.isEmpty() || attributes.contains(changed.name()));

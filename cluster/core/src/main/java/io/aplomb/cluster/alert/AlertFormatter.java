@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Formats alert messages in English or French. External text, such as an agent's exit reason, is not translated. Immutable. */
+/**
+ * Formats alert messages in English or French. External text, such as an agent's exit reason, is
+ * not translated. Immutable.
+ */
 public final class AlertFormatter {
     private static final DateTimeFormatter DAY =
             DateTimeFormatter.ofPattern("uuuu-MM-dd", Locale.ROOT);
@@ -55,7 +58,10 @@ public final class AlertFormatter {
         this.zone = zone;
     }
 
-    /** Returns the language selected by an alert's option: French if it starts with {@code fr}, otherwise English. */
+    /**
+     * Returns the language selected by an alert's option: French if it starts with {@code fr},
+     * otherwise English.
+     */
     public static Language language(String option) {
         return option.toLowerCase(Locale.ROOT).startsWith("fr")
                 ? Language.FRENCH
@@ -92,7 +98,10 @@ public final class AlertFormatter {
         };
     }
 
-    /** Returns the body of a message, with one LF-terminated line per event. @param cluster the cluster name @param by the sending node */
+    /**
+     * Returns the body of a message, with one LF-terminated line per event. @param cluster the
+     * cluster name @param by the sending node
+     */
     public String text(AlertMessage message, String cluster, String by) {
         StringBuilder text = new StringBuilder();
         Instant first = Instant.ofEpochMilli(message.records().getFirst().atMs());
@@ -104,25 +113,32 @@ public final class AlertFormatter {
             Instant at = Instant.ofEpochMilli(alert.atMs());
             text.append(TIME.format(at.atZone(zone))).append("  ").append(line(alert)).append('\n');
         }
-        Set<ActiveResource> exclusiveResources = exclusiveResources(message.records().getFirst().event());
+        Set<ActiveResource> exclusiveResources =
+                exclusiveResources(message.records().getFirst().event());
         if (message.status() == Status.ALARM && !exclusiveResources.isEmpty()) {
             text.append('\n')
                     .append(
                             localize(
                                     "Resources that ran only on this node: %s",
-                                    "Ce qui tournait là et nulle part ailleurs : %s", names(exclusiveResources)))
+                                    "Ce qui tournait là et nulle part ailleurs : %s",
+                                    names(exclusiveResources)))
                     .append('\n');
         }
         text.append('\n');
         if (message.incident() > 0) {
             text.append(localize("Incident %d. ", "Incident %d. ", message.incident()));
         }
-        text.append(localize("Cluster %s, reported by %s.", "Grappe %s, annoncé par %s.", cluster, by))
+        text.append(
+                        localize(
+                                "Cluster %s, reported by %s.",
+                                "Grappe %s, annoncé par %s.", cluster, by))
                 .append('\n');
         return text.toString();
     }
 
-    /** Returns whether the record is a node join that the main record already reports as a recovery. */
+    /**
+     * Returns whether the record is a node join that the main record already reports as a recovery.
+     */
     private static boolean isCoveredByMainRecord(AlertRecord alert, AlertRecord main) {
         return alert.event() instanceof NodeChanged node
                 && node.online()
@@ -143,7 +159,9 @@ public final class AlertFormatter {
     private String names(Set<ActiveResource> all) {
         TreeSet<String> names = new TreeSet<>();
         for (ActiveResource active : all) {
-            names.add(active.resource() + (active.promoted() ? localize(" (promoted)", " (promue)") : ""));
+            names.add(
+                    active.resource()
+                            + (active.promoted() ? localize(" (promoted)", " (promue)") : ""));
         }
         return String.join(", ", names);
     }

@@ -7,14 +7,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Immutable log of undelivered alerts. It is part of the replicated state, so a new leader knows what its predecessor did not deliver. @param last the sequence number of the newest record @param clockMs the latest timestamp of any record, in milliseconds since the epoch @param pending the records not yet delivered to every recipient, oldest first @param open the open incidents @param withDelivered for each configured recipient, the number of the last record delivered to it */
+/**
+ * Immutable log of undelivered alerts. It is part of the replicated state, so a new leader knows
+ * what its predecessor did not deliver. @param last the sequence number of the newest record @param
+ * clockMs the latest timestamp of any record, in milliseconds since the epoch @param pending the
+ * records not yet delivered to every recipient, oldest first @param open the open incidents @param
+ * withDelivered for each configured recipient, the number of the last record delivered to it
+ */
 public record AlertLog(
-        long last, long clockMs, List<AlertRecord> pending, List<Incident> open, Map<String, Long> withDelivered) {
+        long last,
+        long clockMs,
+        List<AlertRecord> pending,
+        List<Incident> open,
+        Map<String, Long> withDelivered) {
 
     /** The log of a cluster in which nothing has happened. */
     public static final AlertLog EMPTY = new AlertLog(0, 0, List.of(), List.of(), Map.of());
 
-    /** Limit on pending records. Beyond it the oldest are dropped undelivered; so many at once are a single outage anyway. */
+    /**
+     * Limit on pending records. Beyond it the oldest are dropped undelivered; so many at once are a
+     * single outage anyway.
+     */
     static final int MAX_PENDING = 1000;
 
     /** Limit on open incidents. Beyond it the oldest are no longer tracked. */
@@ -32,7 +45,10 @@ public record AlertLog(
         return !withDelivered.isEmpty();
     }
 
-    /** Returns a copy for the given recipients. A new recipient receives only future records. With no recipients, only the counters are kept. */
+    /**
+     * Returns a copy for the given recipients. A new recipient receives only future records. With
+     * no recipients, only the counters are kept.
+     */
     public AlertLog forRecipients(Set<String> keys) {
         if (keys.equals(withDelivered.keySet())) {
             return this;
@@ -43,7 +59,9 @@ public record AlertLog(
                 .pruned();
     }
 
-    /** Returns a copy with the recipients' delivery offsets advanced to the given record numbers. */
+    /**
+     * Returns a copy with the recipients' delivery offsets advanced to the given record numbers.
+     */
     public AlertLog withDelivered(Map<String, Long> offsets) {
         Map<String, Long> changed = new LinkedHashMap<>(withDelivered);
         offsets.forEach(
@@ -54,7 +72,8 @@ public record AlertLog(
     }
 
     private AlertLog pruned() {
-        long deliveredToAll = withDelivered.values().stream().mapToLong(offset -> offset).min().orElse(last);
+        long deliveredToAll =
+                withDelivered.values().stream().mapToLong(offset -> offset).min().orElse(last);
         return new AlertLog(
                 last,
                 clockMs,
@@ -63,7 +82,10 @@ public record AlertLog(
                 withDelivered);
     }
 
-    /** Returns a copy with a record appended. @param incident the id of the incident it belongs to, 0 for a standalone event, or -1 if it starts an incident */
+    /**
+     * Returns a copy with a record appended. @param incident the id of the incident it belongs to,
+     * 0 for a standalone event, or -1 if it starts an incident
+     */
     AlertLog with(AlertEvent event, long atMs, long incident) {
         long number = last + 1;
         AlertRecord alert = new AlertRecord(number, atMs, event, incident < 0 ? number : incident);

@@ -4,7 +4,11 @@ import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
 import java.util.List;
 import java.util.Locale;
 
-/** One notification to a recipient, covering one or more records. Immutable. @param incident the id of the incident it is about, or 0 for standalone events @param records the records in chronological order; never empty */
+/**
+ * One notification to a recipient, covering one or more records. Immutable. @param incident the id
+ * of the incident it is about, or 0 for standalone events @param records the records in
+ * chronological order; never empty
+ */
 public record AlertMessage(Status status, long incident, List<AlertRecord> records) {
 
     /** The kind of notification. */
@@ -37,7 +41,9 @@ public record AlertMessage(Status status, long incident, List<AlertRecord> recor
     /** Creates a message for a single event. */
     public static AlertMessage of(AlertRecord records) {
         return new AlertMessage(
-                records.isCause() ? Status.ALARM : Status.NOTICE, records.incident(), List.of(records));
+                records.isCause() ? Status.ALARM : Status.NOTICE,
+                records.incident(),
+                List.of(records));
     }
 
     /** Returns the main record: the last incident transition, or else the first record. */

@@ -2,7 +2,10 @@ package io.aplomb.cluster.alert;
 
 import java.util.Set;
 
-/** The view of the cluster that {@link AlertCorrelator} needs to separate root causes from consequences. */
+/**
+ * The view of the cluster that {@link AlertCorrelator} needs to separate root causes from
+ * consequences.
+ */
 public interface CorrelationContext {
 
     /** Returns whether the node is a cluster member. */

@@ -10,7 +10,11 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Converts an event to Pacemaker's alert variables, without their {@code CRM_alert_} prefix. <p>Source: Pacemaker Explained, "Alerts"; values as observed with Pacemaker 2.1.5. */
+/**
+ * Converts an event to Pacemaker's alert variables, without their {@code CRM_alert_} prefix.
+ *
+ * <p>Source: Pacemaker Explained, "Alerts"; values as observed with Pacemaker 2.1.5.
+ */
 public final class EventFields {
     /** The task name that pacemaker-fenced reports for every fencing action. */
     private static final String FENCING_TASK = "st_notify_fence";

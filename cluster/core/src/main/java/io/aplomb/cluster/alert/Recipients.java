@@ -13,7 +13,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the alert recipients from a cluster configuration. <p>Source: Pacemaker Explained, "Alerts": meta attributes {@code enabled}, {@code timeout} and {@code timestamp-format}. A recipient's attributes override those of its alert. */
+/**
+ * Reads the alert recipients from a cluster configuration.
+ *
+ * <p>Source: Pacemaker Explained, "Alerts": meta attributes {@code enabled}, {@code timeout} and
+ * {@code timestamp-format}. A recipient's attributes override those of its alert.
+ */
 public final class Recipients {
     private static final long TIMEOUT_MS = 30_000;
     private static final String TIMESTAMP = "%H:%M:%S.%06N";

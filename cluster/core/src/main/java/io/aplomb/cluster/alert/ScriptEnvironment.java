@@ -7,7 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Builds the environment variables passed to an alert script. <p>Source: Pacemaker Explained, "Writing an alert agent". The legacy {@code CRM_notify_*} names are also set, as in Pacemaker 2.1.5. Aplomb's own variables start with {@code APLOMB_alert_}. */
+/**
+ * Builds the environment variables passed to an alert script.
+ *
+ * <p>Source: Pacemaker Explained, "Writing an alert agent". The legacy {@code CRM_notify_*} names
+ * are also set, as in Pacemaker 2.1.5. Aplomb's own variables start with {@code APLOMB_alert_}.
+ */
 public final class ScriptEnvironment {
     private static final String PREFIX = "CRM_alert_";
     private static final String OLD_PREFIX = "CRM_notify_";
@@ -15,7 +20,11 @@ public final class ScriptEnvironment {
 
     private ScriptEnvironment() {}
 
-    /** Returns all variables for one run of a script, including the instance attributes. @param version Aplomb's version @param text the human-readable text of the message @param zone the time zone for timestamps */
+    /**
+     * Returns all variables for one run of a script, including the instance attributes. @param
+     * version Aplomb's version @param text the human-readable text of the message @param zone the
+     * time zone for timestamps
+     */
     public static Map<String, String> of(
             AlertMessage message, Recipient recipient, String version, String text, ZoneId zone) {
         Map<String, String> environment = new LinkedHashMap<>(recipient.options());

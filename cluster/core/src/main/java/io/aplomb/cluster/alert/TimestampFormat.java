@@ -5,7 +5,10 @@ import java.time.ZonedDateTime;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Formatter for {@code timestamp-format}: a strftime(3) format, plus {@code %N} for nanoseconds and {@code %06N} for their first six digits, as in date(1) and Pacemaker. */
+/**
+ * Formatter for {@code timestamp-format}: a strftime(3) format, plus {@code %N} for nanoseconds and
+ * {@code %06N} for their first six digits, as in date(1) and Pacemaker.
+ */
 final class TimestampFormat {
     private static final Pattern FRACTION = Pattern.compile("%%|%0?([1-9]?)N");
     private static final int DIGITS = 9;

@@ -1,4 +1,7 @@
-/** Cluster alerts: events, their grouping into incidents, recipients and message formatting. Performs no I/O. */
+/**
+ * Cluster alerts: events, their grouping into incidents, recipients and message formatting.
+ * Performs no I/O.
+ */
 @NullMarked
 package io.aplomb.cluster.alert;
 

@@ -123,7 +123,9 @@ final class CibChecks {
                         tree.position(element, "id-ref"),
                         reference.length(),
                         "'" + reference + "' is a " + target.name(),
-                        "a reference must point to an element of the same name, '" + element.name() + "'");
+                        "a reference must point to an element of the same name, '"
+                                + element.name()
+                                + "'");
             }
         }
         String template = element.attribute("template");

@@ -10,7 +10,18 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Upgrades legacy CIB syntax to the current form. <p>In every version, {@code <master>} becomes a promotable clone, and {@code master-max} and {@code master-node-max} are renamed. A document validated with pacemaker-1.x or 2.x is also changed as by the 2.10 to 3.0 upgrade (properties with underscores, defaults among the properties, {@code requires} in operations, settings among an operation's parameters), and its version becomes pacemaker-3.0. Meta attributes with underscores, such as {@code resource_stickiness}, have no effect before or after. <p>Source: the effect of {@code cibadmin --upgrade} of Pacemaker 2.1.5. */
+/**
+ * Upgrades legacy CIB syntax to the current form.
+ *
+ * <p>In every version, {@code <master>} becomes a promotable clone, and {@code master-max} and
+ * {@code master-node-max} are renamed. A document validated with pacemaker-1.x or 2.x is also
+ * changed as by the 2.10 to 3.0 upgrade (properties with underscores, defaults among the
+ * properties, {@code requires} in operations, settings among an operation's parameters), and its
+ * version becomes pacemaker-3.0. Meta attributes with underscores, such as {@code
+ * resource_stickiness}, have no effect before or after.
+ *
+ * <p>Source: the effect of {@code cibadmin --upgrade} of Pacemaker 2.1.5.
+ */
 public final class CibUpgrade {
 
     /** Prefix of the ids of generated elements. */
@@ -126,7 +137,10 @@ public final class CibUpgrade {
         return changed;
     }
 
-    /** Upgrades a property set. Pairs that move to a defaults section form a new set there, with the same rule. */
+    /**
+     * Upgrades a property set. Pairs that move to a defaults section form a new set there, with the
+     * same rule.
+     */
     private static Element properties(Element set, Map<String, List<Element>> moved) {
         List<Element> kept = new ArrayList<>();
         Map<String, List<Element>> leaving = new LinkedHashMap<>();
@@ -220,7 +234,11 @@ public final class CibUpgrade {
         return set.withChildren(pairs);
     }
 
-    /** Returns the operation without {@code requires}, which applied only to start and promote, and with its settings moved to meta attributes. @param requires receives the pairs that become meta attributes of the resource */
+    /**
+     * Returns the operation without {@code requires}, which applied only to start and promote, and
+     * with its settings moved to meta attributes. @param requires receives the pairs that become
+     * meta attributes of the resource
+     */
     private static Element operation(Element operation, List<Element> requires) {
         boolean counts = Set.of("start", "promote").contains(operation.attribute("name", ""));
         List<Element> found = new ArrayList<>();

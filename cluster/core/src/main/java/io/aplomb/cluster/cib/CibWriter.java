@@ -2,7 +2,14 @@ package io.aplomb.cluster.cib;
 
 import io.aplomb.cluster.model.Element;
 
-/** Serializes a tree as Pacemaker does: one element per line, two spaces of indentation per level, attributes in order, and {@code <x/>} for empty elements. <p>Pacemaker writes a newline in a value as a backslash and an n, and a tab as spaces. This class writes character references instead, so that the text reads back unchanged. A character that XML does not allow becomes U+FFFD, the replacement character. */
+/**
+ * Serializes a tree as Pacemaker does: one element per line, two spaces of indentation per level,
+ * attributes in order, and {@code <x/>} for empty elements.
+ *
+ * <p>Pacemaker writes a newline in a value as a backslash and an n, and a tab as spaces. This class
+ * writes character references instead, so that the text reads back unchanged. A character that XML
+ * does not allow becomes U+FFFD, the replacement character.
+ */
 public final class CibWriter {
 
     private CibWriter() {}

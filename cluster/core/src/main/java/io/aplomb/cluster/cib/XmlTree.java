@@ -21,7 +21,11 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
 
-/** A parsed XML document with the source position of each element. Comments are dropped, as is text between elements, with a warning. A DTD is rejected because it allows entity expansion attacks, and no cluster writes one. */
+/**
+ * A parsed XML document with the source position of each element. Comments are dropped, as is text
+ * between elements, with a warning. A DTD is rejected because it allows entity expansion attacks,
+ * and no cluster writes one.
+ */
 final class XmlTree {
 
     /** Far above the size of real CIBs, which is a few megabytes at most. */

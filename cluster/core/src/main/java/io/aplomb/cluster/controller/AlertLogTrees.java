@@ -158,7 +158,8 @@ final class AlertLogTrees {
                             Incident.Kind.valueOf(Trees.text(tree, "kind")),
                             Trees.text(tree, "subject"),
                             Trees.number(tree, "since"));
-            default -> throw new IllegalArgumentException("unknown alert event '" + tree.name() + "'");
+            default ->
+                    throw new IllegalArgumentException("unknown alert event '" + tree.name() + "'");
         };
     }
 
@@ -175,7 +176,10 @@ final class AlertLogTrees {
 
     private static List<ActiveResource> activeResources(Element tree) {
         return tree.children("ran").stream()
-                .map(each -> new ActiveResource(Trees.text(each, "resource"), Trees.flag(each, "promoted")))
+                .map(
+                        each ->
+                                new ActiveResource(
+                                        Trees.text(each, "resource"), Trees.flag(each, "promoted")))
                 .toList();
     }
 

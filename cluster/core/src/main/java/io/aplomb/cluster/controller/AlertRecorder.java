@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Derives alert events from committed commands. The alert log is replicated state, so it is identical on every node and a new leader can deliver what its predecessor did not. Pure. */
+/**
+ * Derives alert events from committed commands. The alert log is replicated state, so it is
+ * identical on every node and a new leader can deliver what its predecessor did not. Pure.
+ */
 final class AlertRecorder {
     private AlertRecorder() {}
 
@@ -41,7 +44,10 @@ final class AlertRecorder {
         return log.equals(after.alertLog()) ? after : after.with(log);
     }
 
-    /** Returns the command's own timestamp, which is more accurate, or else the time it was submitted. */
+    /**
+     * Returns the command's own timestamp, which is more accurate, or else the time it was
+     * submitted.
+     */
     private static long atMs(Command command, long submittedMs) {
         return switch (command) {
             case Command.NodeUp it -> it.atMs();
@@ -69,7 +75,12 @@ final class AlertRecorder {
                 }
             }
             case Command.NodeDown down ->
-                    found.add(nodeLeft(before, down.node(), isRequestedShutdown(before, down), down.cause()));
+                    found.add(
+                            nodeLeft(
+                                    before,
+                                    down.node(),
+                                    isRequestedShutdown(before, down),
+                                    down.cause()));
             case Command.RecordFencing record -> fenced(before, record.fencing(), found);
             case Command.RecordResults results -> results(before, results, found);
             case Command.ExpireOperation expire ->
@@ -89,7 +100,10 @@ final class AlertRecorder {
         return state.membership().find(node).map(Member::number).orElse(0);
     }
 
-    /** Returns whether the node left on request. The clean flag is not enough: a node whose lease expired also stops its resources. */
+    /**
+     * Returns whether the node left on request. The clean flag is not enough: a node whose lease
+     * expired also stops its resources.
+     */
     private static boolean isRequestedShutdown(ClusterState before, Command.NodeDown down) {
         boolean asked =
                 Cibs.transients(
@@ -103,7 +117,8 @@ final class AlertRecorder {
         return down.clean() && (asked || !runsResources);
     }
 
-    private static AlertEvent nodeLeft(ClusterState before, String node, boolean cleanShutdown, String cause) {
+    private static AlertEvent nodeLeft(
+            ClusterState before, String node, boolean cleanShutdown, String cause) {
         return new AlertEvent.NodeChanged(
                 node,
                 id(before, node),
@@ -127,7 +142,9 @@ final class AlertRecorder {
                             fencing.succeeded(),
                             wasOnline,
                             fencing.detail(),
-                            wasOnline ? RunningResources.onlyOn(before, fencing.target()) : Set.of()));
+                            wasOnline
+                                    ? RunningResources.onlyOn(before, fencing.target())
+                                    : Set.of()));
         }
         if (wasOnline) {
             found.add(nodeLeft(before, fencing.target(), false, "it was fenced"));
@@ -149,7 +166,8 @@ final class AlertRecorder {
         }
     }
 
-    private static AlertEvent.OperationFinished operationFinished(String node, OperationResult result) {
+    private static AlertEvent.OperationFinished operationFinished(
+            String node, OperationResult result) {
         OperationRequest request = result.request();
         return new AlertEvent.OperationFinished(
                 node,
@@ -163,8 +181,11 @@ final class AlertRecorder {
                 result.exitReason());
     }
 
-    /** Adds attribute changes, for online nodes only: a node that leaves loses all its attributes. */
-    private static void attributes(ClusterState before, ClusterState after, List<AlertEvent> found) {
+    /**
+     * Adds attribute changes, for online nodes only: a node that leaves loses all its attributes.
+     */
+    private static void attributes(
+            ClusterState before, ClusterState after, List<AlertEvent> found) {
         Element oldStatus = before.cib().childOrEmpty("status");
         Element newStatus = after.cib().childOrEmpty("status");
         for (Element node : newStatus.children("node_state")) {

@@ -3,7 +3,11 @@ package io.aplomb.cluster.controller;
 import io.aplomb.cluster.model.Element;
 import java.util.function.Predicate;
 
-/** Clears failures so that a resource is retried. Pure. <p>Source: crm_resource(8), {@code --cleanup} and {@code --refresh}. */
+/**
+ * Clears failures so that a resource is retried. Pure.
+ *
+ * <p>Source: crm_resource(8), {@code --cleanup} and {@code --refresh}.
+ */
 final class CleanUps {
     private CleanUps() {}
 

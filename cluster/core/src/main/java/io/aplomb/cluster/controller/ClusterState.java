@@ -14,7 +14,16 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Immutable replicated state of the cluster. Only {@link StateMachine} changes it, identically on every node. @param cib the cluster information base: the configuration, and the status that the scheduler reads @param membership the cluster members @param sessions the node sessions, by node name @param pending the operation requests without a result, in dispatch order @param history the configuration versions, oldest first @param fencings the fencing history, oldest first @param documents the configuration files of other components, by name @param leader the leader's name; empty before the first election @param term the term in which it became leader @param alertLog the undelivered alerts @param departed the certificate ids of former members */
+/**
+ * Immutable replicated state of the cluster. Only {@link StateMachine} changes it, identically on
+ * every node. @param cib the cluster information base: the configuration, and the status that the
+ * scheduler reads @param membership the cluster members @param sessions the node sessions, by node
+ * name @param pending the operation requests without a result, in dispatch order @param history the
+ * configuration versions, oldest first @param fencings the fencing history, oldest first @param
+ * documents the configuration files of other components, by name @param leader the leader's name;
+ * empty before the first election @param term the term in which it became leader @param alertLog
+ * the undelivered alerts @param departed the certificate ids of former members
+ */
 public record ClusterState(
         Element cib,
         Membership membership,
@@ -92,7 +101,10 @@ public record ClusterState(
         return Cibs.property(cib, name);
     }
 
-    /** Mutable copy from which the next state is built, so that only this class lists all components. */
+    /**
+     * Mutable copy from which the next state is built, so that only this class lists all
+     * components.
+     */
     private static final class Draft {
         private Element cib;
         private Membership membership;
@@ -151,7 +163,9 @@ public record ClusterState(
         return changed(draft -> draft.alertLog = changed);
     }
 
-    /** Returns a copy with the membership replaced. Removed members are added to {@code departed}. */
+    /**
+     * Returns a copy with the membership replaced. Removed members are added to {@code departed}.
+     */
     ClusterState with(Membership changed) {
         Set<String> gone = new HashSet<>(departed);
         membership.members().forEach(member -> gone.add(member.certificateId()));

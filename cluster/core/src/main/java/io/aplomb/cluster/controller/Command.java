@@ -7,10 +7,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A change to the replicated cluster state. It is committed first, then applied on every node. Immutable. */
+/**
+ * A change to the replicated cluster state. It is committed first, then applied on every node.
+ * Immutable.
+ */
 public sealed interface Command {
 
-    /** Replaces the configuration. @param expectedVersion the command is refused if the current version differs; null to replace unconditionally @param atMs the author's clock, in milliseconds since the epoch */
+    /**
+     * Replaces the configuration. @param expectedVersion the command is refused if the current
+     * version differs; null to replace unconditionally @param atMs the author's clock, in
+     * milliseconds since the epoch
+     */
     record ReplaceConfiguration(
             Element configuration,
             @Nullable String expectedVersion,
@@ -19,11 +26,21 @@ public sealed interface Command {
             long atMs)
             implements Command {}
 
-    /** Changes the members or their addresses. @param expected the membership that the caller expects; the command is refused if it has changed. Null to change it unconditionally */
-    record ChangeMembership(@Nullable Membership expected, Membership membership) implements Command {}
+    /**
+     * Changes the members or their addresses. @param expected the membership that the caller
+     * expects; the command is refused if it has changed. Null to change it unconditionally
+     */
+    record ChangeMembership(@Nullable Membership expected, Membership membership)
+            implements Command {}
 
-    /** A leader's first command in its term. The very first one also initializes the state, because nodes that join or restart later replay the log from the start while configured with a different membership. @param initialMembers the initial members if the leader knows of no predecessor; otherwise null */
-    record BecomeLeader(String node, long term, @Nullable Membership initialMembers) implements Command {
+    /**
+     * A leader's first command in its term. The very first one also initializes the state, because
+     * nodes that join or restart later replay the log from the start while configured with a
+     * different membership. @param initialMembers the initial members if the leader knows of no
+     * predecessor; otherwise null
+     */
+    record BecomeLeader(String node, long term, @Nullable Membership initialMembers)
+            implements Command {
         /** Creates the command for a cluster that has had a leader before. */
         public BecomeLeader(String node, long term) {
             this(node, term, null);
@@ -38,10 +55,16 @@ public sealed interface Command {
         }
     }
 
-    /** Revokes the session of a node that is believed lost, or reinstates it. @param revoked whether voters stop granting leases to the session */
+    /**
+     * Revokes the session of a node that is believed lost, or reinstates it. @param revoked whether
+     * voters stop granting leases to the session
+     */
     record RevokeSession(String node, long session, boolean revoked) implements Command {}
 
-    /** Ends a session. @param clean whether the node is known to run no resources any more @param cause a human-readable reason */
+    /**
+     * Ends a session. @param clean whether the node is known to run no resources any more @param
+     * cause a human-readable reason
+     */
     record NodeDown(String node, long session, boolean clean, String cause, long atMs)
             implements Command {}
 
@@ -55,7 +78,11 @@ public sealed interface Command {
         }
     }
 
-    /** Records operation results, including new results of recurring operations. @param first the sequence number of the first result within the node's session. Results already recorded are skipped, and a gap is refused */
+    /**
+     * Records operation results, including new results of recurring operations. @param first the
+     * sequence number of the first result within the node's session. Results already recorded are
+     * skipped, and a gap is refused
+     */
     record RecordResults(
             String node, long session, long first, List<OperationResult> results, long atMs)
             implements Command {
@@ -70,7 +97,12 @@ public sealed interface Command {
     /** Sets a transient node attribute, or removes it if the value is null. */
     record SetAttribute(String node, String name, @Nullable String value) implements Command {}
 
-    /** Clears failures, so that the resource is probed again. @param resource null for all resources @param node null for all nodes @param operation the operation whose failures are cleared; null for all @param includeHistory whether to also clear history that contains no failure */
+    /**
+     * Clears failures, so that the resource is probed again. @param resource null for all
+     * resources @param node null for all nodes @param operation the operation whose failures are
+     * cleared; null for all @param includeHistory whether to also clear history that contains no
+     * failure
+     */
     record CleanUp(
             @Nullable String resource,
             @Nullable String node,
@@ -84,7 +116,11 @@ public sealed interface Command {
     /** Removes a resource's operation history from a node. */
     record ForgetResource(String node, String resource) implements Command {}
 
-    /** Records a fencing attempt, successful or not. @param session the target's session when fencing started. The command is refused if the node has rejoined since, because the result says nothing about the new session. {@link #ANY_SESSION} for an operator's confirmation */
+    /**
+     * Records a fencing attempt, successful or not. @param session the target's session when
+     * fencing started. The command is refused if the node has rejoined since, because the result
+     * says nothing about the new session. {@link #ANY_SESSION} for an operator's confirmation
+     */
     record RecordFencing(FencingRecord fencing, long session) implements Command {
         /** Matches any session. */
         public static final long ANY_SESSION = -1;
@@ -93,7 +129,10 @@ public sealed interface Command {
     /** Grants or revokes a ticket, or puts it in standby. */
     record SetTicket(String ticket, String attribute, String value) implements Command {}
 
-    /** Stores the configuration file of another component. @param expectedVersion the command is refused if the current version differs; -1 to replace unconditionally */
+    /**
+     * Stores the configuration file of another component. @param expectedVersion the command is
+     * refused if the current version differs; -1 to replace unconditionally
+     */
     record PutDocument(
             String name,
             String content,
@@ -103,7 +142,10 @@ public sealed interface Command {
             long atMs)
             implements Command {}
 
-    /** Records that alerts were delivered. @param offsets for each recipient, the number of the last record delivered */
+    /**
+     * Records that alerts were delivered. @param offsets for each recipient, the number of the last
+     * record delivered
+     */
     record AlertsDelivered(Map<String, Long> offsets) implements Command {
         public AlertsDelivered {
             offsets = Collections.unmodifiableMap(new LinkedHashMap<>(offsets));

@@ -11,7 +11,10 @@ public final class CommandCodec {
 
     private static final String SUBMITTED_AT = "given";
 
-    /** A log entry. @param atMs when the command was submitted, in milliseconds since the epoch; 0 if unknown */
+    /**
+     * A log entry. @param atMs when the command was submitted, in milliseconds since the epoch; 0
+     * if unknown
+     */
     public record Entry(Command command, long atMs) {}
 
     /** Encodes a command without a timestamp. */
@@ -19,7 +22,10 @@ public final class CommandCodec {
         return ElementCodec.encode(tree(command));
     }
 
-    /** Encodes a command for the log. @param atMs the submission time, in milliseconds since the epoch */
+    /**
+     * Encodes a command for the log. @param atMs the submission time, in milliseconds since the
+     * epoch
+     */
     public static byte[] encode(Command command, long atMs) {
         return ElementCodec.encode(tree(command).with(SUBMITTED_AT, number(atMs)));
     }
@@ -80,7 +86,8 @@ public final class CommandCodec {
                                     number(it.atMs()))
                             .withChild(Trees.ofPairs("attributes", it.attributes()));
             case Command.RevokeSession it ->
-                    session("bar", it.node(), it.session()).with("barred", Trees.flag(it.revoked()));
+                    session("bar", it.node(), it.session())
+                            .with("barred", Trees.flag(it.revoked()));
             case Command.NodeDown it ->
                     session("down", it.node(), it.session())
                             .with("clean", Trees.flag(it.clean()))
@@ -211,7 +218,8 @@ public final class CommandCodec {
                             tree.children("result").stream().map(Trees::result).toList(),
                             atMs);
             case "expire" ->
-                    new Command.ExpireOperation(node, Trees.request(tree.childOrEmpty("order")), atMs);
+                    new Command.ExpireOperation(
+                            node, Trees.request(tree.childOrEmpty("order")), atMs);
             default -> smallCommand(tree, node, atMs);
         };
     }
@@ -247,8 +255,7 @@ public final class CommandCodec {
                             Trees.text(tree, "author"),
                             Trees.text(tree, "comment"),
                             atMs);
-            default ->
-                    throw new IllegalArgumentException("unknown command '" + tree.name() + "'");
+            default -> throw new IllegalArgumentException("unknown command '" + tree.name() + "'");
         };
     }
 }

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State machine of one cluster node: joins and leaves, executes operation requests, reports
- * their results and, on the leader, runs {@link LeaderRole}. Maps inputs to effects and contains no
+ * State machine of one cluster node: joins and leaves, executes operation requests, reports their
+ * results and, on the leader, runs {@link LeaderRole}. Maps inputs to effects and contains no
  * socket, thread or clock.
  *
  * <pre>
@@ -38,7 +38,10 @@ public final class Controller {
     /** Interval for resending messages that a link failure may have lost. */
     private static final long RESEND_INTERVAL_NS = 250_000_000;
 
-    /** Number of request ids kept to detect duplicates. A request is resent within seconds, during which far fewer are dispatched. */
+    /**
+     * Number of request ids kept to detect duplicates. A request is resent within seconds, during
+     * which far fewer are dispatched.
+     */
     private static final int MAX_STARTED_IDS = 10_000;
 
     private enum Phase {
@@ -57,7 +60,9 @@ public final class Controller {
     private final Outbox outbox = new Outbox();
     private final Map<String, Peer> peers = new HashMap<>();
 
-    /** The most recent requests started in this session, so that a duplicate is not executed again. */
+    /**
+     * The most recent requests started in this session, so that a duplicate is not executed again.
+     */
     private final SequencedSet<OperationRequest.Id> startedIds = new LinkedHashSet<>();
 
     private final List<PendingRequest> awaitingLease = new ArrayList<>();
@@ -82,7 +87,11 @@ public final class Controller {
     /** The state of the link to another node. */
     record Peer(boolean up, Input.@Nullable Loss cause, long sinceNs) {}
 
-    /** Creates a controller. @param incarnation identifies this process; new at each start @param attributes the transient attributes that the node sets when it joins @param startNs the monotonic time at which the process started */
+    /**
+     * Creates a controller. @param incarnation identifies this process; new at each start @param
+     * attributes the transient attributes that the node sets when it joins @param startNs the
+     * monotonic time at which the process started
+     */
     public Controller(
             String self, String incarnation, Map<String, String> attributes, long startNs) {
         this.self = self;
@@ -100,7 +109,8 @@ public final class Controller {
             case Input.Applied applied -> applied(applied, now);
             case Input.Restored restored -> restored(restored.state(), now);
             case Input.Leads onElected -> onElected(onElected.term(), now);
-            case Input.Follows onFollower -> onFollower(onFollower.leader(), onFollower.term(), now);
+            case Input.Follows onFollower ->
+                    onFollower(onFollower.leader(), onFollower.term(), now);
             case Input.NotCommitted failed -> notCommitted(failed, now);
             case Input.PeerUp up -> {
                 peers.put(up.node(), new Peer(true, null, now.monotonicNs()));
@@ -154,7 +164,9 @@ public final class Controller {
         return leaderRole.electedTerm();
     }
 
-    /** Returns why this node does not participate yet, or the empty string if it does. Thread-safe. */
+    /**
+     * Returns why this node does not participate yet, or the empty string if it does. Thread-safe.
+     */
     public String waitReason() {
         return waitReason;
     }
@@ -164,7 +176,9 @@ public final class Controller {
         return generations.isInSameGeneration(node);
     }
 
-    /** Returns whether this node is the leader and its {@link Command.BecomeLeader} is committed. */
+    /**
+     * Returns whether this node is the leader and its {@link Command.BecomeLeader} is committed.
+     */
     public boolean isEstablishedLeader() {
         return leaderRole.isEstablished();
     }
@@ -181,7 +195,10 @@ public final class Controller {
         leaderRole.applied(applied.command(), applied.reply(), applied.state(), now, effects);
     }
 
-    /** Uses the submitter's wall clock for the event time, because a starting node replays old commands. */
+    /**
+     * Uses the submitter's wall clock for the event time, because a starting node replays old
+     * commands.
+     */
     private static Now submissionTime(Input.Applied applied, Now now) {
         return applied.submittedMs() > 0
                 ? new Now(now.monotonicNs(), applied.submittedMs(), now.zone())
@@ -259,7 +276,10 @@ public final class Controller {
         return session == null ? 0 : session.lastResult();
     }
 
-    /** Enters the IN phase if the state contains a session for this process. Idempotent, because a command can be committed twice. A stop in progress completes first. */
+    /**
+     * Enters the IN phase if the state contains a session for this process. Idempotent, because a
+     * command can be committed twice. A stop in progress completes first.
+     */
     private void enter(ClusterState after) {
         if (phase != Phase.OUT || !hasSession(after)) {
             return;
@@ -352,7 +372,8 @@ public final class Controller {
         String to = of.leader();
         boolean votes = of.membership().find(self).filter(Member::votes).isPresent();
         if (votes && session != null && session.up() && session.withRevoked() && !to.isEmpty()) {
-            effects.add(new Effect.ReportRevocation(to, node, session.number(), session.revocations()));
+            effects.add(
+                    new Effect.ReportRevocation(to, node, session.number(), session.revocations()));
         }
     }
 

@@ -13,7 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Binary codec for element trees, used for the replicated log and its snapshots. <p>An element is encoded as its name, attributes, line and children. Numbers have a variable length, and a repeated string is replaced by its index. Pure. */
+/**
+ * Binary codec for element trees, used for the replicated log and its snapshots.
+ *
+ * <p>An element is encoded as its name, attributes, line and children. Numbers have a variable
+ * length, and a repeated string is replaced by its index. Pure.
+ */
 public final class ElementCodec {
     private static final byte FORMAT = 1;
     private static final int MAX_DEPTH = 200;
@@ -131,7 +136,10 @@ public final class ElementCodec {
             return text;
         }
 
-        /** Reads a count. Each item takes at least one byte, so a valid count cannot exceed the input size. */
+        /**
+         * Reads a count. Each item takes at least one byte, so a valid count cannot exceed the
+         * input size.
+         */
         private int count() throws IOException {
             int count = number();
             if (count < 0 || count > size) {

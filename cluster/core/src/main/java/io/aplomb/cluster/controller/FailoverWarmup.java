@@ -8,7 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 
-/** Warms up the failover path at startup by simulating leader loss in an in-memory three-node cluster. This keeps class loading and JIT compilation (tens of milliseconds) out of the first real failover. Has no side effects. */
+/**
+ * Warms up the failover path at startup by simulating leader loss in an in-memory three-node
+ * cluster. This keeps class loading and JIT compilation (tens of milliseconds) out of the first
+ * real failover. Has no side effects.
+ */
 public final class FailoverWarmup {
     private static final long STEP_MS = 10;
     private static final long START_MS = 60_000;
@@ -125,7 +129,9 @@ public final class FailoverWarmup {
                 inputs.add(new Input.Finished(result(execute.request())));
             }
             case Effect.ReportRevocation report -> {
-                NodeMessage ack = new NodeMessage.RevocationAck(report.node(), report.session(), report.revocation(), 0);
+                NodeMessage ack =
+                        new NodeMessage.RevocationAck(
+                                report.node(), report.session(), report.revocation(), 0);
                 inputs.add(new Input.Received(HERE, ack));
                 inputs.add(new Input.Received(OTHER, ack));
             }

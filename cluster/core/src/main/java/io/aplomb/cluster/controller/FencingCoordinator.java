@@ -10,7 +10,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Leader-side fencing: uses fence devices if any are configured, and lease expiry otherwise. A node whose lease has expired stops its own resources and therefore counts as fenced; docs/internals/safety.md states the assumptions. Not thread-safe. <p>With {@code stonith-watchdog-timeout}, lease expiry alone is not sufficient. The node's lease watchdog has the stop margin to stop the resources; if it fails or is not running, the watchdog device resets the machine after its timeout. After both periods, counted from when the leader knows that the lease has expired, the lost node runs nothing, whatever its state. This does not hold for a node that fed no watchdog device when it was last seen. Fence devices are tried first, and the watchdog is the fallback (Pacemaker Explained, "Cluster Options": {@code stonith-watchdog-timeout}). */
+/**
+ * Leader-side fencing: uses fence devices if any are configured, and lease expiry otherwise. A node
+ * whose lease has expired stops its own resources and therefore counts as fenced;
+ * docs/internals/safety.md states the assumptions. Not thread-safe.
+ *
+ * <p>With {@code stonith-watchdog-timeout}, lease expiry alone is not sufficient. The node's lease
+ * watchdog has the stop margin to stop the resources; if it fails or is not running, the watchdog
+ * device resets the machine after its timeout. After both periods, counted from when the leader
+ * knows that the lease has expired, the lost node runs nothing, whatever its state. This does not
+ * hold for a node that fed no watchdog device when it was last seen. Fence devices are tried first,
+ * and the watchdog is the fallback (Pacemaker Explained, "Cluster Options": {@code
+ * stonith-watchdog-timeout}).
+ */
 final class FencingCoordinator {
     private static final long MILLISECOND_NS = 1_000_000;
     private static final long TIMEOUT_MS = 60_000;
@@ -18,7 +30,7 @@ final class FencingCoordinator {
 
     private static final String NO_WATCHDOG =
             "it was not feeding a watchdog when last seen, which"
- + " stonith-watchdog-timeout requires";
+                    + " stonith-watchdog-timeout requires";
 
     private final String self;
 
@@ -51,7 +63,9 @@ final class FencingCoordinator {
         return fencingByLease.containsKey(node);
     }
 
-    /** Returns false during the backoff after a fencing failure, when the scheduler must not run. */
+    /**
+     * Returns false during the backoff after a fencing failure, when the scheduler must not run.
+     */
     boolean maySchedule(Now now) {
         return now.monotonicNs() >= backoffUntilNs;
     }
@@ -59,7 +73,8 @@ final class FencingCoordinator {
     /** Starts the fencing that a transition step requests. */
     void fence(Step step, String node, ClusterState state, Now now, List<Effect> effects) {
         String action = step.parameters().getOrDefault("CRM_meta_stonith_action", "reboot");
-        boolean devicesFailed = failures.containsKey(node) && Watchdogs.resetTimeoutMs(state).isPresent();
+        boolean devicesFailed =
+                failures.containsKey(node) && Watchdogs.resetTimeoutMs(state).isPresent();
         if ((hasDevices(state) && !devicesFailed) || action.equals("on")) {
             String delay = step.parameters().getOrDefault("CRM_meta_priority_fencing_delay", "0");
             effects.add(
@@ -70,7 +85,10 @@ final class FencingCoordinator {
         }
     }
 
-    /** Records as fenced each node whose lease has expired and, if required, whose watchdog timeout has elapsed. */
+    /**
+     * Records as fenced each node whose lease has expired and, if required, whose watchdog timeout
+     * has elapsed.
+     */
     void work(ClusterState state, Now now, List<Effect> effects) {
         Optional<Long> watchdogTimeoutMs = Watchdogs.resetTimeoutMs(state);
         fencingByLease.forEach(
@@ -79,9 +97,11 @@ final class FencingCoordinator {
                         return;
                     }
                     long expiredNs = leaseExpiredNs.computeIfAbsent(node, _ -> now.monotonicNs());
-                    boolean reliesOnWatchdog = watchdogTimeoutMs.isPresent() && state.session(node) != null;
+                    boolean reliesOnWatchdog =
+                            watchdogTimeoutMs.isPresent() && state.session(node) != null;
                     boolean fed = Watchdogs.isFed(state, node);
-                    long waitNs = reliesOnWatchdog && fed ? watchdogTimeoutMs.get() * MILLISECOND_NS : 0;
+                    long waitNs =
+                            reliesOnWatchdog && fed ? watchdogTimeoutMs.get() * MILLISECOND_NS : 0;
                     if (now.monotonicNs() - expiredNs >= waitNs) {
                         boolean _ = recording.add(node);
                         String detail = reliesOnWatchdog && !fed ? NO_WATCHDOG : "";
@@ -111,7 +131,10 @@ final class FencingCoordinator {
                         new Command.RecordFencing(fencing, Command.RecordFencing.ANY_SESSION)));
     }
 
-    /** Handles a node that rejoined, and returns whether its watchdog timeout was being awaited. The wait is cancelled, because probes now find what runs on the node. */
+    /**
+     * Handles a node that rejoined, and returns whether its watchdog timeout was being awaited. The
+     * wait is cancelled, because probes now find what runs on the node.
+     */
     boolean nodeRejoined(String node) {
         boolean waiting = leaseExpiredNs.containsKey(node) && !recording.contains(node);
         if (waiting) {
@@ -135,7 +158,8 @@ final class FencingCoordinator {
             failures.remove(record.target());
         } else {
             int count = failures.merge(record.target(), 1, Integer::sum);
-            long backoffNs = Math.min(MAX_BACKOFF_NS, (1L << Math.min(count, 10)) * 500 * MILLISECOND_NS);
+            long backoffNs =
+                    Math.min(MAX_BACKOFF_NS, (1L << Math.min(count, 10)) * 500 * MILLISECOND_NS);
             backoffUntilNs = now.monotonicNs() + backoffNs;
         }
     }

@@ -8,11 +8,27 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks cluster generations. A cluster that has lost its majority can continue with a single node ({@link QuorumLossHandler}, or by an operator's decision). This starts a new generation, in which the other nodes have no vote until they rejoin. Two nodes can each do so while the other is off, so: <ul> <li>nodes exchange their generation when they connect, and the one with the older generation wipes its data and rejoins; <li>a node that continued alone and then restarts runs nothing until it has contacted the others or knows that they are off, because they may have continued since. </ul> <p>Not thread-safe. */
+/**
+ * Tracks cluster generations. A cluster that has lost its majority can continue with a single node
+ * ({@link QuorumLossHandler}, or by an operator's decision). This starts a new generation, in which
+ * the other nodes have no vote until they rejoin. Two nodes can each do so while the other is off,
+ * so:
+ *
+ * <ul>
+ *   <li>nodes exchange their generation when they connect, and the one with the older generation
+ *       wipes its data and rejoins;
+ *   <li>a node that continued alone and then restarts runs nothing until it has contacted the
+ *       others or knows that they are off, because they may have continued since.
+ * </ul>
+ *
+ * <p>Not thread-safe.
+ */
 final class Generations {
     private static final long MILLISECOND_NS = 1_000_000;
 
-    /** Time allowed for machines that were powered on together to appear (Pacemaker's dc-deadtime). */
+    /**
+     * Time allowed for machines that were powered on together to appear (Pacemaker's dc-deadtime).
+     */
     private static final long STARTUP_TIMEOUT_NS = 20_000 * MILLISECOND_NS;
 
     private final String self;
@@ -88,14 +104,16 @@ final class Generations {
     boolean isAcknowledgedBy(String node, ClusterState state) {
         NodeMessage.Generation theirs = lastMessages.get(node);
         return theirs != null
-                && theirs.acknowledged() == NodeMessage.Generation.packedState(latest, isAlone(state));
+                && theirs.acknowledged()
+                        == NodeMessage.Generation.packedState(latest, isAlone(state));
     }
 
     /** Returns the generation message to send to a node. */
     NodeMessage.Generation message(String to, ClusterState state) {
         NodeMessage.Generation theirs = lastMessages.get(to);
         long acknowledged = theirs == null ? 0 : theirs.packedState();
-        return new NodeMessage.Generation(latest, isAlone(state), acknowledged, !isAcknowledgedBy(to, state));
+        return new NodeMessage.Generation(
+                latest, isAlone(state), acknowledged, !isAcknowledgedBy(to, state));
     }
 
     void received(
@@ -113,7 +131,10 @@ final class Generations {
         }
     }
 
-    /** While this node {@link #mustWait}, reports the reason and, if a device is available, fences the missing nodes. */
+    /**
+     * While this node {@link #mustWait}, reports the reason and, if a device is available, fences
+     * the missing nodes.
+     */
     void work(
             ClusterState state, Map<String, Controller.Peer> peers, Now now, List<Effect> effects) {
         if (!explained) {
@@ -144,8 +165,8 @@ final class Generations {
     String reason(ClusterState state) {
         List<String> awaited = awaited(state);
         return ("the cluster previously continued with this node alone, and %s may"
- + " have continued on its own since: nothing is started here until it"
- + " is online; if you know that it is off: %s")
+                        + " have continued on its own since: nothing is started here until it"
+                        + " is online; if you know that it is off: %s")
                 .formatted(
                         String.join(", ", awaited),
                         awaited.stream()

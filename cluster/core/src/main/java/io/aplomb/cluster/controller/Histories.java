@@ -9,19 +9,26 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Functions that update the operation history in a node's status. Pure. <p>Source: Pacemaker Explained, "Operation history"; entries written by Pacemaker 2.1.5. */
+/**
+ * Functions that update the operation history in a node's status. Pure.
+ *
+ * <p>Source: Pacemaker Explained, "Operation history"; entries written by Pacemaker 2.1.5.
+ */
 final class Histories {
     private static final String CANCEL = "cancel";
 
     /** Operations that are recorded only when they fail. */
-    private static final Set<String> RECORDED_ON_FAILURE_ONLY = Set.of("notify", "delete", "meta-data");
+    private static final Set<String> RECORDED_ON_FAILURE_ONLY =
+            Set.of("notify", "delete", "meta-data");
 
     /** Operations whose failure bans the resource from the node. */
     private static final Set<String> FATAL = Set.of("start", "stop");
 
     private Histories() {}
 
-    /** Returns the node state with a result recorded and, on failure, the fail count incremented. */
+    /**
+     * Returns the node state with a result recorded and, on failure, the fail count incremented.
+     */
     static Element withResult(Element state, OperationResult result, boolean startIsFatal) {
         OperationRequest request = result.request();
         if (request.operation().equals(CANCEL)) {
@@ -128,10 +135,12 @@ final class Histories {
     /** Returns the transition key of a request, in Pacemaker's format. */
     static String transitionKey(OperationRequest request) {
         return "%d:%d:%d:00000000-0000-0000-0000-%012d"
-                .formatted(request.step(), request.transition(), request.expectedRc(), request.term());
+                .formatted(
+                        request.step(), request.transition(), request.expectedRc(), request.term());
     }
 
-    private static Element withFailCount(Element state, OperationResult result, boolean startIsFatal) {
+    private static Element withFailCount(
+            Element state, OperationResult result, boolean startIsFatal) {
         OperationRequest request = result.request();
         String operation = request.operation();
         if (!isFailureThatCounts(request)) {

@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 /** An input to a node's controller. */
 public sealed interface Input {
 
-    /** A committed command was applied locally. These inputs arrive in log order. @param submittedMs when it was submitted, in milliseconds since the epoch; 0 if unknown */
+    /**
+     * A committed command was applied locally. These inputs arrive in log order. @param submittedMs
+     * when it was submitted, in milliseconds since the epoch; 0 if unknown
+     */
     record Applied(Command command, Reply reply, ClusterState state, long submittedMs)
             implements Input {}
 

@@ -12,7 +12,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Leader-only logic: declares nodes lost, runs the scheduler and dispatches the resulting operations. Apart from in-flight commands, all its state is replicated, so a new leader can resume at any point. Not thread-safe. */
+/**
+ * Leader-only logic: declares nodes lost, runs the scheduler and dispatches the resulting
+ * operations. Apart from in-flight commands, all its state is replicated, so a new leader can
+ * resume at any point. Not thread-safe.
+ */
 final class LeaderRole {
     private static final long MILLISECOND_NS = 1_000_000;
 
@@ -28,7 +32,10 @@ final class LeaderRole {
     /** Interval for re-evaluating time-based conditions. */
     private static final long RECHECK_NS = 15_000 * MILLISECOND_NS;
 
-    /** After this many consecutive transitions that do not reach a stable state, the scheduler runs at most once a second. */
+    /**
+     * After this many consecutive transitions that do not reach a stable state, the scheduler runs
+     * at most once a second.
+     */
     private static final int THROTTLE_AFTER_DECISIONS = 30;
 
     private static final long THROTTLE_INTERVAL_NS = 1_000 * MILLISECOND_NS;
@@ -47,7 +54,10 @@ final class LeaderRole {
     /** The in-flight commands and their submission times. */
     private final Map<Command, Long> inFlight = new HashMap<>();
 
-    /** When this leader started waiting for each request's result. The request's own timestamp may come from another node's wall clock. */
+    /**
+     * When this leader started waiting for each request's result. The request's own timestamp may
+     * come from another node's wall clock.
+     */
     private final Map<OperationRequest.Id, Long> awaitedNs = new HashMap<>();
 
     /** Nodes that an operator confirmed as down, which are not waited for. */
@@ -339,7 +349,8 @@ final class LeaderRole {
             boolean lost = fencingByLease || (!node.equals(self) && isLost(peer, now));
             if (lost != session.withRevoked()) {
                 submit(new Command.RevokeSession(node, session.number(), lost), now, effects);
-            } else if (lost && hasExpired(revocations.expiryNs(node, session, voters), state, now)) {
+            } else if (lost
+                    && hasExpired(revocations.expiryNs(node, session, voters), state, now)) {
                 String cause = fencingByLease ? "it is scheduled for fencing" : lossCause(peer);
                 submit(
                         new Command.NodeDown(node, session.number(), false, cause, now.wallMs()),
@@ -350,7 +361,9 @@ final class LeaderRole {
     }
 
     private boolean isLost(Controller.@Nullable Peer peer, Now now) {
-        return peer == null ? now.monotonicNs() - establishedNs > FIRST_CONTACT_TIMEOUT_NS : !peer.up();
+        return peer == null
+                ? now.monotonicNs() - establishedNs > FIRST_CONTACT_TIMEOUT_NS
+                : !peer.up();
     }
 
     private static boolean hasExpired(long leaseNs, ClusterState state, Now now) {
@@ -378,7 +391,10 @@ final class LeaderRole {
             long sinceNs = awaitedNs.computeIfAbsent(request.id(), _ -> now.monotonicNs());
             long waitMs = request.timeoutMs() + request.startDelayMs() + RESULT_GRACE_MS;
             if (now.monotonicNs() - sinceNs > waitMs * MILLISECOND_NS) {
-                submit(new Command.ExpireOperation(each.node(), request, now.wallMs()), now, effects);
+                submit(
+                        new Command.ExpireOperation(each.node(), request, now.wallMs()),
+                        now,
+                        effects);
             }
         }
         awaitedNs.keySet().retainAll(pending);
@@ -415,7 +431,8 @@ final class LeaderRole {
         if (!state.pending().isEmpty() || !fencing.maySchedule(now)) {
             return false;
         }
-        if (decisions > THROTTLE_AFTER_DECISIONS && now.monotonicNs() - decidedNs < THROTTLE_INTERVAL_NS) {
+        if (decisions > THROTTLE_AFTER_DECISIONS
+                && now.monotonicNs() - decidedNs < THROTTLE_INTERVAL_NS) {
             return false;
         }
         return now.monotonicNs() - startNs > startupGraceNs(state)
@@ -431,7 +448,9 @@ final class LeaderRole {
         return !state.isUp(node) && !confirmedOff.contains(node) && (peer == null || peer.up());
     }
 
-    /** Returns how long to wait for nodes that start at the same time as this one, in nanoseconds. */
+    /**
+     * Returns how long to wait for nodes that start at the same time as this one, in nanoseconds.
+     */
     private static long startupGraceNs(ClusterState state) {
         String wanted = state.property("dc-deadtime");
         if (wanted != null) {
@@ -479,7 +498,8 @@ final class LeaderRole {
                 continue;
             }
             switch (step.kind()) {
-                case PSEUDO -> throw new IllegalStateException("a pseudo-action cannot be dispatched");
+                case PSEUDO ->
+                        throw new IllegalStateException("a pseudo-action cannot be dispatched");
                 case OPERATION -> {
                     NodeSession session = state.session(node);
                     if (session == null || !session.up()) {
@@ -561,7 +581,10 @@ final class LeaderRole {
         return wanted > 0 ? (int) Math.min(wanted, MAX_BATCH) : MAX_BATCH;
     }
 
-    /** Handles commands that have been in flight too long. Those that a step waits for are resubmitted; the others are dropped, and are submitted again if still needed. */
+    /**
+     * Handles commands that have been in flight too long. Those that a step waits for are
+     * resubmitted; the others are dropped, and are submitted again if still needed.
+     */
     private void resubmitStale(Now now, List<Effect> effects) {
         var all = inFlight.entrySet().iterator();
         while (all.hasNext()) {

@@ -4,7 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Tracks the voters' acknowledgements of revoked sessions, from which the leader derives when a lease has certainly expired. See {@link Leases}. Not thread-safe. */
+/**
+ * Tracks the voters' acknowledgements of revoked sessions, from which the leader derives when a
+ * lease has certainly expired. See {@link Leases}. Not thread-safe.
+ */
 final class LeaseRevocations {
     private static final long MILLISECOND_NS = 1_000_000;
 
@@ -18,16 +21,21 @@ final class LeaseRevocations {
     private final Map<Revocation, Map<String, Long>> expiryByVoter = new HashMap<>();
 
     void record(String voter, NodeMessage.RevocationAck ack, long nowNs) {
-        expiryByVoter.computeIfAbsent(
+        expiryByVoter
+                .computeIfAbsent(
                         new Revocation(ack.node(), ack.session(), ack.revocation()),
                         _ -> new HashMap<>())
                 .merge(voter, nowNs + ack.remainingMs() * MILLISECOND_NS, Math::max);
     }
 
-    /** Returns when the session's lease expires, or {@link #NEVER_NS} until a majority has acknowledged the revocation. */
+    /**
+     * Returns when the session's lease expires, or {@link #NEVER_NS} until a majority has
+     * acknowledged the revocation.
+     */
     long expiryNs(String node, NodeSession session, Set<String> voters) {
         Map<String, Long> all =
-                expiryByVoter.getOrDefault(new Revocation(node, session.number(), session.revocations()), Map.of());
+                expiryByVoter.getOrDefault(
+                        new Revocation(node, session.number(), session.revocations()), Map.of());
         int count = 0;
         long last = Long.MIN_VALUE;
         for (Map.Entry<String, Long> each : all.entrySet()) {

@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The members of a cluster. Immutable. @param cluster the cluster name @param id the cluster id, generated at setup @param generation starts at 1, and increases each time the voter group is recreated after permanently losing its majority */
+/**
+ * The members of a cluster. Immutable. @param cluster the cluster name @param id the cluster id,
+ * generated at setup @param generation starts at 1, and increases each time the voter group is
+ * recreated after permanently losing its majority
+ */
 public record Membership(String cluster, String id, long generation, List<Member> members) {
     /** The same limit as Corosync's. */
     private static final int MAX_NETWORKS = 8;
@@ -26,7 +30,10 @@ public record Membership(String cluster, String id, long generation, List<Member
         return (int) members.stream().filter(Member::votes).count();
     }
 
-    /** Returns why this membership is invalid, or empty if it is valid. Addresses must be numeric, because a host name can resolve differently on another node or at another time. */
+    /**
+     * Returns why this membership is invalid, or empty if it is valid. Addresses must be numeric,
+     * because a host name can resolve differently on another node or at another time.
+     */
     public Optional<String> validationError() {
         Set<String> names = new HashSet<>();
         for (Member member : members) {
@@ -44,7 +51,8 @@ public record Membership(String cluster, String id, long generation, List<Member
             }
             for (String address : addresses) {
                 if (IpAddress.parse(address.replaceFirst("%.*", "")) == null) {
-                    return Optional.of("%s: '%s' is not an IP address".formatted(member.name(), address));
+                    return Optional.of(
+                            "%s: '%s' is not an IP address".formatted(member.name(), address));
                 }
             }
         }

@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** A message between nodes, separate from heartbeats and the log. It can be lost when a link fails. */
+/**
+ * A message between nodes, separate from heartbeats and the log. It can be lost when a link fails.
+ */
 public sealed interface NodeMessage {
 
     /** Encoded size of a {@link Generation}: type, number, acknowledged state and flags. */
@@ -15,11 +17,22 @@ public sealed interface NodeMessage {
 
     int NEEDS_ACK = 2;
 
-    /** A voter's acknowledgement to the leader that it no longer grants leases to a session. @param revocation which revocation of the session is acknowledged @param remainingMs how long its last grant remains valid; a negative value is the time since it expired */
-    record RevocationAck(String node, long session, int revocation, long remainingMs) implements NodeMessage {}
+    /**
+     * A voter's acknowledgement to the leader that it no longer grants leases to a session. @param
+     * revocation which revocation of the session is acknowledged @param remainingMs how long its
+     * last grant remains valid; a negative value is the time since it expired
+     */
+    record RevocationAck(String node, long session, int revocation, long remainingMs)
+            implements NodeMessage {}
 
-    /** The sender's generation, sent to each connected node. @param number the generation ({@link Membership#generation}) @param alone whether the sender is its only voter @param acknowledged the last {@link #packedState} received from the receiver; 0 for none @param needsAck whether the receiver has yet to acknowledge this message */
-    record Generation(long number, boolean alone, long acknowledged, boolean needsAck) implements NodeMessage {
+    /**
+     * The sender's generation, sent to each connected node. @param number the generation ({@link
+     * Membership#generation}) @param alone whether the sender is its only voter @param acknowledged
+     * the last {@link #packedState} received from the receiver; 0 for none @param needsAck whether
+     * the receiver has yet to acknowledge this message
+     */
+    record Generation(long number, boolean alone, long acknowledged, boolean needsAck)
+            implements NodeMessage {
 
         /** Returns {@code number} and {@code alone} packed into one value. */
         long packedState() {
@@ -61,7 +74,8 @@ public sealed interface NodeMessage {
             long number = in.getLong();
             long acknowledged = in.getLong();
             byte flags = in.get();
-            return new Generation(number, (flags & ALONE) != 0, acknowledged, (flags & NEEDS_ACK) != 0);
+            return new Generation(
+                    number, (flags & ALONE) != 0, acknowledged, (flags & NEEDS_ACK) != 0);
         }
         if (bytes.length < 22 || bytes[0] != 1) {
             return null;

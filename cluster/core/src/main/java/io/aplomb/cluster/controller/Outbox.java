@@ -6,7 +6,10 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Queue of this node's operation results that are not yet committed. At most one command, with the oldest results, is in flight. Not thread-safe. */
+/**
+ * Queue of this node's operation results that are not yet committed. At most one command, with the
+ * oldest results, is in flight. Not thread-safe.
+ */
 final class Outbox {
     /** Keeps commands small. */
     private static final int MAX_IN_COMMAND = 50;

@@ -6,7 +6,13 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.schedule.NodeStates;
 import java.util.Set;
 
-/** Adds the pending operations to the CIB, as Pacemaker does unless {@code record-pending} is false. The entries are for display only; decisions use the pending requests in the cluster state. <p>Source: Pacemaker Explained, "Resource operations", record-pending; entries written by Pacemaker 2.1.5. */
+/**
+ * Adds the pending operations to the CIB, as Pacemaker does unless {@code record-pending} is false.
+ * The entries are for display only; decisions use the pending requests in the cluster state.
+ *
+ * <p>Source: Pacemaker Explained, "Resource operations", record-pending; entries written by
+ * Pacemaker 2.1.5.
+ */
 public final class PendingOperations {
     /** Pacemaker's value for an exit code that is not yet known. */
     private static final String NO_RESULT = "193";

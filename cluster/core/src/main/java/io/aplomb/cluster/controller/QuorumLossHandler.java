@@ -6,7 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Handles loss of quorum on this node: selects the policy for its resources, and decides whether the survivor of a two-node cluster may continue alone. Not thread-safe. <p>With two voters, neither has a majority alone, and neither can distinguish a dead peer from a network partition. The survivor continues alone if the peer's machine reports that the process died, if the peer shut down cleanly or was fenced, or if {@code no-quorum-policy=ignore} accepts the risk of running resources twice. Otherwise local resources keep running and nothing is taken over. */
+/**
+ * Handles loss of quorum on this node: selects the policy for its resources, and decides whether
+ * the survivor of a two-node cluster may continue alone. Not thread-safe.
+ *
+ * <p>With two voters, neither has a majority alone, and neither can distinguish a dead peer from a
+ * network partition. The survivor continues alone if the peer's machine reports that the process
+ * died, if the peer shut down cleanly or was fenced, or if {@code no-quorum-policy=ignore} accepts
+ * the risk of running resources twice. Otherwise local resources keep running and nothing is taken
+ * over.
+ */
 final class QuorumLossHandler {
     private static final long MILLISECOND_NS = 1_000_000;
 
@@ -62,8 +71,12 @@ final class QuorumLossHandler {
             return isTwoNodeVoter(state) ? LeaseExpiryPolicy.FREEZE : LeaseExpiryPolicy.STOP;
         }
         return switch (policy) {
-            case "freeze" -> devices || isTwoNodeVoter(state) ? LeaseExpiryPolicy.FREEZE : LeaseExpiryPolicy.STOP;
-            case "suicide" -> fencingEnabled(state) ? LeaseExpiryPolicy.SUICIDE : LeaseExpiryPolicy.STOP;
+            case "freeze" ->
+                    devices || isTwoNodeVoter(state)
+                            ? LeaseExpiryPolicy.FREEZE
+                            : LeaseExpiryPolicy.STOP;
+            case "suicide" ->
+                    fencingEnabled(state) ? LeaseExpiryPolicy.SUICIDE : LeaseExpiryPolicy.STOP;
             case "demote" -> LeaseExpiryPolicy.DEMOTE;
             default -> LeaseExpiryPolicy.STOP;
         };
@@ -148,10 +161,10 @@ final class QuorumLossHandler {
             warned = true;
             report(
                     ("%s is not responding, and a two-node cluster cannot determine"
- + " whether the peer is down: local resources keep running, nothing is"
- + " taken over. To avoid this, add a third small machine: aplomb quorum"
- + " witness add HOST; or a fence device: aplomb stonith create ...; if"
- + " you know that %s is down: aplomb stonith confirm %s")
+                                    + " whether the peer is down: local resources keep running, nothing is"
+                                    + " taken over. To avoid this, add a third small machine: aplomb quorum"
+                                    + " witness add HOST; or a fence device: aplomb stonith create ...; if"
+                                    + " you know that %s is down: aplomb stonith confirm %s")
                             .formatted(name, name, name),
                     now,
                     effects);
@@ -183,7 +196,7 @@ final class QuorumLossHandler {
                                                 ? other + " has left"
                                                 : other
                                                         + " is not responding and no-quorum-policy=ignore is set: if it is"
- + " still alive, resources run twice";
+                                                        + " still alive, resources run twice";
         report("continuing alone: " + reason, now, effects);
         effects.add(new Effect.ContinueAlone(reason));
         return true;

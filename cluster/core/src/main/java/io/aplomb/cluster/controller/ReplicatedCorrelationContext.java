@@ -136,7 +136,10 @@ final class ReplicatedCorrelationContext implements CorrelationContext {
         return "INFINITY".equals(element.attribute("score", absent));
     }
 
-    /** Adds the dependencies of a colocation with resource sets, as the scheduler reads them: each member of a set depends on the previous member, and each set depends on the next set. */
+    /**
+     * Adds the dependencies of a colocation with resource sets, as the scheduler reads them: each
+     * member of a set depends on the previous member, and each set depends on the next set.
+     */
     private static void colocated(
             Element constraint,
             Map<String, Set<String>> found,
@@ -165,7 +168,10 @@ final class ReplicatedCorrelationContext implements CorrelationContext {
         return "Optional".equals(order.attribute("kind")) || "0".equals(order.attribute("score"));
     }
 
-    /** Returns the stages of an ordering constraint. Each member of a sequential set is a stage; any other set is a single stage. */
+    /**
+     * Returns the stages of an ordering constraint. Each member of a sequential set is a stage; any
+     * other set is a single stage.
+     */
     private static List<List<String>> steps(Element order) {
         List<List<String>> steps = new ArrayList<>();
         for (Element set : order.children("resource_set")) {

@@ -26,14 +26,16 @@ final class Results {
             number++;
         }
         long last = Math.max(session.lastResult(), number - 1);
-        return StateMachine.accepted(changed.withSession(record.node(), session.withLastResult(last)));
+        return StateMachine.accepted(
+                changed.withSession(record.node(), session.withLastResult(last)));
     }
 
     /** Records a request without a result as timed out. */
     static StateMachine.Applied expire(ClusterState state, Command.ExpireOperation expire) {
         boolean waiting =
                 state.pending().stream()
-                        .anyMatch(request -> request.isCompletedBy(expire.node(), expire.request()));
+                        .anyMatch(
+                                request -> request.isCompletedBy(expire.node(), expire.request()));
         if (!waiting) {
             return StateMachine.refused(state, "the operation already has a result");
         }

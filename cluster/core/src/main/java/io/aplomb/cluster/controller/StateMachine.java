@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The replicated state machine: applies committed commands deterministically, without reading a clock. Pure. */
+/**
+ * The replicated state machine: applies committed commands deterministically, without reading a
+ * clock. Pure.
+ */
 public final class StateMachine {
     private StateMachine() {}
 
@@ -21,7 +24,10 @@ public final class StateMachine {
         return apply(state, command, 0);
     }
 
-    /** Applies a command. @param submittedMs the submission time, in milliseconds since the epoch; 0 if unknown */
+    /**
+     * Applies a command. @param submittedMs the submission time, in milliseconds since the epoch; 0
+     * if unknown
+     */
     public static Applied apply(ClusterState known, Command command, long submittedMs) {
         ClusterState state = initialized(known, command);
         Applied applied = applied(state, command);
@@ -36,14 +42,21 @@ public final class StateMachine {
                 };
         return applied.reply() instanceof Reply.Refused
                 ? new Applied(changed, applied.reply())
-                : new Applied(AlertRecorder.record(state, command, changed, submittedMs), applied.reply());
+                : new Applied(
+                        AlertRecorder.record(state, command, changed, submittedMs),
+                        applied.reply());
     }
 
-    /** Initializes the state from the first leader's member list, so that it is the same on every node whatever membership the node started with. */
+    /**
+     * Initializes the state from the first leader's member list, so that it is the same on every
+     * node whatever membership the node started with.
+     */
     private static ClusterState initialized(ClusterState known, Command command) {
         Membership initialMembers =
                 command instanceof Command.BecomeLeader become ? become.initialMembers() : null;
-        return known.term() == 0 && initialMembers != null ? ClusterState.initial(initialMembers) : known;
+        return known.term() == 0 && initialMembers != null
+                ? ClusterState.initial(initialMembers)
+                : known;
     }
 
     private static Applied applied(ClusterState state, Command command) {
@@ -81,7 +94,9 @@ public final class StateMachine {
                     accepted(
                             state.withNode(
                                     forget.node(),
-                                    node -> Histories.withoutResources(node, forget.resource()::equals)));
+                                    node ->
+                                            Histories.withoutResources(
+                                                    node, forget.resource()::equals)));
             case Command.RecordFencing record -> recordFencing(state, record);
             case Command.SetTicket ticket -> accepted(ticket(state, ticket));
             case Command.PutDocument document -> document(state, document);
@@ -138,8 +153,7 @@ public final class StateMachine {
         Membership known = change.expected();
         if (known != null && !known.equals(state.membership())) {
             return refused(
-                    state,
-                    "the membership was changed concurrently; review it and try again");
+                    state, "the membership was changed concurrently; review it and try again");
         }
         return change.membership()
                 .validationError()
@@ -180,7 +194,8 @@ public final class StateMachine {
         }
         String id = Cibs.nodeId(state.cib(), state.membership(), become.node());
         Element cib = state.cib().with("have-quorum", "1").with("dc-uuid", id);
-        return accepted(state.with(Cibs.withNextUpdate(cib)).withLeader(become.node(), become.term()));
+        return accepted(
+                state.with(Cibs.withNextUpdate(cib)).withLeader(become.node(), become.term()));
     }
 
     private static Applied nodeUp(ClusterState state, Command.NodeUp up) {
@@ -267,7 +282,8 @@ public final class StateMachine {
                 : refused(state, "'" + node + "' is not online");
     }
 
-    private static Applied dispatchOperations(ClusterState state, Command.DispatchOperations dispatch) {
+    private static Applied dispatchOperations(
+            ClusterState state, Command.DispatchOperations dispatch) {
         if (dispatch.term() != state.term()) {
             return refused(state, "term " + dispatch.term() + " has ended");
         }

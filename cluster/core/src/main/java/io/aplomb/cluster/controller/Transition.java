@@ -39,12 +39,17 @@ final class Transition {
         return number;
     }
 
-    /** Aborts the transition after an unexpected event. Only steps of infinite priority still start. */
+    /**
+     * Aborts the transition after an unexpected event. Only steps of infinite priority still start.
+     */
     void abort() {
         aborted = true;
     }
 
-    /** Returns the steps that can start now and marks them as dispatched. Pseudo-actions are completed on the way. @param limit the maximum number of steps to return */
+    /**
+     * Returns the steps that can start now and marks them as dispatched. Pseudo-actions are
+     * completed on the way. @param limit the maximum number of steps to return
+     */
     List<Step> take(int limit) {
         List<Step> taken = new ArrayList<>();
         boolean progress = true;

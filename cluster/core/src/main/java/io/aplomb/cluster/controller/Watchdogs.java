@@ -4,7 +4,10 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.model.SafetySettings;
 import java.util.Optional;
 
-/** The cluster's view of its nodes' watchdog devices. A node attribute records whether each node's lease watchdog feeds one, and {@code have-watchdog} whether all do. Pure. */
+/**
+ * The cluster's view of its nodes' watchdog devices. A node attribute records whether each node's
+ * lease watchdog feeds one, and {@code have-watchdog} whether all do. Pure.
+ */
 public final class Watchdogs {
     /** The transient node attribute that is {@code true} while the node feeds a watchdog device. */
     public static final String ATTRIBUTE = "#watchdog";
@@ -40,9 +43,14 @@ public final class Watchdogs {
                 : state.with(Cibs.withNextEpoch(Cibs.withProperty(state.cib(), PROPERTY, value)));
     }
 
-    /** Returns the time after which a lost node is assumed to have been reset by its watchdog device, in milliseconds; empty if the cluster cannot rely on that. A node that freezes its resources keeps feeding its watchdog, so the freeze policy excludes it. */
+    /**
+     * Returns the time after which a lost node is assumed to have been reset by its watchdog
+     * device, in milliseconds; empty if the cluster cannot rely on that. A node that freezes its
+     * resources keeps feeding its watchdog, so the freeze policy excludes it.
+     */
     static Optional<Long> resetTimeoutMs(ClusterState state) {
-        return "freeze".equals(state.property("no-quorum-policy")) && FencingCoordinator.hasDevices(state)
+        return "freeze".equals(state.property("no-quorum-policy"))
+                        && FencingCoordinator.hasDevices(state)
                 ? Optional.empty()
                 : SafetySettings.of(state.cib()).settings().stonithWatchdogTimeoutMs();
     }

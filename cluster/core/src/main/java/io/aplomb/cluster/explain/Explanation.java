@@ -13,7 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Explains why a resource is placed where it is, or what can and cannot run on a node, from the scheduler's placement traces. Finds changes that would alter the placement by running the scheduler again on each. */
+/**
+ * Explains why a resource is placed where it is, or what can and cannot run on a node, from the
+ * scheduler's placement traces. Finds changes that would alter the placement by running the
+ * scheduler again on each.
+ */
 public final class Explanation {
 
     /** Limit on the changes tried, to keep the output readable. */
@@ -60,7 +64,10 @@ public final class Explanation {
             line("", "The cluster has no quorum.", "Le cluster n'a pas le quorum.");
         }
         if (trace.disabled()) {
-            line("", "It is configured to be stopped (target-role).", "Elle doit être arrêtée (target-role).");
+            line(
+                    "",
+                    "It is configured to be stopped (target-role).",
+                    "Elle doit être arrêtée (target-role).");
         }
         if (!trace.managed()) {
             line(
@@ -72,7 +79,7 @@ public final class Explanation {
             line(
                     "",
                     "It is blocked after a failure: no action is taken until the failure"
- + " is cleaned up.",
+                            + " is cleaned up.",
                     "Elle est bloquée : après un échec, rien n'est fait avant un nettoyage.");
         }
         trace.nodeScores().forEach(nodeScore -> appendNodeScore(trace, nodeScore));
@@ -152,7 +159,8 @@ public final class Explanation {
     }
 
     /** Returns the candidate changes, keyed by command to remove duplicates. */
-    private static Map<String, SuggestedChange> candidateChanges(String name, PlacementTrace trace) {
+    private static Map<String, SuggestedChange> candidateChanges(
+            String name, PlacementTrace trace) {
         List<SuggestedChange> all = new ArrayList<>();
         if (trace.disabled()) {
             all.add(SuggestedChange.started(name));
@@ -181,9 +189,11 @@ public final class Explanation {
 
     private static Optional<SuggestedChange> undo(Contribution each, String node) {
         return switch (each.cause()) {
-            case LOCATION, COLOCATION -> Optional.of(SuggestedChange.withoutConstraint(each.name()));
+            case LOCATION, COLOCATION ->
+                    Optional.of(SuggestedChange.withoutConstraint(each.name()));
             case FAILURES ->
-                    Optional.of(SuggestedChange.cleanup(each.name().replaceAll(":\\d+$", ""), node));
+                    Optional.of(
+                            SuggestedChange.cleanup(each.name().replaceAll(":\\d+$", ""), node));
             case TICKET -> Optional.of(SuggestedChange.granted(each.name()));
             case HEALTH, STICKINESS, FOLLOWER, CAPACITY, SHUTDOWN_LOCK -> Optional.empty();
         };

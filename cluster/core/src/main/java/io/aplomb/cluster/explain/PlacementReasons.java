@@ -31,7 +31,8 @@ final class PlacementReasons {
         if (machine.standby()) {
             reasons.add(
                     machine.pending()
-                            ? new BilingualText("it is still joining", "il est en train de rejoindre")
+                            ? new BilingualText(
+                                    "it is still joining", "il est en train de rejoindre")
                             : new BilingualText("it is in standby", "il est en veille (standby)"));
         }
         if (machine.maintenance()) {

@@ -5,12 +5,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** An action that an operator could take, and its effect on the CIB. @param description the description, as the first half of a sentence @param command the equivalent command on a Pacemaker cluster */
+/**
+ * An action that an operator could take, and its effect on the CIB. @param description the
+ * description, as the first half of a sentence @param command the equivalent command on a Pacemaker
+ * cluster
+ */
 record SuggestedChange(BilingualText description, String command, UnaryOperator<Element> effect) {
 
     static SuggestedChange unstandby(String node) {
         return new SuggestedChange(
-                new BilingualText("with " + node + " out of standby", "avec " + node + " sorti de veille"),
+                new BilingualText(
+                        "with " + node + " out of standby", "avec " + node + " sorti de veille"),
                 "crm_standby -N " + node + " -D",
                 cib -> withoutPairs(cib, node, "standby"));
     }
@@ -70,7 +75,8 @@ record SuggestedChange(BilingualText description, String command, UnaryOperator<
         return meta(new BilingualText("managed", "gérée"), resource, "is-managed", "true");
     }
 
-    private static SuggestedChange meta(BilingualText how, String resource, String name, String value) {
+    private static SuggestedChange meta(
+            BilingualText how, String resource, String name, String value) {
         return new SuggestedChange(
                 new BilingualText(
                         "with " + name + "=" + value + " (" + how.english() + ")",

@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The fencing part of a cluster configuration. Immutable. @param devices the devices that this node may use, in configuration order @param levels the fencing topology @param attributes the permanent attributes of each node */
+/**
+ * The fencing part of a cluster configuration. Immutable. @param devices the devices that this node
+ * may use, in configuration order @param levels the fencing topology @param attributes the
+ * permanent attributes of each node
+ */
 public record FenceConfiguration(
         List<FenceDevice> devices,
         List<FenceLevel> levels,
@@ -34,11 +38,17 @@ public record FenceConfiguration(
         return devices.stream().filter(device -> device.name().equals(name)).findFirst();
     }
 
-    /** Returns the levels for a node in index order: those that target it by name, or else by attribute, or else by pattern. Empty if none matches. */
+    /**
+     * Returns the levels for a node in index order: those that target it by name, or else by
+     * attribute, or else by pattern. Empty if none matches.
+     */
     public List<FenceLevel> levelsFor(String node) {
         Map<String, String> known = attributes.getOrDefault(node, Map.of());
         List<Class<? extends FenceLevel.Target>> kinds =
-                List.of(FenceLevel.Name.class, FenceLevel.Attribute.class, FenceLevel.NamePattern.class);
+                List.of(
+                        FenceLevel.Name.class,
+                        FenceLevel.Attribute.class,
+                        FenceLevel.NamePattern.class);
         for (Class<? extends FenceLevel.Target> kind : kinds) {
             List<FenceLevel> found =
                     levels.stream()
@@ -53,7 +63,10 @@ public record FenceConfiguration(
         return List.of();
     }
 
-    /** Reads the fencing configuration. @param cib the complete CIB @param self the local node; devices banned from it are omitted */
+    /**
+     * Reads the fencing configuration. @param cib the complete CIB @param self the local node;
+     * devices banned from it are omitted
+     */
     public static FenceConfiguration of(Element cib, RuleInput input, String self) {
         Element configuration = References.resolved(cib).childOrEmpty("configuration");
         List<FenceDevice> devices = new ArrayList<>();
@@ -114,7 +127,10 @@ public record FenceConfiguration(
         return values;
     }
 
-    /** Returns whether a -INFINITY location constraint bans the device from this node. A device need not be started on a node to be used there. */
+    /**
+     * Returns whether a -INFINITY location constraint bans the device from this node. A device need
+     * not be started on a node to be used there.
+     */
     private static boolean isBanned(String device, String self, Element constraints) {
         for (Element location : constraints.children("rsc_location")) {
             if (location.attribute("rsc", "").equals(device)

@@ -11,7 +11,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** State machine of the fencer: maps an input and the time to effects. Runs fencing requests ({@link FencingRun}) concurrently, enforces each device's action limit, and caches agent metadata and host lists. Not thread-safe. */
+/**
+ * State machine of the fencer: maps an input and the time to effects. Runs fencing requests ({@link
+ * FencingRun}) concurrently, enforces each device's action limit, and caches agent metadata and
+ * host lists. Not thread-safe.
+ */
 public final class FenceCore {
 
     /** How long a device's host list is cached. Listing is slow, and fencing is urgent. */
@@ -48,7 +52,10 @@ public final class FenceCore {
         this.self = self;
     }
 
-    /** Processes an input and returns the resulting effects. @param atNs the monotonic time, which must not decrease between calls */
+    /**
+     * Processes an input and returns the resulting effects. @param atNs the monotonic time, which
+     * must not decrease between calls
+     */
     public List<FenceEffect> on(FenceInput input, long atNs) {
         nowNs = atNs;
         switch (input) {
@@ -61,9 +68,13 @@ public final class FenceCore {
                 describe(device.agent(), _ -> {});
             }
             case FenceInput.Unregistered(String name) -> registered.remove(name);
-            case FenceInput.FenceRequested(FenceRequest request, double random) -> onRequest(request, random);
+            case FenceInput.FenceRequested(FenceRequest request, double random) ->
+                    onRequest(request, random);
             case FenceInput.MonitorRequested monitor -> onMonitorRequest(monitor);
-            case FenceInput.Described(String agent, Optional<FenceMetadata> received, String reason) ->
+            case FenceInput.Described(
+                            String agent,
+                            Optional<FenceMetadata> received,
+                            String reason) ->
                     described(agent, new MetadataResult(received, reason));
             case FenceInput.Ended(long run, FenceAgentResult answer) -> onAgentExit(run, answer);
             case FenceInput.Confirmed(String target) -> confirmed(target);
@@ -77,7 +88,9 @@ public final class FenceCore {
         return result;
     }
 
-    /** Returns when the next {@link FenceInput.Tick} is due, or {@link Long#MAX_VALUE} for never. */
+    /**
+     * Returns when the next {@link FenceInput.Tick} is due, or {@link Long#MAX_VALUE} for never.
+     */
     public long dueNs() {
         return jobs.stream()
                 .filter(job -> !job.isRunning() && job.notBeforeNs > nowNs)
@@ -103,9 +116,11 @@ public final class FenceCore {
         run.start();
     }
 
-    void finished(FencingRun run, List<FenceRequest> of, boolean succeeded, String by, String reason) {
+    void finished(
+            FencingRun run, List<FenceRequest> of, boolean succeeded, String by, String reason) {
         activeRuns.remove(run);
-        of.forEach(request -> effects.add(new FenceEffect.Finished(request, succeeded, by, reason)));
+        of.forEach(
+                request -> effects.add(new FenceEffect.Finished(request, succeeded, by, reason)));
     }
 
     private void confirmed(String target) {
@@ -126,7 +141,9 @@ public final class FenceCore {
                 device.get().agent(),
                 described -> {
                     if (described.metadata.isEmpty()) {
-                        answer(monitor.id(), new FenceAgentResult(AGENT_NOT_FOUND, false, "", described.reason));
+                        answer(
+                                monitor.id(),
+                                new FenceAgentResult(AGENT_NOT_FOUND, false, "", described.reason));
                         return;
                     }
                     long timeoutMs = device.get().timeoutMs("monitor", monitor.timeoutMs());
@@ -149,7 +166,10 @@ public final class FenceCore {
         return configuration;
     }
 
-    /** Looks up a device. Locally registered devices take precedence, because they may be newer than this node's copy of the configuration. */
+    /**
+     * Looks up a device. Locally registered devices take precedence, because they may be newer than
+     * this node's copy of the configuration.
+     */
     Optional<FenceDevice> device(String name) {
         return Optional.ofNullable(registered.get(name)).or(() -> configuration.device(name));
     }
@@ -172,7 +192,9 @@ public final class FenceCore {
         return nowNs;
     }
 
-    /** Passes an agent's metadata to the callback, immediately if cached or else when it arrives. */
+    /**
+     * Passes an agent's metadata to the callback, immediately if cached or else when it arrives.
+     */
     void describe(String agent, Consumer<MetadataResult> callback) {
         FenceMetadata known = metadata.get(agent);
         if (known != null) {
@@ -196,7 +218,10 @@ public final class FenceCore {
         }
     }
 
-    /** Determines whether a device can fence a node, and passes the result to the callback, possibly later. */
+    /**
+     * Determines whether a device can fence a node, and passes the result to the callback, possibly
+     * later.
+     */
     void check(
             FenceDevice device,
             FenceMetadata of,
@@ -205,7 +230,9 @@ public final class FenceCore {
             Consumer<Eligibility> callback) {
         switch (device.hostCheck(of)) {
             case NONE -> callback.accept(Eligibility.YES);
-            case STATIC_LIST -> callback.accept(eligible(device.lists(target), "the node is not in its host list"));
+            case STATIC_LIST ->
+                    callback.accept(
+                            eligible(device.lists(target), "the node is not in its host list"));
             case DYNAMIC_LIST -> checkList(device, target, timeoutMs, callback);
             case STATUS -> checkStatus(device, target, timeoutMs, callback);
         }
@@ -218,7 +245,9 @@ public final class FenceCore {
     private void checkList(
             FenceDevice device, String target, long timeoutMs, Consumer<Eligibility> callback) {
         HostList listed = lists.get(device.name());
-        if (listed != null && listed.device.equals(device) && nowNs - listed.atNs < HOST_LIST_TTL_NS) {
+        if (listed != null
+                && listed.device.equals(device)
+                && nowNs - listed.atNs < HOST_LIST_TTL_NS) {
             checkListed(device, target, listed, timeoutMs, callback);
             return;
         }
@@ -234,10 +263,18 @@ public final class FenceCore {
                 };
         submit(
                 new FenceJob(
-                        device, "list", null, device.timeoutMs("list", timeoutMs), nowNs, received));
+                        device,
+                        "list",
+                        null,
+                        device.timeoutMs("list", timeoutMs),
+                        nowNs,
+                        received));
     }
 
-    /** Checks the target against the host list, or queries its status if the device cannot list its hosts. */
+    /**
+     * Checks the target against the host list, or queries its status if the device cannot list its
+     * hosts.
+     */
     private void checkListed(
             FenceDevice device,
             String target,
@@ -265,7 +302,10 @@ public final class FenceCore {
                         answer -> {
                             boolean can = !answer.timedOut() && isPowerState(answer.status());
                             callback.accept(
-                                    eligible(can, "it cannot report the node's status: " + answer.text()));
+                                    eligible(
+                                            can,
+                                            "it cannot report the node's status: "
+                                                    + answer.text()));
                         }));
     }
 

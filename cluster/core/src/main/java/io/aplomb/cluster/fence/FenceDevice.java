@@ -10,7 +10,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** A fence device: a resource of class {@code stonith}, with accessors for its {@code pcmk_*} parameters (pacemaker-fenced(7)). Immutable. @param agent the fence agent, such as {@code fence_ipmilan} @param parameters all parameters, including those passed to the agent @param priority devices with a higher priority are tried first */
+/**
+ * A fence device: a resource of class {@code stonith}, with accessors for its {@code pcmk_*}
+ * parameters (pacemaker-fenced(7)). Immutable. @param agent the fence agent, such as {@code
+ * fence_ipmilan} @param parameters all parameters, including those passed to the agent @param
+ * priority devices with a higher priority are tried first
+ */
 public record FenceDevice(String name, String agent, Map<String, String> parameters, int priority) {
 
     private static final int DEFAULT_RETRIES = 2;
@@ -35,7 +40,10 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
         NONE
     }
 
-    /** Returns the configured host check, or else the default for the parameters and the agent's actions. */
+    /**
+     * Returns the configured host check, or else the default for the parameters and the agent's
+     * actions.
+     */
     public HostCheck hostCheck(FenceMetadata metadata) {
         String configured = parameters.get("pcmk_host_check");
         if (configured != null) {
@@ -73,7 +81,11 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
                 .findFirst();
     }
 
-    /** Returns the arguments to write to the agent's standard input. @param action the cluster's name for the action, which the device may remap @param target the target node, or null for none */
+    /**
+     * Returns the arguments to write to the agent's standard input. @param action the cluster's
+     * name for the action, which the device may remap @param target the target node, or null for
+     * none
+     */
     public Map<String, String> arguments(
             String action, @Nullable String target, FenceMetadata metadata) {
         Map<String, String> arguments = new LinkedHashMap<>();
@@ -108,7 +120,9 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
         return plugOnly ? "plug" : "port";
     }
 
-    /** Returns the agent action to run. The legacy {@code action} parameter applies only to reboot. */
+    /**
+     * Returns the agent action to run. The legacy {@code action} parameter applies only to reboot.
+     */
     private String agentAction(String action) {
         String mapped = parameters.get("pcmk_" + action + "_action");
         if (mapped == null && action.equals("reboot")) {
@@ -143,7 +157,11 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
         }
     }
 
-    /** Returns the delay before an off or reboot action, which keeps two nodes from fencing each other. @param random a random value from 0 to 1 that selects a delay between the base and the maximum */
+    /**
+     * Returns the delay before an off or reboot action, which keeps two nodes from fencing each
+     * other. @param random a random value from 0 to 1 that selects a delay between the base and the
+     * maximum
+     */
     public long delayMs(String action, String target, double random) {
         if (!List.of("off", "reboot").contains(action)) {
             return 0;

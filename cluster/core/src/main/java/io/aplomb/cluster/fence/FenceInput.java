@@ -14,7 +14,9 @@ public sealed interface FenceInput {
     /** A device was stopped on this node. */
     record Unregistered(String name) implements FenceInput {}
 
-    /** A request to fence a node. @param random a random value from 0 to 1, used for random delays */
+    /**
+     * A request to fence a node. @param random a random value from 0 to 1, used for random delays
+     */
     record FenceRequested(FenceRequest request, double random) implements FenceInput {}
 
     /** A request to monitor a device. @param id identifies the reply */

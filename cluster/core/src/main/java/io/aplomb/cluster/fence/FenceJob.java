@@ -63,7 +63,9 @@ final class FenceJob {
         return remainingMs(nowNs);
     }
 
-    /** Records the result of an attempt and returns whether it is final. If not, schedules a retry. */
+    /**
+     * Records the result of an attempt and returns whether it is final. If not, schedules a retry.
+     */
     boolean finishAttempt(FenceAgentResult result, long nowNs) {
         run = NO_RUN;
         boolean off = action.equals("status") && result.status() == 2;

@@ -10,7 +10,10 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** The output of a fence agent's {@code metadata} action. Immutable. @param parameters the names of the supported parameters @param actions the supported actions, by name */
+/**
+ * The output of a fence agent's {@code metadata} action. Immutable. @param parameters the names of
+ * the supported parameters @param actions the supported actions, by name
+ */
 public record FenceMetadata(Set<String> parameters, Map<String, Action> actions) {
 
     /** Empty metadata. */
@@ -21,7 +24,11 @@ public record FenceMetadata(Set<String> parameters, Map<String, Action> actions)
         actions = Map.copyOf(actions);
     }
 
-    /** Flags of an agent action. @param onTarget whether the action must run on the target node @param automatic whether a node needs this action before it may run resources (unfencing) */
+    /**
+     * Flags of an agent action. @param onTarget whether the action must run on the target
+     * node @param automatic whether a node needs this action before it may run resources
+     * (unfencing)
+     */
     public record Action(boolean onTarget, boolean automatic) {}
 
     /** Returns whether the agent supports the action. */
@@ -41,7 +48,10 @@ public record FenceMetadata(Set<String> parameters, Map<String, Action> actions)
         return on != null && on.onTarget();
     }
 
-    /** Parses an agent's metadata output. @throws IllegalArgumentException if the text is not fence agent metadata */
+    /**
+     * Parses an agent's metadata output. @throws IllegalArgumentException if the text is not fence
+     * agent metadata
+     */
     public static FenceMetadata parse(String xml) {
         XMLInputFactory factory = XMLInputFactory.newFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);

@@ -77,7 +77,10 @@ final class FencingRun {
         }
     }
 
-    /** Collects the unfencing devices, which must all succeed. If there are none, any device that supports "on" is sufficient. */
+    /**
+     * Collects the unfencing devices, which must all succeed. If there are none, any device that
+     * supports "on" is sufficient.
+     */
     private void unfence(List<FenceDevice> rest, List<String> required) {
         if (rest.isEmpty()) {
             levels =

@@ -5,12 +5,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Parser for the host lists that users configure and agents print. Names are compared case-insensitively, as in Pacemaker. */
+/**
+ * Parser for the host lists that users configure and agents print. Names are compared
+ * case-insensitively, as in Pacemaker.
+ */
 final class HostNames {
 
     private HostNames() {}
 
-    /** Parses {@code pcmk_host_list} or the output of an agent's {@code list} action ({@code PORT,ALIAS} per line). Tokens are separated by whitespace, commas and semicolons, and end at the first character that is invalid in a name. The plug states "on" and "off" are skipped. */
+    /**
+     * Parses {@code pcmk_host_list} or the output of an agent's {@code list} action ({@code
+     * PORT,ALIAS} per line). Tokens are separated by whitespace, commas and semicolons, and end at
+     * the first character that is invalid in a name. The plug states "on" and "off" are skipped.
+     */
     static List<String> list(String text) {
         List<String> names = new ArrayList<>();
         for (String token : text.split("[\\s,;]+")) {
@@ -35,7 +42,10 @@ final class HostNames {
                 || c == '.';
     }
 
-    /** Parses {@code pcmk_host_map} or a per-host {@code pcmk_delay_base}: {@code node1:1;node2:2,3}. A backslash escapes the next character. */
+    /**
+     * Parses {@code pcmk_host_map} or a per-host {@code pcmk_delay_base}: {@code
+     * node1:1;node2:2,3}. A backslash escapes the next character.
+     */
     static Map<String, String> map(String text) {
         Map<String, String> map = new LinkedHashMap<>();
         StringBuilder token = new StringBuilder();

@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Names and options of the built-in alert transports. An alert selects one with the {@code path} {@code aplomb:NAME} instead of a script, and sets its options as instance attributes. */
+/**
+ * Names and options of the built-in alert transports. An alert selects one with the {@code path}
+ * {@code aplomb:NAME} instead of a script, and sets its options as instance attributes.
+ */
 public final class AlertTransports {
     /** Prefix of a path that names a built-in transport instead of a script. */
     public static final String PREFIX = "aplomb:";
@@ -60,14 +63,19 @@ public final class AlertTransports {
         return Set.copyOf(OPTIONS.keySet());
     }
 
-    /** Returns the transport name in a path, without checking that it exists; empty for a script. */
+    /**
+     * Returns the transport name in a path, without checking that it exists; empty for a script.
+     */
     public static Optional<String> of(String path) {
         return path.startsWith(PREFIX)
                 ? Optional.of(path.substring(PREFIX.length()))
                 : Optional.empty();
     }
 
-    /** Returns the options of a transport in alphabetical order; {@link #HEADER} represents all header options. */
+    /**
+     * Returns the options of a transport in alphabetical order; {@link #HEADER} represents all
+     * header options.
+     */
     public static Set<String> options(String transport) {
         Set<String> options = new TreeSet<>(SHARED_OPTIONS);
         options.addAll(OPTIONS.getOrDefault(transport, Set.of()));

@@ -10,7 +10,12 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Immutable XML element of a cluster information base (CIB). A CIB has no text content, so none is kept. @param name the element name @param attributes the attributes, in document order @param children the child elements, in document order @param line the 1-based source line, or 0 if the element was not parsed from text */
+/**
+ * Immutable XML element of a cluster information base (CIB). A CIB has no text content, so none is
+ * kept. @param name the element name @param attributes the attributes, in document order @param
+ * children the child elements, in document order @param line the 1-based source line, or 0 if the
+ * element was not parsed from text
+ */
 public record Element(
         String name, Map<String, String> attributes, List<Element> children, int line) {
 
@@ -71,14 +76,20 @@ public record Element(
         return child(wanted).orElseGet(() -> of(wanted, Map.of()));
     }
 
-    /** Returns a copy with the attribute set. An existing attribute keeps its position; a new one is appended. */
+    /**
+     * Returns a copy with the attribute set. An existing attribute keeps its position; a new one is
+     * appended.
+     */
     public Element with(String attribute, String value) {
         Map<String, String> changed = new LinkedHashMap<>(attributes);
         changed.put(attribute, value);
         return new Element(name, changed, children, line);
     }
 
-    /** Returns a copy with the attributes of another element added, overriding those of the same name. */
+    /**
+     * Returns a copy with the attributes of another element added, overriding those of the same
+     * name.
+     */
     public Element withAttributesOf(Element other) {
         Map<String, String> changed = new LinkedHashMap<>(attributes);
         changed.putAll(other.attributes());
@@ -111,7 +122,10 @@ public record Element(
         return changed.size() == children.size() ? this : withChildren(changed);
     }
 
-    /** Returns a copy in which {@code change} is applied to the first matching child. If none matches, it is applied to {@code otherwise} and the result is appended. */
+    /**
+     * Returns a copy in which {@code change} is applied to the first matching child. If none
+     * matches, it is applied to {@code otherwise} and the result is appended.
+     */
     public Element withChanged(
             Predicate<Element> wanted, Element otherwise, UnaryOperator<Element> change) {
         List<Element> changed = new ArrayList<>(children);

@@ -4,7 +4,10 @@ package io.aplomb.cluster.model;
 public final class ExitCodes {
     private ExitCodes() {}
 
-    /** Returns the description of an exit code. Covers OCF Resource Agent API 1.1, section 3.5, and the codes that Pacemaker adds. */
+    /**
+     * Returns the description of an exit code. Covers OCF Resource Agent API 1.1, section 3.5, and
+     * the codes that Pacemaker adds.
+     */
     public static String describe(int rc) {
         return switch (rc) {
             case 0 -> "ok";

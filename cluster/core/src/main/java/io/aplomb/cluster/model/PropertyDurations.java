@@ -4,7 +4,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parser and formatter for durations in cluster properties: {@code 300ms}, {@code 5} (seconds), {@code 2min}. */
+/**
+ * Parser and formatter for durations in cluster properties: {@code 300ms}, {@code 5} (seconds),
+ * {@code 2min}.
+ */
 final class PropertyDurations {
 
     private static final Pattern DURATION =

@@ -7,7 +7,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Immutable lease, heartbeat, self-fencing and watchdog settings, read from the cluster properties. The guarantee that no resource runs twice depends on these times; docs/internals/safety.md explains the effect of each. @param leaseMs {@code lease-time}: how long a voter's lease grant is valid @param marginMs {@code lease-margin}: extra wait after a lease expires @param heartbeatMs {@code beat-interval}: time between two heartbeats on a link @param silenceMs {@code beat-silence}: time without a heartbeat after which a node is considered lost @param stopMarginMs {@code stop-margin}: time the lease watchdog has to stop all resources @param selfFencing {@code self-fencing}: what the lease watchdog does when that time is exceeded @param watchdogDevice {@code watchdog-device}; empty for none @param watchdogS {@code watchdog-timeout}: timeout of the watchdog device, in seconds @param stonithWatchdogTimeoutMs {@code stonith-watchdog-timeout}: time after which a lost node is assumed to have been reset by its watchdog device; empty if the cluster does not rely on watchdog devices */
+/**
+ * Immutable lease, heartbeat, self-fencing and watchdog settings, read from the cluster properties.
+ * The guarantee that no resource runs twice depends on these times; docs/internals/safety.md
+ * explains the effect of each. @param leaseMs {@code lease-time}: how long a voter's lease grant is
+ * valid @param marginMs {@code lease-margin}: extra wait after a lease expires @param heartbeatMs
+ * {@code beat-interval}: time between two heartbeats on a link @param silenceMs {@code
+ * beat-silence}: time without a heartbeat after which a node is considered lost @param stopMarginMs
+ * {@code stop-margin}: time the lease watchdog has to stop all resources @param selfFencing {@code
+ * self-fencing}: what the lease watchdog does when that time is exceeded @param watchdogDevice
+ * {@code watchdog-device}; empty for none @param watchdogS {@code watchdog-timeout}: timeout of the
+ * watchdog device, in seconds @param stonithWatchdogTimeoutMs {@code stonith-watchdog-timeout}:
+ * time after which a lost node is assumed to have been reset by its watchdog device; empty if the
+ * cluster does not rely on watchdog devices
+ */
 public record SafetySettings(
         int leaseMs,
         int marginMs,
@@ -29,7 +42,12 @@ public record SafetySettings(
         OFF
     }
 
-    /** Parsed settings and the errors found in the properties. @param settings the settings, with the default in place of each invalid value, and all default lease and heartbeat times if those conflict with each other @param problems one message per error; empty if the properties are valid */
+    /**
+     * Parsed settings and the errors found in the properties. @param settings the settings, with
+     * the default in place of each invalid value, and all default lease and heartbeat times if
+     * those conflict with each other @param problems one message per error; empty if the properties
+     * are valid
+     */
     public record ParseResult(SafetySettings settings, List<String> problems) {
         /** Copies the list. */
         public ParseResult {
@@ -44,7 +62,10 @@ public record SafetySettings(
     /** Maximum {@code lease-time}, in milliseconds. */
     public static final int MAX_LEASE_MS = 30_000;
 
-    /** Pacemaker's property for the time after which a lost node is assumed to have been reset by its watchdog device. */
+    /**
+     * Pacemaker's property for the time after which a lost node is assumed to have been reset by
+     * its watchdog device.
+     */
     public static final String STONITH_WATCHDOG_TIMEOUT = "stonith-watchdog-timeout";
 
     /** Names of the properties that this type reads. */
@@ -64,16 +85,29 @@ public record SafetySettings(
     private static final int MINUTE_MS = 60_000;
     private static final int HOUR_MS = 3_600_000;
 
-    /** Minimum heartbeats per {@code beat-silence}. With fewer, one lost heartbeat makes a node suspect. */
+    /**
+     * Minimum heartbeats per {@code beat-silence}. With fewer, one lost heartbeat makes a node
+     * suspect.
+     */
     private static final int MIN_HEARTBEATS_PER_SILENCE = 3;
 
-    /** Minimum heartbeats per lease. One heartbeat requests a grant and the next returns it, so a grant is up to two intervals old on arrival. One more heartbeat may be lost, and the next must still arrive in time. */
+    /**
+     * Minimum heartbeats per lease. One heartbeat requests a grant and the next returns it, so a
+     * grant is up to two intervals old on arrival. One more heartbeat may be lost, and the next
+     * must still arrive in time.
+     */
     private static final int MIN_HEARTBEATS_PER_LEASE = 4;
 
-    /** The margin must be at least the lease time divided by this, to tolerate differing clock rates. */
+    /**
+     * The margin must be at least the lease time divided by this, to tolerate differing clock
+     * rates.
+     */
     private static final int CLOCK_DRIFT_DIVISOR = 100;
 
-    /** Reads the settings from a CIB or from its configuration section. @param tree a {@code cib} or {@code configuration} element */
+    /**
+     * Reads the settings from a CIB or from its configuration section. @param tree a {@code cib} or
+     * {@code configuration} element
+     */
     public static ParseResult of(Element tree) {
         Element configuration = tree.is("cib") ? tree.childOrEmpty("configuration") : tree;
         Map<String, String> properties = new LinkedHashMap<>();
@@ -108,8 +142,10 @@ public record SafetySettings(
         if (in.problems.isEmpty()) {
             read.checkTimes(in.problems);
         }
-        SafetySettings complete = read.withStonithWatchdogTimeout(in.stonithWatchdogTimeoutMs(read));
-        return new ParseResult(in.problems.isEmpty() ? complete : in.withConsistentTimes(complete), in.problems);
+        SafetySettings complete =
+                read.withStonithWatchdogTimeout(in.stonithWatchdogTimeoutMs(read));
+        return new ParseResult(
+                in.problems.isEmpty() ? complete : in.withConsistentTimes(complete), in.problems);
     }
 
     /** Adds a message for each pair of conflicting times. */
@@ -117,24 +153,32 @@ public record SafetySettings(
         if (silenceMs < MIN_HEARTBEATS_PER_SILENCE * heartbeatMs) {
             problems.add(
                     "beat-silence (%s) must be at least three times beat-interval (%s)"
-                            .formatted(PropertyDurations.format(silenceMs), PropertyDurations.format(heartbeatMs)));
+                            .formatted(
+                                    PropertyDurations.format(silenceMs),
+                                    PropertyDurations.format(heartbeatMs)));
         }
         if (leaseMs < MIN_HEARTBEATS_PER_LEASE * heartbeatMs) {
             problems.add(
                     "lease-time (%s) must be at least four times beat-interval (%s)"
-                            .formatted(PropertyDurations.format(leaseMs), PropertyDurations.format(heartbeatMs)));
+                            .formatted(
+                                    PropertyDurations.format(leaseMs),
+                                    PropertyDurations.format(heartbeatMs)));
         }
         if (leaseMs < silenceMs) {
             problems.add(
                     ("lease-time (%s) must not be shorter than beat-silence (%s), or nodes"
- + " stop their resources before another node takes them over")
-                            .formatted(PropertyDurations.format(leaseMs), PropertyDurations.format(silenceMs)));
+                                    + " stop their resources before another node takes them over")
+                            .formatted(
+                                    PropertyDurations.format(leaseMs),
+                                    PropertyDurations.format(silenceMs)));
         }
         if (marginMs < leaseMs / CLOCK_DRIFT_DIVISOR) {
             problems.add(
                     ("lease-margin (%s) must be at least a hundredth of lease-time (%s),"
- + " to allow for clock drift")
-                            .formatted(PropertyDurations.format(marginMs), PropertyDurations.format(leaseMs)));
+                                    + " to allow for clock drift")
+                            .formatted(
+                                    PropertyDurations.format(marginMs),
+                                    PropertyDurations.format(leaseMs)));
         }
     }
 
@@ -151,7 +195,10 @@ public record SafetySettings(
                 time);
     }
 
-    /** Returns how long a resource may still be running on a node after its lease expired, in milliseconds. */
+    /**
+     * Returns how long a resource may still be running on a node after its lease expired, in
+     * milliseconds.
+     */
     public long maxOverrunMs() {
         return stopMarginMs + (long) watchdogS * SECOND_MS;
     }
@@ -215,7 +262,10 @@ public record SafetySettings(
             return "";
         }
 
-        /** Parses {@code stonith-watchdog-timeout}. A negative value selects the minimum safe time plus one more watchdog timeout. */
+        /**
+         * Parses {@code stonith-watchdog-timeout}. A negative value selects the minimum safe time
+         * plus one more watchdog timeout.
+         */
         Optional<Long> stonithWatchdogTimeoutMs(SafetySettings read) {
             String value = value(STONITH_WATCHDOG_TIMEOUT);
             boolean automatic = value.matches("-\\d+[a-z]*");
@@ -242,8 +292,8 @@ public record SafetySettings(
             if (ms.get() <= read.maxOverrunMs()) {
                 problems.add(
                         ("%s (%s) must be longer than stop-margin and watchdog-timeout"
- + " together (%s): an isolated node may keep running resources for that"
- + " long")
+                                        + " together (%s): an isolated node may keep running resources for that"
+                                        + " long")
                                 .formatted(
                                         STONITH_WATCHDOG_TIMEOUT,
                                         PropertyDurations.format(ms.get()),

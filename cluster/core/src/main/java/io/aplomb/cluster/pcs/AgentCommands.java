@@ -136,7 +136,8 @@ final class AgentCommands {
         };
     }
 
-    private static String text(AgentName name, AgentMetadata requested, boolean full, Invocation call) {
+    private static String text(
+            AgentName name, AgentMetadata requested, boolean full, Invocation call) {
         AgentMetadata agent = AgentParameters.complete(name, requested);
         List<String> lines = new ArrayList<>();
         lines.add(heading(name.isStonith() ? name.type() : name.full(), agent));

@@ -16,7 +16,11 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
 
-/** Parser for agent metadata: the XML that the {@code meta-data} action prints. <p>Source: OCF Resource Agent API 1.0 and 1.1, "Metadata". Fence agents use the same format. */
+/**
+ * Parser for agent metadata: the XML that the {@code meta-data} action prints.
+ *
+ * <p>Source: OCF Resource Agent API 1.0 and 1.1, "Metadata". Fence agents use the same format.
+ */
 public final class AgentMetadataReader {
 
     /** The largest real metadata has about 100,000 characters. */
@@ -69,7 +73,10 @@ public final class AgentMetadataReader {
 
     private AgentMetadataReader() {}
 
-    /** Parses agent metadata. @param name the agent's full name @throws BadMetadataException if the text is not agent metadata of version 1.0 or 1.1 */
+    /**
+     * Parses agent metadata. @param name the agent's full name @throws BadMetadataException if the
+     * text is not agent metadata of version 1.0 or 1.1
+     */
     public static AgentMetadata read(String name, String xml) throws BadMetadataException {
         Node root = tree(xml);
         if (!root.name.equals("resource-agent")) {
@@ -146,7 +153,9 @@ public final class AgentMetadataReader {
                 node.isSet("deprecated"),
                 List.copyOf(replacedBy),
                 "",
-                node.isSet("unique") ? AgentMetadata.Parameter.SINGLE_GROUP_PREFIX + nameOf(node) : "");
+                node.isSet("unique")
+                        ? AgentMetadata.Parameter.SINGLE_GROUP_PREFIX + nameOf(node)
+                        : "");
     }
 
     private static AgentMetadata.Parameter parameter(

@@ -73,7 +73,11 @@ record AgentName(String standard, String provider, String type) {
                 + " resource standards' and 'pcs resource providers'.";
     }
 
-    /** Resolves a short name case-insensitively and reports the choice. A built-in agent is chosen only if no other matches, so that short names mean the same as in pcs. @throws InvalidCommand if no agent or several agents match */
+    /**
+     * Resolves a short name case-insensitively and reports the choice. A built-in agent is chosen
+     * only if no other matches, so that short names mean the same as in pcs. @throws InvalidCommand
+     * if no agent or several agents match
+     */
     static AgentName guess(String type, AgentCatalog agents, Reports reports) {
         List<String> found = named(type, agents, false);
         if (found.isEmpty()) {

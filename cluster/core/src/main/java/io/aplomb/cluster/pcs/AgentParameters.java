@@ -24,7 +24,11 @@ final class AgentParameters {
                             "integer",
                             "0",
                             "Set to 1 to turn on tracing of the agent (produces a lot of output)"),
-                    tracing("trace_file", "string", "", "Path of the file that trace_ra writes to"));
+                    tracing(
+                            "trace_file",
+                            "string",
+                            "",
+                            "Path of the file that trace_ra writes to"));
 
     /** The fence agent parameter that has its own deprecation error. */
     private static final String ACTION = "action";
@@ -103,9 +107,15 @@ final class AgentParameters {
         }
     }
 
-    /** Validates changes to a resource's parameters. @param supplied the changes; an empty value removes a parameter @param current the current parameters */
+    /**
+     * Validates changes to a resource's parameters. @param supplied the changes; an empty value
+     * removes a parameter @param current the current parameters
+     */
     void checkChanged(
-            Map<String, String> supplied, Map<String, String> current, CibEdit cib, String resource) {
+            Map<String, String> supplied,
+            Map<String, String> current,
+            CibEdit cib,
+            String resource) {
         Set<String> added = new TreeSet<>(supplied.keySet());
         added.removeAll(current.keySet());
         checkNames(added);
@@ -136,7 +146,10 @@ final class AgentParameters {
         }
     }
 
-    /** Reports missing required parameters. A parameter that replaces a deprecated one may also be set under the old name. @param only restricts the check to these names; empty for all */
+    /**
+     * Reports missing required parameters. A parameter that replaces a deprecated one may also be
+     * set under the old name. @param only restricts the check to these names; empty for all
+     */
     private void checkRequired(Collection<String> supplied, Collection<String> only) {
         Map<String, Set<String>> oldNames = oldNames();
         List<String> plain = new ArrayList<>();
@@ -196,7 +209,8 @@ final class AgentParameters {
                             names.forEach(
                                     parameter ->
                                             values.put(
-                                                    parameter, supplied.getOrDefault(parameter, "")));
+                                                    parameter,
+                                                    supplied.getOrDefault(parameter, "")));
                             if (values.values().stream().allMatch(String::isEmpty)) {
                                 return;
                             }

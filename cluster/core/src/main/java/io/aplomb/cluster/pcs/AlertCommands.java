@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Implements {@code pcs alert}. An alert's path is a script or a built-in transport ({@link AlertTransports}). */
+/**
+ * Implements {@code pcs alert}. An alert's path is a script or a built-in transport ({@link
+ * AlertTransports}).
+ */
 final class AlertCommands implements CommandSet {
 
     private static final String SECTION = "alerts";
@@ -75,7 +78,9 @@ final class AlertCommands implements CommandSet {
                         }
                     });
             return new AlertArguments(
-                    main, PcsArguments.pairs(groups.args("options")), PcsArguments.pairs(groups.args("meta")));
+                    main,
+                    PcsArguments.pairs(groups.args("options")),
+                    PcsArguments.pairs(groups.args("meta")));
         }
 
         String value(String name) {
@@ -107,7 +112,10 @@ final class AlertCommands implements CommandSet {
         return call.done();
     }
 
-    /** Rejects an unknown built-in transport or option, which would have no effect. Only scripts accept arbitrary options. */
+    /**
+     * Rejects an unknown built-in transport or option, which would have no effect. Only scripts
+     * accept arbitrary options.
+     */
     private static void requireKnown(String path, AlertArguments parsed) {
         Optional<String> transport = AlertTransports.of(path);
         if (transport.isEmpty()) {
@@ -117,12 +125,17 @@ final class AlertCommands implements CommandSet {
             throw InvalidCommand.because(
                     "there is no '%s'%s"
                             .formatted(
-                                    path, suggestion(transport.get(), AlertTransports.names(), AlertTransports.PREFIX)));
+                                    path,
+                                    suggestion(
+                                            transport.get(),
+                                            AlertTransports.names(),
+                                            AlertTransports.PREFIX)));
         }
         parsed.options()
                 .forEach(
                         (name, value) -> {
-                            if (!value.isEmpty() && !AlertTransports.supports(transport.get(), name)) {
+                            if (!value.isEmpty()
+                                    && !AlertTransports.supports(transport.get(), name)) {
                                 Set<String> known = AlertTransports.options(transport.get());
                                 throw InvalidCommand.because(
                                         "%s has no option '%s'%s (it has %s)"
@@ -149,7 +162,10 @@ final class AlertCommands implements CommandSet {
         cib.reserve(id);
     }
 
-    /** Sets the options, then the meta attributes, which are placed before them. Recipients come last. */
+    /**
+     * Sets the options, then the meta attributes, which are placed before them. Recipients come
+     * last.
+     */
     private static Element withPairs(Element owner, AlertArguments parsed, CibEdit cib) {
         Element changed = Pairs.update(owner, Pairs.INSTANCE, parsed.options(), cib);
         return Pairs.update(changed, Pairs.META, parsed.meta(), cib);
@@ -159,7 +175,8 @@ final class AlertCommands implements CommandSet {
     private static PcsResult update(Invocation call) {
         call.options().only("-f");
         call.expectArgs(1, Integer.MAX_VALUE);
-        AlertArguments parsed = AlertArguments.parse(call.from(1).args(), Set.of(DESCRIPTION, PATH));
+        AlertArguments parsed =
+                AlertArguments.parse(call.from(1).args(), Set.of(DESCRIPTION, PATH));
         Element alert = find(call.arg(0), ALERT, call);
         String path = parsed.value(PATH);
         requireKnown(path.isEmpty() ? alert.attribute(PATH, "") : path, parsed);
@@ -212,7 +229,8 @@ final class AlertCommands implements CommandSet {
     private static PcsResult addRecipient(Invocation call) {
         call.options().only("-f", "--force");
         call.expectArgs(2, Integer.MAX_VALUE);
-        AlertArguments parsed = AlertArguments.parse(call.from(1).args(), Set.of("id", DESCRIPTION, VALUE));
+        AlertArguments parsed =
+                AlertArguments.parse(call.from(1).args(), Set.of("id", DESCRIPTION, VALUE));
         if (parsed.value(VALUE).isEmpty()) {
             throw InvalidCommand.because("required option 'value' is missing");
         }
@@ -226,7 +244,8 @@ final class AlertCommands implements CommandSet {
         Element alert = find(call.arg(0), ALERT, call);
         requireKnown(alert.attribute(PATH, ""), parsed);
         requireOnlyOne(alert, parsed.value(VALUE), "", call);
-        Element recipient = Element.of(RECIPIENT, Map.of("id", id)).with(VALUE, parsed.value(VALUE));
+        Element recipient =
+                Element.of(RECIPIENT, Map.of("id", id)).with(VALUE, parsed.value(VALUE));
         if (!parsed.value(DESCRIPTION).isEmpty()) {
             recipient = recipient.with(DESCRIPTION, parsed.value(DESCRIPTION));
         }
@@ -235,7 +254,8 @@ final class AlertCommands implements CommandSet {
         return call.done();
     }
 
-    private static void requireOnlyOne(Element alert, String value, String except, Invocation call) {
+    private static void requireOnlyOne(
+            Element alert, String value, String except, Invocation call) {
         boolean duplicate =
                 alert.children(RECIPIENT).stream()
                         .anyMatch(
@@ -255,7 +275,8 @@ final class AlertCommands implements CommandSet {
     private static PcsResult updateRecipient(Invocation call) {
         call.options().only("-f", "--force");
         call.expectArgs(1, Integer.MAX_VALUE);
-        AlertArguments parsed = AlertArguments.parse(call.from(1).args(), Set.of(DESCRIPTION, VALUE));
+        AlertArguments parsed =
+                AlertArguments.parse(call.from(1).args(), Set.of(DESCRIPTION, VALUE));
         boolean hasValue = parsed.main().containsKey(VALUE);
         if (hasValue && parsed.value(VALUE).isEmpty()) {
             throw InvalidCommand.because("Recipient value '' is not valid.");

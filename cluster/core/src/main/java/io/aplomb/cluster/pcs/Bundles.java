@@ -8,9 +8,9 @@ final class Bundles {
 
     static final String REFUSAL =
             "bundles are not supported: run the container as a systemd unit (for"
- + " example from a podman Quadlet file) and create a resource"
- + " 'systemd:NAME', or use the agent ocf:heartbeat:podman or"
- + " ocf:heartbeat:docker, cloned if you need several";
+                    + " example from a podman Quadlet file) and create a resource"
+                    + " 'systemd:NAME', or use the agent ocf:heartbeat:podman or"
+                    + " ocf:heartbeat:docker, cloned if you need several";
 
     private Bundles() {}
 

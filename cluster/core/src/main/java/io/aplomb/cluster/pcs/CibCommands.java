@@ -82,7 +82,8 @@ final class CibCommands {
             throw InvalidCommand.usage();
         }
         return ClusterCommands.delegate(
-                new ClusterRequest.PushCib(file, scope, original, ClusterCommands.wait(call)), call);
+                new ClusterRequest.PushCib(file, scope, original, ClusterCommands.wait(call)),
+                call);
     }
 
     static PcsResult upgrade(Invocation call) {

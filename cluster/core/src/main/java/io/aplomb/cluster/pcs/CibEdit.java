@@ -12,7 +12,15 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** One command's working copy of the CIB. The trees are immutable; this class holds the current one. Elements are addressed by id, so that an element found before a change is not confused with the tree after it. <p>The status section is neither searched nor changed, because it may name deleted resources. <p>Not thread-safe. */
+/**
+ * One command's working copy of the CIB. The trees are immutable; this class holds the current one.
+ * Elements are addressed by id, so that an element found before a change is not confused with the
+ * tree after it.
+ *
+ * <p>The status section is neither searched nor changed, because it may name deleted resources.
+ *
+ * <p>Not thread-safe.
+ */
 final class CibEdit {
 
     private static final String CONFIGURATION = "configuration";
@@ -34,7 +42,10 @@ final class CibEdit {
         return root;
     }
 
-    /** Returns a configuration section, such as {@code resources}, or an empty element if it is absent. */
+    /**
+     * Returns a configuration section, such as {@code resources}, or an empty element if it is
+     * absent.
+     */
     Element section(String name) {
         return root.childOrEmpty(CONFIGURATION).childOrEmpty(name);
     }
@@ -91,7 +102,9 @@ final class CibEdit {
         return found;
     }
 
-    /** Returns the parent of the element with the given id, or empty if there is no such element. */
+    /**
+     * Returns the parent of the element with the given id, or empty if there is no such element.
+     */
     Optional<Element> parentOf(String id) {
         return first(
                 root.childOrEmpty(CONFIGURATION),
@@ -124,7 +137,10 @@ final class CibEdit {
         return find(id).isPresent();
     }
 
-    /** Reserves and returns an unused id: the proposed one, with a dash and the first free number appended if necessary. @param proposed characters that are invalid in an id are dropped */
+    /**
+     * Reserves and returns an unused id: the proposed one, with a dash and the first free number
+     * appended if necessary. @param proposed characters that are invalid in an id are dropped
+     */
     String newId(String proposed) {
         String base = Ids.sanitized(proposed);
         String id = base;
@@ -144,7 +160,9 @@ final class CibEdit {
         return reserved.contains(id);
     }
 
-    /** Returns whether an element has a unique id of its own. Node ids are in a separate namespace. */
+    /**
+     * Returns whether an element has a unique id of its own. Node ids are in a separate namespace.
+     */
     static boolean isIdentified(Element element) {
         return !element.id().isEmpty()
                 && !element.is("node")

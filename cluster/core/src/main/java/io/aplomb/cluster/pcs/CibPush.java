@@ -42,7 +42,12 @@ public final class CibPush {
     /** There is nothing to push. The note is shown to the user. */
     public record Unchanged(String note) implements Result {}
 
-    /** Applies a pushed CIB. @param current the cluster's CIB @param pushed the CIB from the file @param scope the section to push; empty for all @param original the CIB from which the pushed one was derived. If present, only the differences are applied, which preserves concurrent changes */
+    /**
+     * Applies a pushed CIB. @param current the cluster's CIB @param pushed the CIB from the
+     * file @param scope the section to push; empty for all @param original the CIB from which the
+     * pushed one was derived. If present, only the differences are applied, which preserves
+     * concurrent changes
+     */
     public static Result apply(
             Element current, Element pushed, String scope, Optional<Element> original) {
         if (original.isPresent()) {
@@ -164,11 +169,14 @@ public final class CibPush {
                         children.add(child);
                     }
                 });
-        return isMoved(oldChildren, newChildren) ? inOrder(children, List.copyOf(newChildren.keySet())) : children;
+        return isMoved(oldChildren, newChildren)
+                ? inOrder(children, List.copyOf(newChildren.keySet()))
+                : children;
     }
 
     /** Returns whether the children common to both versions changed their order. */
-    private static boolean isMoved(Map<String, Element> oldChildren, Map<String, Element> newChildren) {
+    private static boolean isMoved(
+            Map<String, Element> oldChildren, Map<String, Element> newChildren) {
         List<String> before = new ArrayList<>(oldChildren.keySet());
         before.retainAll(newChildren.keySet());
         List<String> after = new ArrayList<>(newChildren.keySet());

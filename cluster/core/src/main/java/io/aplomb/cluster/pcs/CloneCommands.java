@@ -118,7 +118,8 @@ final class CloneCommands {
                 switch (call.agents().lookup(name.full())) {
                     case AgentCatalog.Found found -> known = Optional.of(found.metadata());
                     case AgentCatalog.Absent absent ->
-                            call.reports().forceable(ResourceAgents.notInstalledMessage(name, absent));
+                            call.reports()
+                                    .forceable(ResourceAgents.notInstalledMessage(name, absent));
                 }
             }
             ResourceAgents.checkClone(
@@ -164,7 +165,9 @@ final class CloneCommands {
                         .orElseThrow(
                                 () -> InvalidCommand.because("could not find resource: " + name));
         Element resource =
-                ResourceTree.isClone(specified) ? ResourceTree.inner(specified).getFirst() : specified;
+                ResourceTree.isClone(specified)
+                        ? ResourceTree.inner(specified).getFirst()
+                        : specified;
         Element clone =
                 tree.parentClone(resource.id())
                         .orElseThrow(

@@ -16,8 +16,8 @@ final class ClusterCommands implements CommandSet {
             "use 'aplomb status --full', 'aplomb config history' and the journal of each node";
     private static final String KEYS =
             "the nodes use certificates from the cluster's own certificate"
- + " authority, created by 'aplomb cluster setup'; there are no other"
- + " keys";
+                    + " authority, created by 'aplomb cluster setup'; there are no other"
+                    + " keys";
     private static final String COROSYNC =
             "there is no corosync.conf; 'aplomb cluster config' shows name, nodes and addresses";
     private static final String REMOTE =
@@ -25,7 +25,7 @@ final class ClusterCommands implements CommandSet {
                     + " quorum witness add'";
     private static final String OUTSIDE =
             "run 'aplomb cluster node add NAME' on a node of the cluster; the new"
- + " node then joins automatically";
+                    + " node then joins automatically";
 
     private static final Router ROUTER =
             new Router(
@@ -36,7 +36,8 @@ final class ClusterCommands implements CommandSet {
                             Map.entry("start", call -> nodes(ClusterRequest.Action.START, call)),
                             Map.entry("stop", call -> nodes(ClusterRequest.Action.STOP, call)),
                             Map.entry("enable", call -> nodes(ClusterRequest.Action.ENABLE, call)),
-                            Map.entry("disable", call -> nodes(ClusterRequest.Action.DISABLE, call)),
+                            Map.entry(
+                                    "disable", call -> nodes(ClusterRequest.Action.DISABLE, call)),
                             Map.entry("kill", ClusterCommands::kill),
                             Map.entry("destroy", ClusterCommands::destroy),
                             Map.entry("status", call -> StatusCommands.cluster(call)),
@@ -100,7 +101,10 @@ final class ClusterCommands implements CommandSet {
         return new PcsResult.Refused(lines);
     }
 
-    /** Returns the {@code --wait} timeout in seconds, if requested. Does not require a running cluster. */
+    /**
+     * Returns the {@code --wait} timeout in seconds, if requested. Does not require a running
+     * cluster.
+     */
     static Optional<Long> wait(Invocation call) {
         Optional<String> value = call.options().value("--wait");
         if (value.isEmpty()) {

@@ -19,7 +19,11 @@ final class ClusterProperties {
 
     private ClusterProperties() {}
 
-    /** The definition of one property. @param choices the values of a select; otherwise empty @param readOnly whether only the cluster sets it @param advanced whether it is for expert use @param ignored whether it is accepted for compatibility but has no effect in Aplomb */
+    /**
+     * The definition of one property. @param choices the values of a select; otherwise empty @param
+     * readOnly whether only the cluster sets it @param advanced whether it is for expert use @param
+     * ignored whether it is accepted for compatibility but has no effect in Aplomb
+     */
     record Property(
             String name,
             String type,
@@ -30,7 +34,10 @@ final class ClusterProperties {
             boolean ignored,
             String description) {
 
-        /** Returns a description of the allowed values if the value is invalid, otherwise the empty string. */
+        /**
+         * Returns a description of the allowed values if the value is invalid, otherwise the empty
+         * string.
+         */
         String hintIfInvalid(String value) {
             boolean valid =
                     switch (type) {

@@ -6,10 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A request to the cluster or its machines that cannot be expressed as a CIB change. The syntax has been validated, but node names have not, because the cluster may not exist yet. Immutable. */
+/**
+ * A request to the cluster or its machines that cannot be expressed as a CIB change. The syntax has
+ * been validated, but node names have not, because the cluster may not exist yet. Immutable.
+ */
 public sealed interface ClusterRequest {
 
-    /** A machine. @param name the node name @param addresses one per network, in order; empty if the name is the address */
+    /**
+     * A machine. @param name the node name @param addresses one per network, in order; empty if the
+     * name is the address
+     */
     record Host(String name, List<String> addresses) {
         /** Makes an unmodifiable copy. */
         public Host {
@@ -25,7 +31,12 @@ public sealed interface ClusterRequest {
         }
     }
 
-    /** {@code cluster setup}: creates a cluster from these machines. @param start whether to start it immediately @param enable whether to start it at boot @param waitSeconds how long to wait for the start; 0 for no limit, empty for no wait @param force whether to proceed if a machine already belongs to a cluster */
+    /**
+     * {@code cluster setup}: creates a cluster from these machines. @param start whether to start
+     * it immediately @param enable whether to start it at boot @param waitSeconds how long to wait
+     * for the start; 0 for no limit, empty for no wait @param force whether to proceed if a machine
+     * already belongs to a cluster
+     */
     record Setup(
             String cluster,
             List<Host> hosts,
@@ -40,7 +51,11 @@ public sealed interface ClusterRequest {
         }
     }
 
-    /** {@code host auth}, {@code cluster auth}: authenticates machines to each other. @param user empty if not specified @param password empty if not specified @param tokenFile the path of a token file; empty if not specified */
+    /**
+     * {@code host auth}, {@code cluster auth}: authenticates machines to each other. @param user
+     * empty if not specified @param password empty if not specified @param tokenFile the path of a
+     * token file; empty if not specified
+     */
     record Authenticate(List<Host> hosts, String user, String password, String tokenFile)
             implements ClusterRequest {
         /** Makes an unmodifiable copy. */
@@ -55,7 +70,10 @@ public sealed interface ClusterRequest {
         }
     }
 
-    /** {@code host deauth}: removes the credentials for the named machines, or for all if none is named. */
+    /**
+     * {@code host deauth}: removes the credentials for the named machines, or for all if none is
+     * named.
+     */
     record Deauthenticate(List<String> hosts) implements ClusterRequest {
         /** Makes an unmodifiable copy. */
         public Deauthenticate {
@@ -79,7 +97,10 @@ public sealed interface ClusterRequest {
         DESTROY
     }
 
-    /** {@code cluster start|stop|enable|disable|kill|destroy}. @param waitSeconds as in {@link Setup} @param force whether to proceed even if quorum would be lost */
+    /**
+     * {@code cluster start|stop|enable|disable|kill|destroy}. @param waitSeconds as in {@link
+     * Setup} @param force whether to proceed even if quorum would be lost
+     */
     record Nodes(Action action, Scope scope, Optional<Long> waitSeconds, boolean force)
             implements ClusterRequest {}
 
@@ -87,7 +108,10 @@ public sealed interface ClusterRequest {
     record AddNode(Host host, boolean start, boolean enable, Optional<Long> waitSeconds)
             implements ClusterRequest {}
 
-    /** {@code cluster node remove}. @param skipOffline whether to proceed if a node is unreachable @param force whether to proceed even if quorum would be lost */
+    /**
+     * {@code cluster node remove}. @param skipOffline whether to proceed if a node is
+     * unreachable @param force whether to proceed even if quorum would be lost
+     */
     record RemoveNodes(List<String> nodes, boolean skipOffline, boolean force)
             implements ClusterRequest {
         /** Makes an unmodifiable copy. */
@@ -99,7 +123,10 @@ public sealed interface ClusterRequest {
     /** {@code cluster node clear}: deletes all information about a removed node. */
     record ClearNode(String node, boolean force) implements ClusterRequest {}
 
-    /** {@code cluster link add}: adds a network. @param addresses each node's address in it, by node name */
+    /**
+     * {@code cluster link add}: adds a network. @param addresses each node's address in it, by node
+     * name
+     */
     record AddLink(Map<String, String> addresses) implements ClusterRequest {
         /** Makes an unmodifiable copy. */
         public AddLink {
@@ -107,7 +134,10 @@ public sealed interface ClusterRequest {
         }
     }
 
-    /** {@code cluster link update}: changes addresses in a network. @param link the network number @param addresses the new addresses, by node name */
+    /**
+     * {@code cluster link update}: changes addresses in a network. @param link the network
+     * number @param addresses the new addresses, by node name
+     */
     record UpdateLink(int link, Map<String, String> addresses) implements ClusterRequest {
         /** Makes an unmodifiable copy. */
         public UpdateLink {
@@ -123,7 +153,10 @@ public sealed interface ClusterRequest {
         }
     }
 
-    /** {@code cluster sync}, {@code cluster reload}: makes every node apply the replicated configuration. */
+    /**
+     * {@code cluster sync}, {@code cluster reload}: makes every node apply the replicated
+     * configuration.
+     */
     record Sync() implements ClusterRequest {}
 
     /** The subject of a {@code status} command. */
@@ -156,7 +189,11 @@ public sealed interface ClusterRequest {
         SETUP
     }
 
-    /** Prints a status. @param names the items to show; empty for all @param full whether to include all details @param hideInactive whether to omit inactive resources @param format {@code text} or {@code json} */
+    /**
+     * Prints a status. @param names the items to show; empty for all @param full whether to include
+     * all details @param hideInactive whether to omit inactive resources @param format {@code text}
+     * or {@code json}
+     */
     record Show(
             Subject subject, List<String> names, boolean full, boolean hideInactive, String format)
             implements ClusterRequest {
@@ -169,7 +206,10 @@ public sealed interface ClusterRequest {
     /** {@code stonith fence}. @param off whether to power the node off instead of rebooting it */
     record Fence(String node, boolean off) implements ClusterRequest {}
 
-    /** {@code stonith confirm}: an operator confirms that a node is off. Prints {@code Node: NAME confirmed fenced}. */
+    /**
+     * {@code stonith confirm}: an operator confirms that a node is off. Prints {@code Node: NAME
+     * confirmed fenced}.
+     */
     record ConfirmOff(String node) implements ClusterRequest {}
 
     /** An action on the fencing history. */
@@ -189,19 +229,32 @@ public sealed interface ClusterRequest {
     /** {@code quorum expected-votes}. */
     record ExpectVotes(int votes) implements ClusterRequest {}
 
-    /** {@code quorum unblock}: continues without the nodes that an operator has confirmed as off. */
+    /**
+     * {@code quorum unblock}: continues without the nodes that an operator has confirmed as off.
+     */
     record Unblock(boolean force) implements ClusterRequest {}
 
     /** {@code quorum witness add}: adds a voter that runs no resources. */
     record AddWitness(Host host) implements ClusterRequest {}
 
-    /** {@code quorum witness remove}: removes the named witness, or the only one if none is named. */
+    /**
+     * {@code quorum witness remove}: removes the named witness, or the only one if none is named.
+     */
     record RemoveWitness(String name) implements ClusterRequest {}
 
-    /** {@code cluster cib FILE}, {@code config backup FILE}: writes text to a file on the caller's side. @param file relative to the caller's working directory; empty for standard output */
+    /**
+     * {@code cluster cib FILE}, {@code config backup FILE}: writes text to a file on the caller's
+     * side. @param file relative to the caller's working directory; empty for standard output
+     */
     record WriteFile(String file, String text) implements ClusterRequest {}
 
-    /** {@code cluster cib-push}: reads a file on the caller's side, applies it with {@link CibPush#apply}, stores the result and prints {@code CIB updated}. @param file the file with the new CIB @param scope the section to push; empty for all @param original the file from which the new CIB was derived, to apply only the differences; empty for none @param waitSeconds as in {@link Setup} */
+    /**
+     * {@code cluster cib-push}: reads a file on the caller's side, applies it with {@link
+     * CibPush#apply}, stores the result and prints {@code CIB updated}. @param file the file with
+     * the new CIB @param scope the section to push; empty for all @param original the file from
+     * which the new CIB was derived, to apply only the differences; empty for none @param
+     * waitSeconds as in {@link Setup}
+     */
     record PushCib(String file, String scope, String original, Optional<Long> waitSeconds)
             implements ClusterRequest {}
 
@@ -220,7 +273,11 @@ public sealed interface ClusterRequest {
         DIFF
     }
 
-    /** {@code config checkpoint}. @param first a checkpoint number, or {@code live} for the current configuration; empty for a list @param second the second checkpoint of a diff; otherwise empty */
+    /**
+     * {@code config checkpoint}. @param first a checkpoint number, or {@code live} for the current
+     * configuration; empty for a list @param second the second checkpoint of a diff; otherwise
+     * empty
+     */
     record Checkpoint(CheckpointAction action, String first, String second)
             implements ClusterRequest {}
 }

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Implements {@code pcs cluster setup} in both syntaxes: {@code setup NAME n1 [addr=...] n2 ...} since pcs 0.10, and {@code setup --name NAME n1[,ADDRESS] n2 ...} in 0.9. */
+/**
+ * Implements {@code pcs cluster setup} in both syntaxes: {@code setup NAME n1 [addr=...] n2 ...}
+ * since pcs 0.10, and {@code setup --name NAME n1[,ADDRESS] n2 ...} in 0.9.
+ */
 final class ClusterSetup {
 
     /** The maximum number of nodes in a cluster. */
@@ -56,7 +59,8 @@ final class ClusterSetup {
                 call);
     }
 
-    private static List<ClusterRequest.Host> oldHosts(List<String> args, String name, Invocation call) {
+    private static List<ClusterRequest.Host> oldHosts(
+            List<String> args, String name, Invocation call) {
         call.expectArgs(1, Integer.MAX_VALUE);
         call.reports()
                 .deprecation(

@@ -169,9 +169,12 @@ final class ColocationCommands {
         return List.of(
                 colocation.attribute("rsc", ""),
                 colocation.attribute("with-rsc", ""),
-                Roles.forCib(Roles.capitalized(colocation.attribute("rsc-role", STARTED)), currentRoleNames),
                 Roles.forCib(
-                        Roles.capitalized(colocation.attribute("with-rsc-role", STARTED)), currentRoleNames));
+                        Roles.capitalized(colocation.attribute("rsc-role", STARTED)),
+                        currentRoleNames),
+                Roles.forCib(
+                        Roles.capitalized(colocation.attribute("with-rsc-role", STARTED)),
+                        currentRoleNames));
     }
 
     /** Removes the colocations between two resources, in either direction. */

@@ -4,6 +4,9 @@ package io.aplomb.cluster.pcs;
 @FunctionalInterface
 interface CommandSet {
 
-    /** Runs the command. @param call the invocation, without the arguments that selected this command @throws InvalidCommand if the command fails */
+    /**
+     * Runs the command. @param call the invocation, without the arguments that selected this
+     * command @throws InvalidCommand if the command fails
+     */
     PcsResult run(Invocation call);
 }

@@ -55,8 +55,7 @@ final class ConfigCommands implements CommandSet {
         call.expectArgs(1, 1);
         if (call.options().has("--local")) {
             throw InvalidCommand.because(
-                    "'--local' has no meaning in Aplomb",
-                    "all nodes share one configuration");
+                    "'--local' has no meaning in Aplomb", "all nodes share one configuration");
         }
         return ClusterCommands.delegate(new ClusterRequest.RestoreConfiguration(call.arg(0)), call);
     }

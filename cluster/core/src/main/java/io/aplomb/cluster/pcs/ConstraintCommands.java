@@ -117,7 +117,10 @@ final class ConstraintCommands implements CommandSet {
 
     private static final List<String> NAMING = List.of("rsc", "first", "then", "with-rsc");
 
-    /** Returns the ids of the constraints that refer to a resource or its clone; those with sets come last. */
+    /**
+     * Returns the ids of the constraints that refer to a resource or its clone; those with sets
+     * come last.
+     */
     static List<String> references(String resource, CibEdit cib) {
         String named =
                 cib.find(resource, Set.of("primitive"))

@@ -2,7 +2,10 @@ package io.aplomb.cluster.pcs;
 
 import java.util.List;
 
-/** Validates user-supplied ids of constraints and rules, and generates ids for constraints with sets. */
+/**
+ * Validates user-supplied ids of constraints and rules, and generates ids for constraints with
+ * sets.
+ */
 final class ConstraintIds {
 
     private ConstraintIds() {}

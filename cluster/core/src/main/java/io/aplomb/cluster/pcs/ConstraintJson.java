@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Formats constraints as {@code pcs constraint --output-format=json} of pcs 0.12 does: eight lists, with set constraints separate. pcs 0.11 has no such format. */
+/**
+ * Formats constraints as {@code pcs constraint --output-format=json} of pcs 0.12 does: eight lists,
+ * with set constraints separate. pcs 0.11 has no such format.
+ */
 final class ConstraintJson {
     /** The JSON list names, by element name. */
     private static final Map<String, String> LISTS =
@@ -122,7 +125,10 @@ final class ConstraintJson {
         return json;
     }
 
-    /** Copies attributes to JSON fields, with null for absent ones. {@code names} is a space-separated list of {@code field=attribute} or plain names. */
+    /**
+     * Copies attributes to JSON fields, with null for absent ones. {@code names} is a
+     * space-separated list of {@code field=attribute} or plain names.
+     */
     private static void put(Map<String, Object> json, Element element, String names) {
         for (String pair : names.split(" ", -1)) {
             String[] name = pair.split("=", 2);

@@ -8,7 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Parsed resource sets: {@code A B [OPTIONS] [set C ... [OPTIONS]] [setoptions OPTIONS]}. @param sets at least one, none of them empty @param constraintOptions the options after {@code setoptions} */
+/**
+ * Parsed resource sets: {@code A B [OPTIONS] [set C ... [OPTIONS]] [setoptions OPTIONS]}. @param
+ * sets at least one, none of them empty @param constraintOptions the options after {@code
+ * setoptions}
+ */
 record ConstraintSets(List<ResourceSet> sets, Map<String, String> constraintOptions) {
 
     private static final String ROLE = "role";
@@ -47,7 +51,8 @@ record ConstraintSets(List<ResourceSet> sets, Map<String, String> constraintOpti
         if (sets.stream().anyMatch(set -> set.resources().isEmpty())) {
             throw InvalidCommand.usage();
         }
-        return new ConstraintSets(sets, parts.size() < 2 ? Map.of() : PcsArguments.pairs(parts.getLast()));
+        return new ConstraintSets(
+                sets, parts.size() < 2 ? Map.of() : PcsArguments.pairs(parts.getLast()));
     }
 
     private static List<List<String>> split(List<String> args, String separator) {
@@ -63,7 +68,10 @@ record ConstraintSets(List<ResourceSet> sets, Map<String, String> constraintOpti
         return parts;
     }
 
-    /** Returns the validated constraint options, including an id. @param allowed the allowed options other than the id @param kind the constraint kind, for generating the id */
+    /**
+     * Returns the validated constraint options, including an id. @param allowed the allowed options
+     * other than the id @param kind the constraint kind, for generating the id
+     */
     Map<String, String> options(Set<String> allowed, String kind, Invocation call) {
         Set<String> names = new TreeSet<>(allowed);
         names.add("id");

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Validates the resources that a constraint refers to. For a member of a clone or bundle, the constraint must name the clone or bundle unless {@code --force} is set. */
+/**
+ * Validates the resources that a constraint refers to. For a member of a clone or bundle, the
+ * constraint must name the clone or bundle unless {@code --force} is set.
+ */
 final class ConstraintTargets {
 
     private static final Set<String> CONTAINERS = Set.of("clone", "master", "bundle");
@@ -35,7 +38,10 @@ final class ConstraintTargets {
         }
     }
 
-    /** Like {@link #require}, for sets and tickets. With {@code --force}, a clone or bundle member produces a warning. */
+    /**
+     * Like {@link #require}, for sets and tickets. With {@code --force}, a clone or bundle member
+     * produces a warning.
+     */
     static void requireInSet(String id, Invocation call) {
         if (call.cib().find(id, ALL).isEmpty()) {
             throw unknown(missingInSet(id, call.cib()), id, call);

@@ -61,13 +61,15 @@ final class Constraints {
     }
 
     /** Rejects a plain constraint that duplicates an existing one, unless forced. */
-    static void refuseDuplicates(Element added, Function<Element, List<String>> duplicateKey, Invocation call) {
+    static void refuseDuplicates(
+            Element added, Function<Element, List<String>> duplicateKey, Invocation call) {
         if (call.options().force()) {
             return;
         }
         List<String> found = new ArrayList<>();
         for (Element other : call.cib().section("constraints").children(added.name())) {
-            if (other.child(SET).isEmpty() && duplicateKey.apply(other).equals(duplicateKey.apply(added))) {
+            if (other.child(SET).isEmpty()
+                    && duplicateKey.apply(other).equals(duplicateKey.apply(added))) {
                 found.add("  " + ConstraintText.line(other, true));
             }
         }
@@ -91,7 +93,11 @@ final class Constraints {
         }
     }
 
-    /** Removes a resource from the constraints: deletes those that name it, removes it from sets, and deletes whatever becomes empty. @param about matches the constraints that name the resource directly @param withSets matches the constraints whose sets are searched */
+    /**
+     * Removes a resource from the constraints: deletes those that name it, removes it from sets,
+     * and deletes whatever becomes empty. @param about matches the constraints that name the
+     * resource directly @param withSets matches the constraints whose sets are searched
+     */
     static Element withoutResource(
             Element section,
             String resource,

@@ -236,7 +236,10 @@ final class DefaultsCommands implements CommandSet {
             boolean expired =
                     !options.has("--no-expire-check")
                             && set.child("rule")
-                                    .filter(rule -> RuleExpiry.isExpired(rule, call.request().now()))
+                                    .filter(
+                                            rule ->
+                                                    RuleExpiry.isExpired(
+                                                            rule, call.request().now()))
                                     .isPresent();
             if (!expired || options.has("--all")) {
                 append(set, expired, options.has("--full"), lines);

@@ -12,7 +12,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parser for the rule of a defaults set. Terms are {@code resource [STANDARD]:[PROVIDER]:[TYPE]}, {@code op NAME [interval=TIME]}, dates and node attributes. They are joined by {@code and} and {@code or}, which have equal precedence and associate to the left, and grouped by parentheses. Keywords are case-insensitive. <p>It is a backtracking recursive-descent parser, so that it reports errors at the same position as pcs. <p>Source: pcs(8), resource op defaults set create. */
+/**
+ * Parser for the rule of a defaults set. Terms are {@code resource [STANDARD]:[PROVIDER]:[TYPE]},
+ * {@code op NAME [interval=TIME]}, dates and node attributes. They are joined by {@code and} and
+ * {@code or}, which have equal precedence and associate to the left, and grouped by parentheses.
+ * Keywords are case-insensitive.
+ *
+ * <p>It is a backtracking recursive-descent parser, so that it reports errors at the same position
+ * as pcs.
+ *
+ * <p>Source: pcs(8), resource op defaults set create.
+ */
 final class DefaultsRule {
 
     /** Limits recursion. Real rules have only a few terms. */
@@ -42,7 +52,11 @@ final class DefaultsRule {
         DATE_SPECIFICATION
     }
 
-    /** A node of the syntax tree. @param attributes the attributes of the resulting element; {@code boolean-op} for a rule @param dateParts the fields of a duration or date specification, including duplicates @param children the terms of a rule */
+    /**
+     * A node of the syntax tree. @param attributes the attributes of the resulting element; {@code
+     * boolean-op} for a rule @param dateParts the fields of a duration or date specification,
+     * including duplicates @param children the terms of a rule
+     */
     record Part(
             Kind kind,
             Map<String, String> attributes,
@@ -61,7 +75,10 @@ final class DefaultsRule {
         this.text = text;
     }
 
-    /** Parses a rule. The root is always of kind RULE. @throws InvalidCommand with the error position, if the text is invalid */
+    /**
+     * Parses a rule. The root is always of kind RULE. @throws InvalidCommand with the error
+     * position, if the text is invalid
+     */
     static Part parse(String text) {
         DefaultsRule parser = new DefaultsRule(text);
         Part part = parser.expression();
@@ -100,7 +117,10 @@ final class DefaultsRule {
         return matcher.group();
     }
 
-    /** Consumes the next token if it is one of the keywords and returns it in lower case; otherwise returns the empty string. */
+    /**
+     * Consumes the next token if it is one of the keywords and returns it in lower case; otherwise
+     * returns the empty string.
+     */
     private String takeKeyword(Set<String> keywords) {
         int before = position;
         String token = take(TOKEN).toLowerCase(Locale.ROOT);

@@ -49,7 +49,10 @@ final class DefaultsRuleElements {
         return limits;
     }
 
-    /** Reports the errors in a rule. @param ofOperations whether conditions on operations and node attributes are allowed */
+    /**
+     * Reports the errors in a rule. @param ofOperations whether conditions on operations and node
+     * attributes are allowed
+     */
     void check(DefaultsRule.Part rule, boolean ofOperations) {
         Set<DefaultsRule.Kind> kinds = new LinkedHashSet<>();
         check(rule, ofOperations, kinds);
@@ -192,7 +195,8 @@ final class DefaultsRuleElements {
                             }
                         });
         if (!duplicates.isEmpty()) {
-            reports.error("Duplicate options in a single (sub)expression: " + Phrase.list(duplicates));
+            reports.error(
+                    "Duplicate options in a single (sub)expression: " + Phrase.list(duplicates));
         }
     }
 

@@ -11,7 +11,10 @@ final class Elements {
 
     private Elements() {}
 
-    /** Returns the element with the given id, if it has one of the given names and is in the section. @param reports receives the error otherwise */
+    /**
+     * Returns the element with the given id, if it has one of the given names and is in the
+     * section. @param reports receives the error otherwise
+     */
     static Optional<Element> find(
             String id, Set<String> names, String section, CibEdit cib, Reports reports) {
         Optional<Element> found = cib.find(id, names);

@@ -13,7 +13,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@code pcs resource failcount}, {@code cleanup} and {@code refresh}. Fail counts are read from node attributes. */
+/**
+ * Implements {@code pcs resource failcount}, {@code cleanup} and {@code refresh}. Fail counts are
+ * read from node attributes.
+ */
 final class FailCountCommands {
 
     /** The count that Pacemaker displays as INFINITY. */
@@ -98,7 +101,8 @@ final class FailCountCommands {
                         .filter(failure -> filter.matches(failure, intervalMs))
                         .toList();
         if (call.options().outputFormat("text", "json").equals("json")) {
-            return call.printed(PcsJson.text(failures.stream().map(FailCountCommands::json).toList()) + "\n");
+            return call.printed(
+                    PcsJson.text(failures.stream().map(FailCountCommands::json).toList()) + "\n");
         }
         if (failures.isEmpty()) {
             return call.printed(filter.heading("No failcounts", filter.resource()));
@@ -255,8 +259,7 @@ final class FailCountCommands {
         boolean named = !args.isEmpty() && !args.getFirst().contains("=");
         Map<String, String> options =
                 PcsArguments.pairs(args.subList(named ? 1 : 0, args.size()), Set.of("node"));
-        Filter filter =
-                new Filter(named ? args.getFirst() : null, options.get("node"), null, null);
+        Filter filter = new Filter(named ? args.getFirst() : null, options.get("node"), null, null);
         checkResource(filter, call);
         return call.delegated(
                 new RuntimeRequest.ForgetHistory(

@@ -68,7 +68,9 @@ final class FencingLevels {
         return call.done();
     }
 
-    /** Returns the device ids from the arguments, which may also use the deprecated comma separator. */
+    /**
+     * Returns the device ids from the arguments, which may also use the deprecated comma separator.
+     */
     private static List<String> devices(List<String> args, Invocation call) {
         if (args.stream().anyMatch(arg -> arg.contains(","))) {
             call.reports().deprecation(COMMAS);
@@ -233,7 +235,9 @@ final class FencingLevels {
         return text.append("does not exist").toString();
     }
 
-    /** {@code delete LEVEL [target TARGET] [stonith DEVICE...]}, or the old syntax without keywords. */
+    /**
+     * {@code delete LEVEL [target TARGET] [stonith DEVICE...]}, or the old syntax without keywords.
+     */
     private static PcsResult delete(Invocation call) {
         call.options().only("-f");
         call.expectArgs(1, Integer.MAX_VALUE);
@@ -315,7 +319,8 @@ final class FencingLevels {
             for (Element level : cib.section(SECTION).children(LEVEL)) {
                 FencingTarget target = FencingTarget.of(level);
                 if (target.type().equals(type) && !target.value().isEmpty()) {
-                    byTarget.computeIfAbsent(target.displayName(), any -> new ArrayList<>()).add(level);
+                    byTarget.computeIfAbsent(target.displayName(), any -> new ArrayList<>())
+                            .add(level);
                 }
             }
             byTarget.forEach(

@@ -12,12 +12,19 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A position in a group at which to insert resources. @param group the group id @param neighbour the adjacent resource; empty for the end @param after whether to insert after it rather than before */
+/**
+ * A position in a group at which to insert resources. @param group the group id @param neighbour
+ * the adjacent resource; empty for the end @param after whether to insert after it rather than
+ * before
+ */
 record GroupPosition(String group, String neighbour, boolean after) {
 
     private static final Pattern NUMBERED = Pattern.compile(".*?(\\d+)");
 
-    /** Returns the position that {@code --before} or {@code --after} specifies. @throws InvalidCommand if the adjacent resource does not exist */
+    /**
+     * Returns the position that {@code --before} or {@code --after} specifies. @throws
+     * InvalidCommand if the adjacent resource does not exist
+     */
     static GroupPosition of(String group, Invocation call) {
         PcsOptions options = call.options();
         String neighbour = options.value("--after").or(() -> options.value("--before")).orElse("");
@@ -115,7 +122,10 @@ record GroupPosition(String group, String neighbour, boolean after) {
         }
     }
 
-    /** Suggests the intended resource: the only one with the same trailing number, or else the one with the most similar name. */
+    /**
+     * Suggests the intended resource: the only one with the same trailing number, or else the one
+     * with the most similar name.
+     */
     static Optional<String> suggest(String id, CibEdit cib) {
         List<String> ids = new ArrayList<>();
         cib.all(element -> element.is("primitive")).forEach(element -> ids.add(element.id()));

@@ -5,7 +5,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Validation of resources that define nodes: remote nodes, and guest nodes with {@code remote-node}. */
+/**
+ * Validation of resources that define nodes: remote nodes, and guest nodes with {@code
+ * remote-node}.
+ */
 final class GuestNodes {
 
     static final AgentName REMOTE_AGENT = new AgentName("ocf", "pacemaker", "remote");
@@ -35,7 +38,10 @@ final class GuestNodes {
         reports.stopOnErrors();
     }
 
-    /** Reports the errors of meta attributes that make a resource a guest node. @param canRemove whether an empty name removes the guest node */
+    /**
+     * Reports the errors of meta attributes that make a resource a guest node. @param canRemove
+     * whether an empty name removes the guest node
+     */
     static void checkMeta(Map<String, String> meta, boolean canRemove, Invocation call) {
         String node = meta.get(NAME);
         if (node == null) {

@@ -14,7 +14,10 @@ final class HostArguments {
 
     private HostArguments() {}
 
-    /** Parses a list of hosts. @param label the term for a name in messages: {@code node name} or {@code host name} */
+    /**
+     * Parses a list of hosts. @param label the term for a name in messages: {@code node name} or
+     * {@code host name}
+     */
     static List<ClusterRequest.Host> parse(List<String> args, String label) {
         if (args.isEmpty()) {
             return List.of();
@@ -34,7 +37,11 @@ final class HostArguments {
             if (options.putIfAbsent(name, new ArrayList<>()) != null) {
                 String capitalized = label.substring(0, 1).toUpperCase(Locale.ROOT);
                 throw InvalidCommand.because(
-                        capitalized + label.substring(1) + " '" + name + "' defined multiple times");
+                        capitalized
+                                + label.substring(1)
+                                + " '"
+                                + name
+                                + "' defined multiple times");
             }
         }
         List<ClusterRequest.Host> hosts = new ArrayList<>();

@@ -17,7 +17,10 @@ final class Ids {
         return id.toString();
     }
 
-    /** Reports syntax errors in an id. @param description the term for the id in messages, such as {@code resource name} */
+    /**
+     * Reports syntax errors in an id. @param description the term for the id in messages, such as
+     * {@code resource name}
+     */
     static void check(String id, String description, Reports reports) {
         if (id.isEmpty()) {
             reports.error(description + " cannot be empty");

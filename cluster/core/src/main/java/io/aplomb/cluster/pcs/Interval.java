@@ -15,7 +15,10 @@ final class Interval {
 
     private Interval() {}
 
-    /** Parses a duration in seconds; empty for forms that pcs does not accept (Pacemaker accepts more). */
+    /**
+     * Parses a duration in seconds; empty for forms that pcs does not accept (Pacemaker accepts
+     * more).
+     */
     static OptionalLong seconds(String text) {
         Matcher form = FORM.matcher(text.strip());
         if (!form.matches() || !SECONDS.containsKey(form.group(2))) {

@@ -3,7 +3,10 @@ package io.aplomb.cluster.pcs;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Thrown to abort a command. {@link Router} converts it to a {@link PcsResult.Refused}, together with the messages reported earlier. */
+/**
+ * Thrown to abort a command. {@link Router} converts it to a {@link PcsResult.Refused}, together
+ * with the messages reported earlier.
+ */
 final class InvalidCommand extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -3,8 +3,13 @@ package io.aplomb.cluster.pcs;
 import io.aplomb.cluster.model.Element;
 import java.util.List;
 
-/** The context of one command invocation. @param request the original request @param args the remaining positional arguments @param options all options of the command line @param reports the messages for standard error @param cib the working copy of the CIB */
-record Invocation(PcsRequest request, List<String> args, PcsOptions options, Reports reports, CibEdit cib) {
+/**
+ * The context of one command invocation. @param request the original request @param args the
+ * remaining positional arguments @param options all options of the command line @param reports the
+ * messages for standard error @param cib the working copy of the CIB
+ */
+record Invocation(
+        PcsRequest request, List<String> args, PcsOptions options, Reports reports, CibEdit cib) {
 
     Invocation {
         args = List.copyOf(args);
@@ -39,7 +44,10 @@ record Invocation(PcsRequest request, List<String> args, PcsOptions options, Rep
         return request.agents();
     }
 
-    /** Returns the result with the modified CIB, or one that changes nothing if the CIB is unmodified. */
+    /**
+     * Returns the result with the modified CIB, or one that changes nothing if the CIB is
+     * unmodified.
+     */
     PcsResult done() {
         return done("");
     }

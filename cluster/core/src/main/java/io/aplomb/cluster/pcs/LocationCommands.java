@@ -42,7 +42,8 @@ final class LocationCommands implements CommandSet {
     private record Subject(String attribute, String value) {
 
         static Subject of(String arg) {
-            TypedArgument typed = TypedArgument.parse(arg, Set.of("resource", "regexp"), "resource");
+            TypedArgument typed =
+                    TypedArgument.parse(arg, Set.of("resource", "regexp"), "resource");
             return new Subject(
                     typed.type().equals("regexp") ? "rsc-pattern" : "rsc", typed.value());
         }

@@ -78,7 +78,9 @@ final class LocationText {
         return lines;
     }
 
-    /** Returns all constraints with ids, including expired ones, as {@code pcs config} shows them. */
+    /**
+     * Returns all constraints with ids, including expired ones, as {@code pcs config} shows them.
+     */
     static List<String> everything(CibEdit cib, OffsetDateTime now) {
         List<String> lines = new ArrayList<>();
         lines.add("Location Constraints:");
@@ -89,7 +91,8 @@ final class LocationText {
     private List<String> byResource(List<String> args) {
         Set<Subject> wanted = new TreeSet<>(Subject.ORDER);
         for (String arg : args) {
-            TypedArgument typed = TypedArgument.parse(arg, Set.of("resource", "regexp"), "resource");
+            TypedArgument typed =
+                    TypedArgument.parse(arg, Set.of("resource", "regexp"), "resource");
             wanted.add(new Subject(typed.type().equals("regexp"), typed.value()));
         }
         List<String> lines = new ArrayList<>();
@@ -158,7 +161,8 @@ final class LocationText {
         grouped()
                 .forEach(
                         (subject, constraints) -> {
-                            if (constraints.stream().anyMatch(one -> one.child("rule").isPresent())) {
+                            if (constraints.stream()
+                                    .anyMatch(one -> one.child("rule").isPresent())) {
                                 lines.add("  " + subject.label());
                                 lines.addAll(rules(constraints));
                             }
@@ -214,7 +218,8 @@ final class LocationText {
                         + location.id()
                         + (discovery.isEmpty() ? "" : " (resource-discovery=" + discovery + ")"));
         expired.forEach(
-                (rule, isExpired) -> lines.addAll(RuleText.lines(rule, ids, isExpired && showExpired, 6)));
+                (rule, isExpired) ->
+                        lines.addAll(RuleText.lines(rule, ids, isExpired && showExpired, 6)));
         return lines;
     }
 

@@ -156,7 +156,8 @@ final class NodeCommands implements CommandSet {
         set(node, Pairs.INSTANCE, requested, call.cib());
     }
 
-    private static void setUtilization(String node, Map<String, String> requested, Invocation call) {
+    private static void setUtilization(
+            String node, Map<String, String> requested, Invocation call) {
         if (!isKnownForUtilization(node, call)) {
             throw InvalidCommand.because("Unable to find a node: " + node);
         }

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Implements {@code pcs resource op add, remove, delete}, and other changes to the operations of existing resources. */
+/**
+ * Implements {@code pcs resource op add, remove, delete}, and other changes to the operations of
+ * existing resources.
+ */
 final class OperationCommands {
 
     private static final Set<String> PRIMITIVE = Set.of("primitive");
@@ -28,8 +31,13 @@ final class OperationCommands {
         return call.done();
     }
 
-    /** Adds an operation. @param args its name and options; other arguments without {@code =} are ignored @param before the id of the operation to insert it before; empty for the end @param strict whether a second operation with the same name requires {@code --force} */
-    static void add(String resource, List<String> args, String before, boolean strict, Invocation call) {
+    /**
+     * Adds an operation. @param args its name and options; other arguments without {@code =} are
+     * ignored @param before the id of the operation to insert it before; empty for the end @param
+     * strict whether a second operation with the same name requires {@code --force}
+     */
+    static void add(
+            String resource, List<String> args, String before, boolean strict, Invocation call) {
         CibEdit cib = call.cib();
         Element primitive = find(resource, cib);
         String name = args.getFirst();
@@ -183,7 +191,8 @@ final class OperationCommands {
 
     private static String role(Element operation, Invocation call) {
         String role = operation.attribute("role", "");
-        return Roles.forCib(role.isEmpty() ? "Started" : role, Schema.hasCurrentRoleNames(call.cib()));
+        return Roles.forCib(
+                role.isEmpty() ? "Started" : role, Schema.hasCurrentRoleNames(call.cib()));
     }
 
     private static Optional<String> level(Element operation) {
@@ -232,7 +241,10 @@ final class OperationCommands {
         return call.done();
     }
 
-    /** Returns the ids of all operations with the name or, if attributes are specified, of the first with exactly those. */
+    /**
+     * Returns the ids of all operations with the name or, if attributes are specified, of the first
+     * with exactly those.
+     */
     private static List<String> matching(Element primitive, List<String> args) {
         Map<String, String> wanted = options(args.subList(1, args.size()));
         wanted.put("name", args.getFirst());

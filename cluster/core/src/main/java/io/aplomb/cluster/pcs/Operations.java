@@ -46,7 +46,10 @@ final class Operations {
 
     private static final Set<String> BOOLEANS = Set.of("0", "1", "true", "false");
 
-    /** Agent actions that get no default operation, because they are run manually or are legacy aliases. */
+    /**
+     * Agent actions that get no default operation, because they are run manually or are legacy
+     * aliases.
+     */
     private static final Set<String> NOT_BY_DEFAULT = Set.of("meta-data", "status", "validate-all");
 
     private Operations() {}
@@ -85,7 +88,11 @@ final class Operations {
                 "When using 'op' you must specify an operation name and at least one option");
     }
 
-    /** Validates the specified operations and adds the agent's defaults for the other names. @param agent the metadata; without actions if the agent is unknown @param necessaryOnly whether to add only {@code monitor} */
+    /**
+     * Validates the specified operations and adds the agent's defaults for the other names. @param
+     * agent the metadata; without actions if the agent is unknown @param necessaryOnly whether to
+     * add only {@code monitor}
+     */
     static List<Map<String, String>> complete(
             List<Map<String, String>> specified,
             AgentMetadata agent,
@@ -103,12 +110,14 @@ final class Operations {
         operations.forEach(
                 operation ->
                         operation.putIfAbsent(
-                                "interval", Interval.defaultFor(operation.getOrDefault("name", ""))));
+                                "interval",
+                                Interval.defaultFor(operation.getOrDefault("name", ""))));
         Map<String, Set<Long>> used = new HashMap<>();
         for (Map<String, String> defaultOperation : defaults(agent, necessaryOnly, call.cib())) {
             String name = defaultOperation.getOrDefault("name", "");
             if (!named.contains(name)) {
-                makeUnique(defaultOperation, used.computeIfAbsent(name, key -> new HashSet<>()), call);
+                makeUnique(
+                        defaultOperation, used.computeIfAbsent(name, key -> new HashSet<>()), call);
                 operations.add(defaultOperation);
             }
         }
@@ -181,7 +190,8 @@ final class Operations {
         Map<String, String> operation = new LinkedHashMap<>();
         operation.put("name", action.name());
         String interval = attributes.getOrDefault("interval", "");
-        operation.put("interval", interval.isEmpty() ? Interval.defaultFor(action.name()) : interval);
+        operation.put(
+                "interval", interval.isEmpty() ? Interval.defaultFor(action.name()) : interval);
         for (String copied : List.of("timeout", "start-delay")) {
             operation.put(copied, attributes.getOrDefault(copied, ""));
         }
@@ -193,7 +203,10 @@ final class Operations {
         return operation;
     }
 
-    /** Makes the interval unique, because Pacemaker distinguishes operations of the same name by interval. */
+    /**
+     * Makes the interval unique, because Pacemaker distinguishes operations of the same name by
+     * interval.
+     */
     private static void makeUnique(Map<String, String> operation, Set<Long> used, Invocation call) {
         String interval = operation.getOrDefault("interval", "");
         OptionalLong seconds = Interval.seconds(interval);
@@ -266,7 +279,8 @@ final class Operations {
         Map<String, String> changed = new LinkedHashMap<>(operation);
         changed.computeIfPresent(
                 "role",
-                (name, role) -> Roles.forCib(Roles.capitalized(role), Schema.hasCurrentRoleNames(cib)));
+                (name, role) ->
+                        Roles.forCib(Roles.capitalized(role), Schema.hasCurrentRoleNames(cib)));
         for (String name : List.of("on-fail", "record-pending", "enabled")) {
             changed.computeIfPresent(name, (key, value) -> value.toLowerCase(Locale.ROOT));
         }
@@ -294,13 +308,15 @@ final class Operations {
                                 .sorted(Comparator.comparing(same -> String.join("\0", same)))
                                 .forEach(
                                         same ->
-                                                duplicates.append('\n')
+                                                duplicates
+                                                        .append('\n')
                                                         .append(name)
                                                         .append(" with intervals ")
                                                         .append(String.join(", ", same))));
         if (!duplicates.isEmpty()) {
             reports.error(
-                    "multiple specification of the same operation with the same interval:" + duplicates);
+                    "multiple specification of the same operation with the same interval:"
+                            + duplicates);
         }
     }
 }

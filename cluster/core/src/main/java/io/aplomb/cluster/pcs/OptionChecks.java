@@ -73,7 +73,10 @@ final class OptionChecks {
         return "a pacemaker boolean value: " + Phrase.list(BOOLEANS);
     }
 
-    /** Returns whether the value is a duration such as {@code 20s}, {@code 5min}, {@code 1h} or a number of seconds. */
+    /**
+     * Returns whether the value is a duration such as {@code 20s}, {@code 5min}, {@code 1h} or a
+     * number of seconds.
+     */
     static boolean isInterval(String value) {
         return INTERVAL.matcher(value).matches();
     }

@@ -211,7 +211,10 @@ final class OrderCommands implements CommandSet {
         return sets.add(NAME, options, call);
     }
 
-    /** Removes resources from all ordering constraints, and deletes the constraints that become empty. */
+    /**
+     * Removes resources from all ordering constraints, and deletes the constraints that become
+     * empty.
+     */
     private static PcsResult delete(Invocation call) {
         call.options().only("-f");
         call.expectArgs(1, Integer.MAX_VALUE);

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Functions on sets of name-value pairs, such as {@code meta_attributes} and {@code instance_attributes}. */
+/**
+ * Functions on sets of name-value pairs, such as {@code meta_attributes} and {@code
+ * instance_attributes}.
+ */
 final class Pairs {
 
     static final String META = "meta_attributes";
@@ -40,7 +43,10 @@ final class Pairs {
         return pairs;
     }
 
-    /** Creates a set with the pairs sorted by name, including empty values. @param id the proposed id, which also prefixes the ids of the pairs */
+    /**
+     * Creates a set with the pairs sorted by name, including empty values. @param id the proposed
+     * id, which also prefixes the ids of the pairs
+     */
     static Element newSet(String kind, String id, Map<String, String> pairs, CibEdit cib) {
         Element set = Element.of(kind, Map.of("id", cib.newId(id)));
         for (Map.Entry<String, String> pair : new TreeMap<>(pairs).entrySet()) {
@@ -49,7 +55,10 @@ final class Pairs {
         return set;
     }
 
-    /** Updates the element's first set of this kind; an empty value removes a pair. A missing set is inserted as the first child. */
+    /**
+     * Updates the element's first set of this kind; an empty value removes a pair. A missing set is
+     * inserted as the first child.
+     */
     static Element update(Element owner, String kind, Map<String, String> pairs, CibEdit cib) {
         if (pairs.isEmpty()) {
             return owner;
@@ -71,7 +80,10 @@ final class Pairs {
         return owner.withChildren(children);
     }
 
-    /** Like {@link #update}, but as pcs's older commands do it: a missing set is appended as the last child, even if it stays empty, and the pairs are applied in their own order. */
+    /**
+     * Like {@link #update}, but as pcs's older commands do it: a missing set is appended as the
+     * last child, even if it stays empty, and the pairs are applied in their own order.
+     */
     static Element append(Element owner, String kind, Map<String, String> pairs, CibEdit cib) {
         if (pairs.isEmpty()) {
             return owner;

@@ -63,7 +63,8 @@ public final class Pcs {
         Reports reports = new Reports(options.force());
         parsed.deprecations().forEach(reports::deprecation);
         return ROUTER.run(
-                new Invocation(request, parsed.args(), options, reports, new CibEdit(request.cib())));
+                new Invocation(
+                        request, parsed.args(), options, reports, new CibEdit(request.cib())));
     }
 
     private static boolean isHelp(List<String> args) {
@@ -76,7 +77,10 @@ public final class Pcs {
         topic.remove("help");
         List<String> lines = new ArrayList<>(Usage.of(String.join(" ", topic)));
         if (lines.size() == 1) {
-            lines.add("    Aplomb does this differently; run 'pcs " + topic.getFirst() + "' for details.");
+            lines.add(
+                    "    Aplomb does this differently; run 'pcs "
+                            + topic.getFirst()
+                            + "' for details.");
         }
         return String.join("\n", lines) + "\n";
     }

@@ -11,7 +11,10 @@ final class PcsArguments {
 
     private PcsArguments() {}
 
-    /** Parses pairs, keeping their order. @throws InvalidCommand if an argument has no {@code =}, or a name has two different values */
+    /**
+     * Parses pairs, keeping their order. @throws InvalidCommand if an argument has no {@code =}, or
+     * a name has two different values
+     */
     static Map<String, String> pairs(List<String> args) {
         Map<String, String> pairs = new LinkedHashMap<>();
         for (String arg : args) {
@@ -62,7 +65,10 @@ final class PcsArguments {
                 });
         if (!duplicates.isEmpty()) {
             throw InvalidCommand.because(
-                    "duplicate " + Phrase.plural(duplicates, "argument") + ": " + Phrase.list(duplicates));
+                    "duplicate "
+                            + Phrase.plural(duplicates, "argument")
+                            + ": "
+                            + Phrase.list(duplicates));
         }
     }
 

@@ -4,7 +4,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Serializes maps, lists, strings, numbers, booleans and null as single-line JSON, with pcs's separators {@code ", "} and {@code ": "}. <p>Source: RFC 8259. */
+/**
+ * Serializes maps, lists, strings, numbers, booleans and null as single-line JSON, with pcs's
+ * separators {@code ", "} and {@code ": "}.
+ *
+ * <p>Source: RFC 8259.
+ */
 public final class PcsJson {
 
     private PcsJson() {}

@@ -11,7 +11,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The options of a command line. They may appear in any position, and a long option may be abbreviated to a unique prefix. Immutable. @param values the values by full option name, including dashes; empty for an option without a value */
+/**
+ * The options of a command line. They may appear in any position, and a long option may be
+ * abbreviated to a unique prefix. Immutable. @param values the values by full option name,
+ * including dashes; empty for an option without a value
+ */
 record PcsOptions(Map<String, String> values) {
 
     private static final String WAIT = "--wait";
@@ -98,9 +102,7 @@ record PcsOptions(Map<String, String> values) {
                 negative.clear();
                 break;
             }
-            if (!arg.startsWith("-")
-                    || arg.equals("-")
-                    || NEGATIVE_NUMBER.matcher(arg).matches()) {
+            if (!arg.startsWith("-") || arg.equals("-") || NEGATIVE_NUMBER.matcher(arg).matches()) {
                 args.add(arg);
                 if (arg.startsWith("-") && !arg.equals("-")) {
                     negative.add(arg);
@@ -120,7 +122,8 @@ record PcsOptions(Map<String, String> values) {
                             + " position independent options in future pcs versions");
         }
         if (values.remove(MASTER) != null) {
-            deprecations.add("Option '--master' is deprecated and has been replaced by option '--promoted'");
+            deprecations.add(
+                    "Option '--master' is deprecated and has been replaced by option '--promoted'");
             put("--promoted", "", values);
         }
         return new Parsed(args, new PcsOptions(values), deprecations);
@@ -131,8 +134,7 @@ record PcsOptions(Map<String, String> values) {
         return arg.startsWith("--") ? takeLong(arg, next, values) : takeShort(arg, next, values);
     }
 
-    private static boolean takeLong(
-            String arg, @Nullable String next, Map<String, String> values) {
+    private static boolean takeLong(String arg, @Nullable String next, Map<String, String> values) {
         int equals = arg.indexOf('=');
         String supplied = equals < 0 ? arg : arg.substring(0, equals);
         String name = fullName(supplied);
@@ -202,7 +204,10 @@ record PcsOptions(Map<String, String> values) {
         }
     }
 
-    /** Adds {@code -f} if the CIB comes from a file. The caller that read the file removed the option, but many commands must reject it. */
+    /**
+     * Adds {@code -f} if the CIB comes from a file. The caller that read the file removed the
+     * option, but many commands must reject it.
+     */
     PcsOptions onFile(boolean file) {
         if (!file) {
             return this;
@@ -269,7 +274,10 @@ record PcsOptions(Map<String, String> values) {
         }
     }
 
-    /** Returns the value of {@code --output-format}, by default {@code text}. @param supported the formats that the command supports */
+    /**
+     * Returns the value of {@code --output-format}, by default {@code text}. @param supported the
+     * formats that the command supports
+     */
     String outputFormat(String... supported) {
         String format = value("--output-format").orElse("text");
         if (!List.of(supported).contains(format)) {

@@ -130,7 +130,10 @@ final class PropertyCommands implements CommandSet {
         values.forEach((name, value) -> checkValue(name, value, reports));
     }
 
-    /** Validates the safety settings together with those already configured. This cannot be forced, because the cluster itself would reject them. */
+    /**
+     * Validates the safety settings together with those already configured. This cannot be forced,
+     * because the cluster itself would reject them.
+     */
     private static void checkSafety(Map<String, String> values, CibEdit cib, Reports reports) {
         if (Collections.disjoint(values.keySet(), SafetySettings.NAMES)) {
             return;
@@ -140,7 +143,10 @@ final class PropertyCommands implements CommandSet {
         SafetySettings.of(merged).problems().forEach(reports::error);
     }
 
-    /** Validates the names. An unknown property can be removed but not set; one that the cluster maintains can be neither. */
+    /**
+     * Validates the names. An unknown property can be removed but not set; one that the cluster
+     * maintains can be neither.
+     */
     private static void checkNames(Map<String, String> values, Reports reports) {
         Set<String> settable = ClusterProperties.settable();
         Set<String> unknown = new TreeSet<>();
@@ -205,8 +211,7 @@ final class PropertyCommands implements CommandSet {
         if (!call.args().isEmpty()) {
             shown.keySet().retainAll(Set.of(call.arg(0)));
             if (shown.isEmpty() && ClusterProperties.defaults().containsKey(call.arg(0))) {
-                shown.put(
-                        call.arg(0), ClusterProperties.defaults().getOrDefault(call.arg(0), ""));
+                shown.put(call.arg(0), ClusterProperties.defaults().getOrDefault(call.arg(0), ""));
             }
         }
         return call.printed(text(shown, call.options().outputFormat("text", "cmd", "json")));

@@ -8,12 +8,12 @@ final class QuorumCommands implements CommandSet {
 
     static final String WITNESS =
             "use a witness instead, on any third machine: 'aplomb quorum witness"
- + " add NAME [addr=ADDRESS]', shown by 'aplomb quorum status'";
+                    + " add NAME [addr=ADDRESS]', shown by 'aplomb quorum status'";
     private static final String OPTIONS =
             "a two-node cluster survives the loss of a node with a witness"
- + " ('aplomb quorum witness add NAME') or with fencing ('aplomb stonith"
- + " create'); 'aplomb property set no-quorum-policy=...' sets what"
- + " nodes without a majority do";
+                    + " ('aplomb quorum witness add NAME') or with fencing ('aplomb stonith"
+                    + " create'); 'aplomb property set no-quorum-policy=...' sets what"
+                    + " nodes without a majority do";
 
     private static final Router WITNESSES =
             new Router(
@@ -51,7 +51,8 @@ final class QuorumCommands implements CommandSet {
             throw InvalidCommand.because(
                     OptionChecks.invalidValue(votes, "expected votes", "a positive integer"));
         }
-        return ClusterCommands.delegate(new ClusterRequest.ExpectVotes(Integer.parseInt(votes)), call);
+        return ClusterCommands.delegate(
+                new ClusterRequest.ExpectVotes(Integer.parseInt(votes)), call);
     }
 
     private static PcsResult unblock(Invocation call) {

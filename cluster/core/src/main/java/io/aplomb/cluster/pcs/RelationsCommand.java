@@ -14,7 +14,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@code pcs resource relations}, which prints a tree of a resource's parent, children and ordering constraints. The tree is built breadth-first; a node that was already visited becomes a leaf. */
+/**
+ * Implements {@code pcs resource relations}, which prints a tree of a resource's parent, children
+ * and ordering constraints. The tree is built breadth-first; a node that was already visited
+ * becomes a leaf.
+ */
 final class RelationsCommand implements CommandSet {
 
     private static final Set<String> ORDER_OPTIONS =

@@ -21,7 +21,10 @@ final class ResourceAgents {
         }
     }
 
-    /** Returns the agent's metadata, or empty if the agent is missing and {@code --force} is set. @throws InvalidCommand if the agent is missing and {@code --force} is not set */
+    /**
+     * Returns the agent's metadata, or empty if the agent is missing and {@code --force} is
+     * set. @throws InvalidCommand if the agent is missing and {@code --force} is not set
+     */
     static Optional<AgentMetadata> metadata(AgentName name, Invocation call) {
         return switch (call.agents().lookup(name.full())) {
             case AgentCatalog.Found found -> Optional.of(found.metadata());
@@ -52,7 +55,10 @@ final class ResourceAgents {
         return new AgentMetadata(name.full(), "1.0", "", "", List.of(), List.of());
     }
 
-    /** Reports clone options that the agent does not support. @param of a message suffix that names the resource if there are several; may be empty */
+    /**
+     * Reports clone options that the agent does not support. @param of a message suffix that names
+     * the resource if there are several; may be empty
+     */
     static void checkClone(
             Map<String, String> options,
             AgentName name,

@@ -9,7 +9,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The resources that {@code pcs resource config} and {@code pcs stonith config} show, and their output in the three formats. @param primitives the selected primitives, including nested ones @param groups the selected groups, including cloned ones @param clones the selected clones, including legacy {@code master} elements @param shown the requested ids; empty for all top-level resources */
+/**
+ * The resources that {@code pcs resource config} and {@code pcs stonith config} show, and their
+ * output in the three formats. @param primitives the selected primitives, including nested
+ * ones @param groups the selected groups, including cloned ones @param clones the selected clones,
+ * including legacy {@code master} elements @param shown the requested ids; empty for all top-level
+ * resources
+ */
 record ResourceConfig(
         List<Element> primitives, List<Element> groups, List<Element> clones, Set<String> shown) {
 
@@ -72,7 +78,10 @@ record ResourceConfig(
         return cib.all(wanted);
     }
 
-    /** Restricts the selection to the resources that the arguments name and their descendants, sorted by id. */
+    /**
+     * Restricts the selection to the resources that the arguments name and their descendants,
+     * sorted by id.
+     */
     private ResourceConfig only(Invocation call, boolean stonith) {
         if (call.args().isEmpty()) {
             return this;
@@ -179,7 +188,10 @@ record ResourceConfig(
         };
     }
 
-    /** Returns the meta attribute lines. A legacy {@code master} element is promotable without an attribute. */
+    /**
+     * Returns the meta attribute lines. A legacy {@code master} element is promotable without an
+     * attribute.
+     */
     private static List<String> meta(Element resource) {
         List<String> lines = new ArrayList<>(set("Meta Attributes", resource, Pairs.META));
         if (resource.is("master")) {

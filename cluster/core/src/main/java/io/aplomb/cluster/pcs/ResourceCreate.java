@@ -15,7 +15,10 @@ final class ResourceCreate implements CommandSet {
 
     private static final String PROMOTABLE = "promotable";
 
-    /** The arguments after the name and the agent. @param cloneOptions the clone options; empty if the resource is not cloned @param cloneId empty to generate one */
+    /**
+     * The arguments after the name and the agent. @param cloneOptions the clone options; empty if
+     * the resource is not cloned @param cloneId empty to generate one
+     */
     private record Parts(
             Map<String, String> parameters,
             List<Map<String, String>> operations,
@@ -128,7 +131,8 @@ final class ResourceCreate implements CommandSet {
                 .anyMatch(
                         specified ->
                                 Validation.isTrue(specified.getOrDefault("automatic", ""))
-                                        && Validation.isTrue(specified.getOrDefault("on_target", "")));
+                                        && Validation.isTrue(
+                                                specified.getOrDefault("on_target", "")));
     }
 
     private static Parts parse(Invocation call) {
@@ -201,7 +205,11 @@ final class ResourceCreate implements CommandSet {
     }
 
     private static void create(
-            String id, AgentName name, Optional<AgentMetadata> known, Parts parts, Invocation call) {
+            String id,
+            AgentName name,
+            Optional<AgentMetadata> known,
+            Parts parts,
+            Invocation call) {
         CibEdit cib = call.cib();
         if (!parts.cloneId().isEmpty()) {
             Ids.checkNew(parts.cloneId(), "id", cib, call.reports());

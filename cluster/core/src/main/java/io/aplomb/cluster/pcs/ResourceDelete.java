@@ -19,7 +19,10 @@ final class ResourceDelete implements CommandSet {
         return delete(id, call.isStonithCommand() ? "stonith" : "resource", call);
     }
 
-    /** Deletes a resource. On a live cluster it is stopped first, unless {@code --force} is set. @param command the top-level command, {@code resource} or {@code stonith} */
+    /**
+     * Deletes a resource. On a live cluster it is stopped first, unless {@code --force} is
+     * set. @param command the top-level command, {@code resource} or {@code stonith}
+     */
     static PcsResult delete(String id, String command, Invocation call) {
         Optional<Element> found = new ResourceTree(call.cib()).find(id);
         found.ifPresent(resource -> refuseTagged(resource, call));
@@ -46,7 +49,8 @@ final class ResourceDelete implements CommandSet {
 
     private static void refuseTagged(Element resource, Invocation call) {
         Set<String> tags =
-                new ResourceReferences(call.cib(), call.reports()).tags(deletedWith(resource, call));
+                new ResourceReferences(call.cib(), call.reports())
+                        .tags(deletedWith(resource, call));
         if (!tags.isEmpty()) {
             throw InvalidCommand.because(
                     "Unable to remove resource '%s' because it is referenced in %s: %s"
@@ -57,7 +61,10 @@ final class ResourceDelete implements CommandSet {
         }
     }
 
-    /** Returns everything that is deleted with a resource: its descendants, and the parents it leaves empty. */
+    /**
+     * Returns everything that is deleted with a resource: its descendants, and the parents it
+     * leaves empty.
+     */
     private static List<Element> deletedWith(Element resource, Invocation call) {
         List<Element> all = new ArrayList<>(ResourceTree.allInner(resource));
         all.add(resource);

@@ -7,14 +7,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Determines where resources run from their last operation on each node in the status section. This is less exact than the scheduler, but sufficient for commands that name no node. */
+/**
+ * Determines where resources run from their last operation on each node in the status section. This
+ * is less exact than the scheduler, but sufficient for commands that name no node.
+ */
 final class ResourceHistory {
 
     private static final Set<String> RUNNING = Set.of("0", "8");
 
     private ResourceHistory() {}
 
-    /** Returns the nodes on which any of the primitives runs, in document order. @param promoted whether to count only the promoted role */
+    /**
+     * Returns the nodes on which any of the primitives runs, in document order. @param promoted
+     * whether to count only the promoted role
+     */
     static List<String> activeNodes(Element cib, List<Element> primitives, boolean promoted) {
         Set<String> ids = new HashSet<>();
         primitives.forEach(primitive -> ids.add(primitive.id()));

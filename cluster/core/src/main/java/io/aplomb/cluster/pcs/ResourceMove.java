@@ -32,7 +32,10 @@ final class ResourceMove {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT);
 
-    /** The resource to move. @param node empty if none is named @param until the expiry time of the constraint; empty for none */
+    /**
+     * The resource to move. @param node empty if none is named @param until the expiry time of the
+     * constraint; empty for none
+     */
     private record Target(Element resource, String node, String until, boolean promoted) {
         String id() {
             return resource.id();
@@ -312,8 +315,12 @@ final class ResourceMove {
         return node;
     }
 
-    /** Adds a constraint. @param ids the ids of the constraint, its rule, the node expression and the expiry expression */
-    private static void add(Target target, String node, String score, List<String> ids, Invocation call) {
+    /**
+     * Adds a constraint. @param ids the ids of the constraint, its rule, the node expression and
+     * the expiry expression
+     */
+    private static void add(
+            Target target, String node, String score, List<String> ids, Invocation call) {
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("id", ids.get(0));
         attributes.put("rsc", target.id());
@@ -351,8 +358,7 @@ final class ResourceMove {
     static PcsResult clear(Invocation call) {
         call.options().only("-f", "--expired", PROMOTED, WAIT);
         Optional<Wait> wait = checkArgs(call, "clear", 2);
-        Optional<Element> resource =
-                new ResourceTree(call.cib()).find(call.arg(0), call.reports());
+        Optional<Element> resource = new ResourceTree(call.cib()).find(call.arg(0), call.reports());
         boolean promoted = call.options().has(PROMOTED);
         resource.ifPresent(found -> checkPromotable(found, promoted, call));
         call.reports().stopOnErrors();

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds and updates the references to a resource in constraints, tags, fencing levels and permissions. */
+/**
+ * Finds and updates the references to a resource in constraints, tags, fencing levels and
+ * permissions.
+ */
 final class ResourceReferences {
 
     private static final List<String> CONSTRAINTS =
@@ -30,7 +33,10 @@ final class ResourceReferences {
         return !cib.all(element -> isReference(element, id)).isEmpty();
     }
 
-    /** Rejects a change that introduces a dangling reference or a duplicate id, which Pacemaker's schema forbids. @param before the CIB before the command */
+    /**
+     * Rejects a change that introduces a dangling reference or a duplicate id, which Pacemaker's
+     * schema forbids. @param before the CIB before the command
+     */
     static void requireConsistent(Element before, CibEdit after) {
         CibEdit old = new CibEdit(before);
         Set<String> ids = new HashSet<>();
@@ -97,7 +103,10 @@ final class ResourceReferences {
                 && NAMING.stream().anyMatch(name -> id.equals(constraint.attribute(name)));
     }
 
-    /** Removes all references to the id, and the elements that become empty. @param verbose whether to report each constraint */
+    /**
+     * Removes all references to the id, and the elements that become empty. @param verbose whether
+     * to report each constraint
+     */
     void remove(String id, boolean verbose) {
         removeFromTags(id, verbose);
         removeConstraints(id, verbose);

@@ -17,12 +17,14 @@ final class ResourceRuntime {
         return status(call, false);
     }
 
-    /** Implements {@code status} for resources or fence devices. @param stonith whether to show fence devices */
+    /**
+     * Implements {@code status} for resources or fence devices. @param stonith whether to show
+     * fence devices
+     */
     static PcsResult status(Invocation call, boolean stonith) {
         call.options().only("-f", "--hide-inactive");
         call.expectArgs(0, 2);
-        String id =
-                call.args().stream().filter(arg -> !arg.contains("=")).findFirst().orElse("");
+        String id = call.args().stream().filter(arg -> !arg.contains("=")).findFirst().orElse("");
         List<String> options = call.args().stream().filter(arg -> !arg.equals(id)).toList();
         Map<String, String> pairs = PcsArguments.pairs(options, Set.of("node"));
         String node = pairs.getOrDefault("node", "");

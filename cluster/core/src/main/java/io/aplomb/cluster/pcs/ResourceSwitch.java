@@ -127,7 +127,8 @@ final class ResourceSwitch {
         }
     }
 
-    private static void set(Iterable<Element> resources, String name, String value, Invocation call) {
+    private static void set(
+            Iterable<Element> resources, String name, String value, Invocation call) {
         ResourceTree tree = new ResourceTree(call.cib());
         List<String> ids = new ArrayList<>();
         for (Element resource : resources) {
@@ -210,7 +211,10 @@ final class ResourceSwitch {
         return call.done();
     }
 
-    /** Returns the primitives to unmanage. Unmanaging a group or clone itself would also affect members added later. */
+    /**
+     * Returns the primitives to unmanage. Unmanaging a group or clone itself would also affect
+     * members added later.
+     */
     private static List<Element> toUnmanage(Element resource) {
         List<Element> all = new ArrayList<>();
         if (resource.is("bundle")) {

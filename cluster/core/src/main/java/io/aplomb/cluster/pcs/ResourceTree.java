@@ -36,7 +36,10 @@ final class ResourceTree {
         return find(id, ALL, reports);
     }
 
-    /** Returns the element with the given id if it is of one of the kinds, and reports an error otherwise. @param kinds the element names, possibly including {@code tag} */
+    /**
+     * Returns the element with the given id if it is of one of the kinds, and reports an error
+     * otherwise. @param kinds the element names, possibly including {@code tag}
+     */
     Optional<Element> find(String id, Set<String> kinds, Reports reports) {
         Optional<Element> found = cib.find(id, kinds);
         if (found.isEmpty()) {
@@ -64,7 +67,10 @@ final class ResourceTree {
         return KINDS.getOrDefault(element, element);
     }
 
-    /** Resolves resource and tag ids to distinct resources, and reports ids that are neither. @return the resources, in the order of the ids */
+    /**
+     * Resolves resource and tag ids to distinct resources, and reports ids that are
+     * neither. @return the resources, in the order of the ids
+     */
     List<Element> expand(List<String> ids, Reports reports) {
         Set<String> kinds = new TreeSet<>(ALL);
         kinds.add("tag");

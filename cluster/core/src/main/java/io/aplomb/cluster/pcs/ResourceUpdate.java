@@ -119,7 +119,8 @@ final class ResourceUpdate {
                 break;
             }
             if (args.getFirst().equals(operation.attribute("name"))
-                    && Roles.forCib(operation.attribute("role", ""), currentRoleNames).equals(role)) {
+                    && Roles.forCib(operation.attribute("role", ""), currentRoleNames)
+                            .equals(role)) {
                 replaced = operation.id();
             }
         }
@@ -144,7 +145,8 @@ final class ResourceUpdate {
     /** Converts a legacy {@code master} element to a clone before it is changed. */
     private static void modernise(String id, CibEdit cib) {
         cib.find(id, Set.of("master"))
-                .ifPresent(master -> cib.change(id, found -> ResourceReferences.asClone(found, cib)));
+                .ifPresent(
+                        master -> cib.change(id, found -> ResourceReferences.asClone(found, cib)));
     }
 
     static PcsResult meta(Invocation call) {

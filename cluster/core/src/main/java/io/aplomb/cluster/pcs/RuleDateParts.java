@@ -54,7 +54,10 @@ final class RuleDateParts {
         return NAMES.stream().anyMatch(name -> token.equals(name) || token.startsWith(name + "="));
     }
 
-    /** Parses the fields. @param keyword {@code date-spec} or {@code duration} @throws RuleSyntaxException if a field is invalid */
+    /**
+     * Parses the fields. @param keyword {@code date-spec} or {@code duration} @throws
+     * RuleSyntaxException if a field is invalid
+     */
     static Map<String, String> parse(String text, String keyword) {
         Map<String, String> parts = new LinkedHashMap<>();
         for (String part : text.strip().split("\\s+", -1)) {

@@ -17,7 +17,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parser for rule dates in ISO 8601, as Pacemaker accepts them ({@code 2026-11-21}, {@code 20261121}, {@code 2026-325}, {@code 2026-W47-6}, {@code 2026-11}, each with an optional time and offset). Trailing text that Pacemaker would ignore ({@code 2026-11-21X}) is rejected. A time without an offset is UTC, as in Pacemaker. */
+/**
+ * Parser for rule dates in ISO 8601, as Pacemaker accepts them ({@code 2026-11-21}, {@code
+ * 20261121}, {@code 2026-325}, {@code 2026-W47-6}, {@code 2026-11}, each with an optional time and
+ * offset). Trailing text that Pacemaker would ignore ({@code 2026-11-21X}) is rejected. A time
+ * without an offset is UTC, as in Pacemaker.
+ */
 final class RuleDates {
 
     private static final Pattern SHAPE =

@@ -13,13 +13,19 @@ final class RuleElements {
     private final UnaryOperator<String> idAllocator;
     private final boolean hasIntegerType;
 
-    /** Creates a converter. @param idAllocator reserves and returns an unused id based on the proposed one @param hasIntegerType whether the schema is 3.5 or later and so has the type {@code integer} */
+    /**
+     * Creates a converter. @param idAllocator reserves and returns an unused id based on the
+     * proposed one @param hasIntegerType whether the schema is 3.5 or later and so has the type
+     * {@code integer}
+     */
     RuleElements(UnaryOperator<String> idAllocator, boolean hasIntegerType) {
         this.idAllocator = idAllocator;
         this.hasIntegerType = hasIntegerType;
     }
 
-    /** Converts a rule. @param id the proposed id @throws RuleSyntaxException if a date is invalid */
+    /**
+     * Converts a rule. @param id the proposed id @throws RuleSyntaxException if a date is invalid
+     */
     Element rule(RuleTerm term, String id) {
         String taken = idAllocator.apply(id);
         Map<String, String> attributes = new LinkedHashMap<>();
@@ -36,7 +42,10 @@ final class RuleElements {
         return term.is("and") || term.is("or");
     }
 
-    /** Adds a term's conditions. Those joined by the rule's own operator are flattened; others become nested rules. */
+    /**
+     * Adds a term's conditions. Those joined by the rule's own operator are flattened; others
+     * become nested rules.
+     */
     private void conditions(RuleTerm term, String ruleId, List<Element> children) {
         if (!isBoolean(term)) {
             children.add(condition(term, ruleId));

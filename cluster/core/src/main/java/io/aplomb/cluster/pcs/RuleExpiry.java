@@ -13,7 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Determines whether a rule has expired. Only rules with exactly one date expression can expire. A date specification must name years and no moon phase, because only then is there a time after which it never matches. <p>Source: crm_rule(8), {@code --check}. */
+/**
+ * Determines whether a rule has expired. Only rules with exactly one date expression can expire. A
+ * date specification must name years and no moon phase, because only then is there a time after
+ * which it never matches.
+ *
+ * <p>Source: crm_rule(8), {@code --check}.
+ */
 final class RuleExpiry {
 
     /** In evaluation order: the first field that does not match decides. */

@@ -6,7 +6,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Parser for location rules: {@code defined|not_defined ATTRIBUTE}, {@code ATTRIBUTE eq|ne|lt|gt|lte|gte [TYPE] VALUE}, {@code date gt|lt DATE}, {@code date in_range DATE to DATE}, {@code date in_range DATE to duration PARTS} and {@code date-spec PARTS}. Terms are joined by {@code and} and {@code or}, which have equal precedence and associate to the left, and grouped by parentheses. <p>It is a top-down operator precedence parser: each symbol has a binding power, a meaning at the start of an expression (null denotation) and one after an expression (left denotation). The messages are those of pcs 0.11.5. <p>Source: Pratt, Top Down Operator Precedence, 1973; pcs(8), constraint location rule. */
+/**
+ * Parser for location rules: {@code defined|not_defined ATTRIBUTE}, {@code ATTRIBUTE
+ * eq|ne|lt|gt|lte|gte [TYPE] VALUE}, {@code date gt|lt DATE}, {@code date in_range DATE to DATE},
+ * {@code date in_range DATE to duration PARTS} and {@code date-spec PARTS}. Terms are joined by
+ * {@code and} and {@code or}, which have equal precedence and associate to the left, and grouped by
+ * parentheses.
+ *
+ * <p>It is a top-down operator precedence parser: each symbol has a binding power, a meaning at the
+ * start of an expression (null denotation) and one after an expression (left denotation). The
+ * messages are those of pcs 0.11.5.
+ *
+ * <p>Source: Pratt, Top Down Operator Precedence, 1973; pcs(8), constraint location rule.
+ */
 final class RuleParser {
 
     private static final List<String> COMPARISONS =

@@ -11,7 +11,11 @@ final class RuleText {
 
     private RuleText() {}
 
-    /** Formats a rule as lines, indenting each nested level by two spaces. @param ids whether to show ids @param expired whether to mark the rule as expired @param indent the indentation of the first line, in spaces */
+    /**
+     * Formats a rule as lines, indenting each nested level by two spaces. @param ids whether to
+     * show ids @param expired whether to mark the rule as expired @param indent the indentation of
+     * the first line, in spaces
+     */
     static List<String> lines(Element rule, boolean ids, boolean expired, int indent) {
         List<String> lines = new ArrayList<>();
         String state = expired ? " (expired)" : "";
@@ -33,7 +37,9 @@ final class RuleText {
         return lines.stream().map(line -> " ".repeat(indent) + line).toList();
     }
 
-    /** Formats a rule as an expression with sorted terms, so that equivalent rules give equal text. */
+    /**
+     * Formats a rule as an expression with sorted terms, so that equivalent rules give equal text.
+     */
     static String normalized(Element rule) {
         List<String> parts = new ArrayList<>();
         for (Element child : rule.children()) {
@@ -125,7 +131,10 @@ final class RuleText {
         return bounds(date) + duration;
     }
 
-    /** Returns {@code date in_range A to B}, {@code date gt A} or {@code date in_range A to duration}. */
+    /**
+     * Returns {@code date in_range A to B}, {@code date gt A} or {@code date in_range A to
+     * duration}.
+     */
     private static String bounds(Element date) {
         List<String> tokens = new ArrayList<>(List.of("date", date.attribute("operation", "")));
         boolean range = date.attribute("operation", "").equals("in_range");
@@ -143,7 +152,10 @@ final class RuleText {
         return String.join(" ", tokens);
     }
 
-    /** Returns the attributes other than the id as sorted {@code name=value} tokens, followed by the id. */
+    /**
+     * Returns the attributes other than the id as sorted {@code name=value} tokens, followed by the
+     * id.
+     */
     private static List<String> attributes(Element element, boolean ids) {
         List<String> tokens = new ArrayList<>();
         new TreeMap<>(element.attributes())

@@ -15,7 +15,10 @@ final class SafetyWarnings {
 
     private SafetyWarnings() {}
 
-    /** Warns if the configuration no longer protects against split-brain. @param touched the properties that the command set or removed */
+    /**
+     * Warns if the configuration no longer protects against split-brain. @param touched the
+     * properties that the command set or removed
+     */
     static void warn(Collection<String> touched, Invocation call) {
         Map<String, String> properties = PropertyCommands.configured(call.cib());
         boolean relevant = touched.contains(FENCING) || touched.contains(POLICY);
@@ -31,8 +34,8 @@ final class SafetyWarnings {
                 };
         List.of(
                         "DANGER: nothing keeps a resource from running twice now. Fencing is"
- + " off (stonith-enabled=false) and nodes continue without a majority"
- + " (no-quorum-policy=ignore): when the "
+                                + " off (stonith-enabled=false) and nodes continue without a majority"
+                                + " (no-quorum-policy=ignore): when the "
                                 + nodesText
                                 + " lose contact with each other, each runs everything, and data is lost.",
                         "Safer, with any third small machine as a witness: 'aplomb quorum witness"

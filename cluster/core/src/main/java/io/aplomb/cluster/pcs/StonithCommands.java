@@ -14,8 +14,8 @@ final class StonithCommands implements CommandSet {
     private static final String CLASS = "stonith:";
     private static final String WATCHDOG =
             "SBD is not needed: each node's lease watchdog stops its resources"
- + " when its lease expires, and feeds the machine's watchdog device if"
- + " there is one";
+                    + " when its lease expires, and feeds the machine's watchdog device if"
+                    + " there is one";
 
     private static final Router HISTORY =
             new Router(
@@ -72,7 +72,10 @@ final class StonithCommands implements CommandSet {
         return shared ? new ResourceCommands().run(call) : ROUTER.run(call);
     }
 
-    /** {@code config [--output-format text|cmd|json] [DEVICE...]}. The text format also lists the levels. */
+    /**
+     * {@code config [--output-format text|cmd|json] [DEVICE...]}. The text format also lists the
+     * levels.
+     */
     private static PcsResult config(Invocation call) {
         boolean text = call.options().outputFormat("cmd", "json", "text").equals("text");
         if (!text) {

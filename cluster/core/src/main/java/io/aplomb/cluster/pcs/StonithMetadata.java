@@ -7,7 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Builds the parameter list of a fence device: the agent's parameters, except those for interactive use, plus the cluster's parameters for every device. <p>Source: the manual page pacemaker-fenced(7), and the output of {@code pcs stonith describe}. */
+/**
+ * Builds the parameter list of a fence device: the agent's parameters, except those for interactive
+ * use, plus the cluster's parameters for every device.
+ *
+ * <p>Source: the manual page pacemaker-fenced(7), and the output of {@code pcs stonith describe}.
+ */
 final class StonithMetadata {
 
     private static final Set<String> INTERACTIVE_ONLY = Set.of("help", "version");
@@ -84,7 +89,7 @@ final class StonithMetadata {
                         "string",
                         "port",
                         "The parameter that receives the name of the target node; 'none' for"
- + " no parameter"));
+                                + " no parameter"));
         parameters.add(
                 basic(
                         "pcmk_host_map",
@@ -98,13 +103,13 @@ final class StonithMetadata {
                 basic(
                         "pcmk_host_check",
                         "How to determine which nodes the device controls: dynamic-list"
- + " queries the device, static-list uses pcmk_host_list, status queries"
- + " each node's status, none assumes every node"));
+                                + " queries the device, static-list uses pcmk_host_list, status queries"
+                                + " each node's status, none assumes every node"));
         parameters.add(
                 basic(
                         "pcmk_delay_max",
                         "The maximum random delay before fencing, which keeps two nodes from"
- + " fencing each other at the same time"));
+                                + " fencing each other at the same time"));
         parameters.add(
                 basic(
                         "pcmk_delay_base",

@@ -58,7 +58,8 @@ final class TicketCommands {
         }
         String role = end == 3 ? call.arg(1) : "";
         Map<String, String> options =
-                new LinkedHashMap<>(PcsArguments.pairs(call.args().subList(end, call.args().size())));
+                new LinkedHashMap<>(
+                        PcsArguments.pairs(call.args().subList(end, call.args().size())));
         if (options.containsKey(ROLE)) {
             throw InvalidCommand.because(
                     "Resource role must not be specified among options, specify it before resource"

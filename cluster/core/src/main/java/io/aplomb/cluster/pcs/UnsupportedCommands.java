@@ -1,21 +1,24 @@
 package io.aplomb.cluster.pcs;
 
-/** The pcs commands for features that Aplomb provides differently. Each is rejected with a hint at the alternative. */
+/**
+ * The pcs commands for features that Aplomb provides differently. Each is rejected with a hint at
+ * the alternative.
+ */
 final class UnsupportedCommands {
 
     static final String ADVICE =
             "tickets are part of the cluster's own state: use 'aplomb constraint"
- + " ticket add' to make a resource depend on one, and 'aplomb dr' for"
- + " site recovery";
+                    + " ticket add' to make a resource depend on one, and 'aplomb dr' for"
+                    + " site recovery";
     private static final String ACL =
             "any user with access to the node's admin socket has full control:"
- + " restrict access with the permissions of that socket and with sudo";
+                    + " restrict access with the permissions of that socket and with sudo";
     private static final String CLIENT =
             "there is no second daemon with its own users: commands reach the"
- + " node over its admin socket";
+                    + " node over its admin socket";
     private static final String PCSD =
             "there is no second daemon: certificates come from the cluster's own"
- + " certificate authority";
+                    + " certificate authority";
     private static final String RECOVERY = "the recovery site is not set up with this command";
 
     private UnsupportedCommands() {}

@@ -7,12 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Usage texts, loaded from {@code usage/COMMAND.txt}. Each line is one command; a line that starts with a space continues the previous one. */
+/**
+ * Usage texts, loaded from {@code usage/COMMAND.txt}. Each line is one command; a line that starts
+ * with a space continues the previous one.
+ */
 final class Usage {
 
     private Usage() {}
 
-    /** Returns the usage of the commands that start with the path, or of the whole top-level command if none does. @param path the command path; empty for the list of top-level commands */
+    /**
+     * Returns the usage of the commands that start with the path, or of the whole top-level command
+     * if none does. @param path the command path; empty for the list of top-level commands
+     */
     static List<String> of(String path) {
         if (path.isEmpty()) {
             List<String> lines = new ArrayList<>();

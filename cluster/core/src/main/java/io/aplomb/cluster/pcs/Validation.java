@@ -13,7 +13,10 @@ final class Validation {
 
     private Validation() {}
 
-    /** Returns the message for names that are not allowed; empty if all are. @param type the option type, such as {@code resource}; may be empty */
+    /**
+     * Returns the message for names that are not allowed; empty if all are. @param type the option
+     * type, such as {@code resource}; may be empty
+     */
     static List<String> unknownNames(
             Collection<String> supplied, Collection<String> allowed, String type) {
         List<String> unknown = OptionChecks.unknown(new TreeSet<>(supplied), allowed);
@@ -57,7 +60,10 @@ final class Validation {
         return described(type) + "option " + list + " has to be specified";
     }
 
-    /** Returns the message for an invalid value. @param hint lists or describes the allowed values; may be empty */
+    /**
+     * Returns the message for an invalid value. @param hint lists or describes the allowed values;
+     * may be empty
+     */
     static String badValue(String name, String value, String hint) {
         return "'"
                 + value

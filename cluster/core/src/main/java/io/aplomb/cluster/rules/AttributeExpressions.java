@@ -8,7 +8,11 @@ import java.util.OptionalDouble;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluator for node attribute expressions. <p>Source: Pacemaker Explained, "Node Attribute Expressions". */
+/**
+ * Evaluator for node attribute expressions.
+ *
+ * <p>Source: Pacemaker Explained, "Node Attribute Expressions".
+ */
 final class AttributeExpressions {
 
     private AttributeExpressions() {}
@@ -50,7 +54,10 @@ final class AttributeExpressions {
         return compare(actual, wanted, type == null ? "string" : type) == 0;
     }
 
-    /** Evaluates an ordering comparison. The default type is number if either value contains a decimal point, otherwise integer. */
+    /**
+     * Evaluates an ordering comparison. The default type is number if either value contains a
+     * decimal point, otherwise integer.
+     */
     private static boolean ordered(
             @Nullable String actual,
             @Nullable String wanted,
@@ -64,7 +71,10 @@ final class AttributeExpressions {
         return wantedOrder.test(compare(actual, wanted, compared));
     }
 
-    /** Compares two values. Values that do not parse as the type are compared as strings; with an unknown type, all values are equal. */
+    /**
+     * Compares two values. Values that do not parse as the type are compared as strings; with an
+     * unknown type, all values are equal.
+     */
     private static int compare(String actual, String wanted, String type) {
         return switch (type.toLowerCase(Locale.ROOT)) {
             case "string" -> actual.compareToIgnoreCase(wanted);
@@ -116,7 +126,9 @@ final class AttributeExpressions {
     }
 
     private static LibcNumbers.ParsedLong part(String version, int at) {
-        return at < version.length() ? LibcNumbers.parseLong(version, at) : new LibcNumbers.ParsedLong(0, 0, false);
+        return at < version.length()
+                ? LibcNumbers.parseLong(version, at)
+                : new LibcNumbers.ParsedLong(0, 0, false);
     }
 
     private static int nextPartIndex(String version, int at, LibcNumbers.ParsedLong part) {

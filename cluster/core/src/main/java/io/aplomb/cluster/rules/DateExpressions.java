@@ -15,7 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluator for {@code date_expression}, with its {@code duration} and {@code date_spec}. <p>Source: Pacemaker Explained, "Date/Time Expressions". */
+/**
+ * Evaluator for {@code date_expression}, with its {@code duration} and {@code date_spec}.
+ *
+ * <p>Source: Pacemaker Explained, "Date/Time Expressions".
+ */
 final class DateExpressions {
 
     /** The time-of-day units of a duration, by attribute name. */
@@ -54,7 +58,10 @@ final class DateExpressions {
                 : IsoTimes.parse(text, input.now(), input.localZone()).orElse(null);
     }
 
-    /** Adds a duration to a time. Adding years keeps the day of the year, not the day of the month. On overflow, returns the maximum time. */
+    /**
+     * Adds a duration to a time. Adding years keeps the day of the year, not the day of the month.
+     * On overflow, returns the maximum time.
+     */
     private static OffsetDateTime plus(OffsetDateTime start, Element duration) {
         try {
             long years = amount(duration, "years");
@@ -98,7 +105,10 @@ final class DateExpressions {
                 && inRange(spec, "moon", moonPhase(now.toLocalDate()));
     }
 
-    /** Matches a field against a number or a range, which may be open at either end. An invalid range matches everything. */
+    /**
+     * Matches a field against a number or a range, which may be open at either end. An invalid
+     * range matches everything.
+     */
     private static boolean inRange(Element spec, String field, int actual) {
         String range = spec.attribute(field);
         if (range == null) {

@@ -8,7 +8,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Merges name-value sets ({@code instance_attributes}, {@code meta_attributes}, {@code cluster_property_set}, {@code utilization}) into one map. <p>Sets are processed in descending score order; among equal scores, the <em>last</em> in the document comes first. A set whose rule is false is skipped. The first value for a name wins. {@code #default} removes the value from an earlier set. References must already be resolved by {@link References}. <p>Source: Pacemaker Explained, "Rules" and "Reusing parts of the configuration"; the order of equal scores was observed. */
+/**
+ * Merges name-value sets ({@code instance_attributes}, {@code meta_attributes}, {@code
+ * cluster_property_set}, {@code utilization}) into one map.
+ *
+ * <p>Sets are processed in descending score order; among equal scores, the <em>last</em> in the
+ * document comes first. A set whose rule is false is skipped. The first value for a name wins.
+ * {@code #default} removes the value from an earlier set. References must already be resolved by
+ * {@link References}.
+ *
+ * <p>Source: Pacemaker Explained, "Rules" and "Reusing parts of the configuration"; the order of
+ * equal scores was observed.
+ */
 public final class NameValues {
 
     /** Policy for a name that already has a value. */
@@ -21,7 +32,9 @@ public final class NameValues {
 
     private NameValues() {}
 
-    /** Returns the merged values of the sets. The set with id {@code firstSetId} is processed first. */
+    /**
+     * Returns the merged values of the sets. The set with id {@code firstSetId} is processed first.
+     */
     public static Map<String, String> unpack(
             List<Element> sets, RuleInput input, String firstSetId) {
         Map<String, String> values = new LinkedHashMap<>();
@@ -29,7 +42,10 @@ public final class NameValues {
         return values;
     }
 
-    /** Merges the values of the sets into an existing map. @param firstSetId the case-insensitive id of the set to process first; may be empty */
+    /**
+     * Merges the values of the sets into an existing map. @param firstSetId the case-insensitive id
+     * of the set to process first; may be empty
+     */
     public static void addTo(
             Map<String, String> values,
             List<Element> sets,

@@ -9,7 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Replaces each element that has an {@code id-ref} with its target, so that later code need not handle references. <p>The target is the element with the same name and that id, anywhere in the tree. A name-value pair may override the target's name or value. An element with a dangling or circular reference is removed. */
+/**
+ * Replaces each element that has an {@code id-ref} with its target, so that later code need not
+ * handle references.
+ *
+ * <p>The target is the element with the same name and that id, anywhere in the tree. A name-value
+ * pair may override the target's name or value. An element with a dangling or circular reference is
+ * removed.
+ */
 public final class References {
 
     private record Key(String name, String id) {}

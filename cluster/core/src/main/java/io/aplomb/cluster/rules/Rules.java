@@ -7,7 +7,11 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluator for rules. References must already be resolved by {@link References}. <p>Source: Pacemaker Explained, "Rules"; schema rules.rng of 2.1.5. */
+/**
+ * Evaluator for rules. References must already be resolved by {@link References}.
+ *
+ * <p>Source: Pacemaker Explained, "Rules"; schema rules.rng of 2.1.5.
+ */
 public final class Rules {
 
     /** Roles in the order in which a rule compares them. */
@@ -31,7 +35,10 @@ public final class Rules {
 
     private Rules() {}
 
-    /** Returns whether the element has no direct child rule, or at least one that is true. Only a constraint's {@code lifetime} can have several. */
+    /**
+     * Returns whether the element has no direct child rule, or at least one that is true. Only a
+     * constraint's {@code lifetime} can have several.
+     */
     public static boolean allow(Element element, RuleInput input) {
         boolean hasRule = false;
         for (Element child : element.children()) {
@@ -45,7 +52,10 @@ public final class Rules {
         return !hasRule;
     }
 
-    /** Returns whether all the rule's expressions are true, or any of them if {@code boolean-op} is {@code or}. An empty rule is true unless it is an {@code or}. */
+    /**
+     * Returns whether all the rule's expressions are true, or any of them if {@code boolean-op} is
+     * {@code or}. An empty rule is true unless it is an {@code or}.
+     */
     public static boolean holds(Element rule, RuleInput input) {
         boolean any = rule.attribute("boolean-op", "and").equalsIgnoreCase("or");
         for (Element expression : rule.children()) {
@@ -70,7 +80,10 @@ public final class Rules {
         };
     }
 
-    /** Evaluates a {@code #role} expression. {@code defined} tests for a role that only promotable clones have. */
+    /**
+     * Evaluates a {@code #role} expression. {@code defined} tests for a role that only promotable
+     * clones have.
+     */
     private static boolean roleHolds(Element expression, RuleInput input) {
         Role role = Role.of(input.role());
         if (role == Role.UNKNOWN) {
@@ -87,7 +100,10 @@ public final class Rules {
         };
     }
 
-    /** Evaluates a resource expression. An omitted class or type matches anything, but an omitted provider matches only agents without one. */
+    /**
+     * Evaluates a resource expression. An omitted class or type matches anything, but an omitted
+     * provider matches only agents without one.
+     */
     private static boolean resourceHolds(Element expression, RuleInput input) {
         RuleInput.Agent agent = input.agent();
         if (agent == null) {

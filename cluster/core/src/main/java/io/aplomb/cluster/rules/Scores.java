@@ -3,13 +3,22 @@ package io.aplomb.cluster.rules;
 import io.aplomb.base.time.LibcNumbers;
 import org.jspecify.annotations.Nullable;
 
-/** Score arithmetic. Scores are integers between minus and plus {@link #INFINITY}, a finite value that absorbs anything added to it. <p>Source: Pacemaker Explained, "Scores". */
+/**
+ * Score arithmetic. Scores are integers between minus and plus {@link #INFINITY}, a finite value
+ * that absorbs anything added to it.
+ *
+ * <p>Source: Pacemaker Explained, "Scores".
+ */
 public final class Scores {
 
     /** The maximum score. */
     public static final int INFINITY = 1_000_000;
 
-    /** The scores of the node health values (properties node-health-red, -yellow and -green). @param red the score of {@code red} @param yellow the score of {@code yellow} @param green the score of {@code green} */
+    /**
+     * The scores of the node health values (properties node-health-red, -yellow and -green). @param
+     * red the score of {@code red} @param yellow the score of {@code yellow} @param green the score
+     * of {@code green}
+     */
     public record Colours(int red, int yellow, int green) {
 
         /** All zero, as without a health strategy. */
@@ -23,7 +32,11 @@ public final class Scores {
         return parse(text, Colours.NONE);
     }
 
-    /** Parses a score: upper-case {@code INFINITY}, {@code +INFINITY} or {@code -INFINITY}, a case-insensitive colour, or a leading integer clamped to plus or minus {@link #INFINITY}. Returns 0 for null or any other text. */
+    /**
+     * Parses a score: upper-case {@code INFINITY}, {@code +INFINITY} or {@code -INFINITY}, a
+     * case-insensitive colour, or a leading integer clamped to plus or minus {@link #INFINITY}.
+     * Returns 0 for null or any other text.
+     */
     public static int parse(@Nullable String text, Colours colours) {
         if (text == null) {
             return 0;

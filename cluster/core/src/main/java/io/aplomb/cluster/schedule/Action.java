@@ -4,7 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A candidate action of the transition: a resource operation or a cluster operation. Mutable while the scheduler runs. */
+/**
+ * A candidate action of the transition: a resource operation or a cluster operation. Mutable while
+ * the scheduler runs.
+ */
 final class Action {
 
     /** The precondition for executing an action. */
@@ -33,7 +36,9 @@ final class Action {
     boolean optional;
     boolean runnable = true;
 
-    /** Whether this is a pseudo-action, which executes nothing and only serves as an ordering point. */
+    /**
+     * Whether this is a pseudo-action, which executes nothing and only serves as an ordering point.
+     */
     boolean pseudo;
 
     /** Whether the cluster itself performs the action, so its node need not be online. */
@@ -101,7 +106,10 @@ final class Action {
         return key + (node == null ? "" : " on " + node);
     }
 
-    /** An ordering edge to another action, in a linked list that can grow at its head during iteration. */
+    /**
+     * An ordering edge to another action, in a linked list that can grow at its head during
+     * iteration.
+     */
     static final class Input {
         final Action action;
         final @Nullable Input next;

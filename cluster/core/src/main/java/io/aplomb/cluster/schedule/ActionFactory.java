@@ -219,7 +219,10 @@ final class ActionFactory {
         }
     }
 
-    /** Returns whether on-fail=demote is valid, which it is only for promote and promoted-role monitors. */
+    /**
+     * Returns whether on-fail=demote is valid, which it is only for promote and promoted-role
+     * monitors.
+     */
     private static boolean mayDemote(Action action, Map<String, String> meta) {
         return action.is(Task.PROMOTE)
                 || (action.is(Task.MONITOR)

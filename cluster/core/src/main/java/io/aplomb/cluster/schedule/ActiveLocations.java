@@ -39,7 +39,10 @@ final class ActiveLocations {
         }
     }
 
-    /** Returns the number of nodes on which it is active. Lost nodes count only if it requires fencing. */
+    /**
+     * Returns the number of nodes on which it is active. Lost nodes count only if it requires
+     * fencing.
+     */
     static int activeCount(Primitive resource) {
         int count = 0;
         for (Node node : resource.runningOn) {

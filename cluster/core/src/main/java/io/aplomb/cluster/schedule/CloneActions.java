@@ -81,7 +81,8 @@ final class CloneActions {
         if (clone.notifications.containsKey(task)) {
             return;
         }
-        Notification notification = notifications.createPseudoActions(clone, task, action, complete);
+        Notification notification =
+                notifications.createPseudoActions(clone, task, action, complete);
         if (notification != null) {
             clone.notifications.put(task, notification);
         }

@@ -81,7 +81,10 @@ final class ClonePlacement {
         }
     }
 
-    /** Returns the instance's current node if it can stay there, or null, for example if the node already has its share of instances. */
+    /**
+     * Returns the instance's current node if it can stay there, or null, for example if the node
+     * already has its share of instances.
+     */
     private static @Nullable Node stayingNode(Resource instance, int fairShare) {
         if (instance.runningOn.isEmpty() || !instance.provisional || instance.failed) {
             return null;
@@ -131,11 +134,15 @@ final class ClonePlacement {
         return true;
     }
 
-    /** Copies the clone's colocations to an instance. If every node gets an instance, optional positive colocations are skipped, because they would only shuffle the instances. */
+    /**
+     * Copies the clone's colocations to an instance. If every node gets an instance, optional
+     * positive colocations are skipped, because they would only shuffle the instances.
+     */
     private static void addColocations(CloneSet clone, Resource instance, boolean all) {
         for (Colocation colocation : clone.colocationsAsDependent) {
             if (all || colocation.score() < 0 || colocation.mandatory()) {
-                Colocations.insert(instance.colocationsAsDependent, colocation, Colocation::primary);
+                Colocations.insert(
+                        instance.colocationsAsDependent, colocation, Colocation::primary);
             }
         }
         for (Colocation colocation : clone.colocationsAsPrimary) {
@@ -143,7 +150,8 @@ final class ClonePlacement {
                     colocation.influence()
                             || (instance.role == Role.UNKNOWN && instance.runningOn.isEmpty());
             if (influence && (all || colocation.score() < 0)) {
-                Colocations.insert(instance.colocationsAsPrimary, colocation, Colocation::dependent);
+                Colocations.insert(
+                        instance.colocationsAsPrimary, colocation, Colocation::dependent);
             }
         }
     }

@@ -115,7 +115,10 @@ final class Cluster {
         }
     }
 
-    /** Returns the resource with the given id at any depth, or null. Clone instances are found by their instance names. */
+    /**
+     * Returns the resource with the given id at any depth, or null. Clone instances are found by
+     * their instance names.
+     */
     @Nullable Resource find(String id) {
         Resource plain = outsideClones().get(id);
         if (plain != null) {

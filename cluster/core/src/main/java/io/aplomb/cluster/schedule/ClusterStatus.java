@@ -7,8 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Immutable snapshot of the nodes and resource locations in a CIB, before scheduling. @param quorum whether the partition has quorum @param fencing whether nodes can be fenced @param machines the cluster nodes @param instances every primitive, with each clone instance listed separately */
-public record ClusterStatus(boolean quorum, Fencing fencing, List<NodeStatus> machines, List<ResourceInstance> instances) {
+/**
+ * Immutable snapshot of the nodes and resource locations in a CIB, before scheduling. @param quorum
+ * whether the partition has quorum @param fencing whether nodes can be fenced @param machines the
+ * cluster nodes @param instances every primitive, with each clone instance listed separately
+ */
+public record ClusterStatus(
+        boolean quorum,
+        Fencing fencing,
+        List<NodeStatus> machines,
+        List<ResourceInstance> instances) {
 
     public ClusterStatus {
         machines = List.copyOf(machines);
@@ -27,11 +35,19 @@ public record ClusterStatus(boolean quorum, Fencing fencing, List<NodeStatus> ma
         NO_QUORUM
     }
 
-    /** The status of one node. @param unclean whether its state is unknown @param capacity its utilization attributes by name; may be empty */
+    /**
+     * The status of one node. @param unclean whether its state is unknown @param capacity its
+     * utilization attributes by name; may be empty
+     */
     public record NodeStatus(
             String name, boolean online, boolean unclean, Map<String, Integer> capacity) {}
 
-    /** The status of one primitive or clone instance. @param resource the configured id, without an instance number @param cloneSet the clone it belongs to @param nodes the nodes on which it is known to be active @param promoted whether it is in the promoted role @param needs its utilization attributes by name @param monitorMs the interval of its first recurring monitor */
+    /**
+     * The status of one primitive or clone instance. @param resource the configured id, without an
+     * instance number @param cloneSet the clone it belongs to @param nodes the nodes on which it is
+     * known to be active @param promoted whether it is in the promoted role @param needs its
+     * utilization attributes by name @param monitorMs the interval of its first recurring monitor
+     */
     public record ResourceInstance(
             String id,
             String resource,
@@ -61,7 +77,8 @@ public record ClusterStatus(boolean quorum, Fencing fencing, List<NodeStatus> ma
         }
         List<ResourceInstance> instances = new ArrayList<>();
         cluster.resources.forEach(
-                resource -> resource.eachPrimitive(primitive -> instances.add(instance(primitive))));
+                resource ->
+                        resource.eachPrimitive(primitive -> instances.add(instance(primitive))));
         return new ClusterStatus(cluster.haveQuorum, fencing(cluster), machines, instances);
     }
 

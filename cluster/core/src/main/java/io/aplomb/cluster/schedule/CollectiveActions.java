@@ -2,7 +2,9 @@ package io.aplomb.cluster.schedule;
 
 import org.jspecify.annotations.Nullable;
 
-/** Propagates ordering effects between the actions of groups and clones and those of their members. */
+/**
+ * Propagates ordering effects between the actions of groups and clones and those of their members.
+ */
 final class CollectiveActions {
     private final Cluster cluster;
     private final OrderingEffects effects;

@@ -66,7 +66,10 @@ final class Colocations {
         }
     }
 
-    /** Inserts a colocation, sorted by the other resource's priority, then its type (clones first), then the constraint id. */
+    /**
+     * Inserts a colocation, sorted by the other resource's priority, then its type (clones first),
+     * then the constraint id.
+     */
     static void insert(
             List<Colocation> list, Colocation added, Function<Colocation, Resource> other) {
         Comparator<Colocation> order =

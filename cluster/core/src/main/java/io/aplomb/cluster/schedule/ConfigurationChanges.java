@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Detects resources and operations whose configuration changed since they ran, and plans the restarts, reloads and cancellations. */
+/**
+ * Detects resources and operations whose configuration changed since they ran, and plans the
+ * restarts, reloads and cancellations.
+ */
 final class ConfigurationChanges {
     private static final String REASON = "resource definition change";
 

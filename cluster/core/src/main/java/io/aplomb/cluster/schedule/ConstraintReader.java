@@ -73,7 +73,9 @@ final class ConstraintReader {
         return true;
     }
 
-    /** Returns the resource that a constraint names. A name within a clone resolves to the clone. */
+    /**
+     * Returns the resource that a constraint names. A name within a clone resolves to the clone.
+     */
     @Nullable Resource resource(@Nullable String id) {
         if (id == null) {
             return null;
@@ -102,7 +104,9 @@ final class ConstraintReader {
         return byTemplate != null ? byTemplate : cluster.tags.get(id);
     }
 
-    /** Returns the constraint with tags and templates expanded, within its sets or into new sets. */
+    /**
+     * Returns the constraint with tags and templates expanded, within its sets or into new sets.
+     */
     private Element withSets(
             Element constraint,
             String one,

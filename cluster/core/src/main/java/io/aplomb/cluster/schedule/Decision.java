@@ -41,13 +41,24 @@ public final class Decision {
         Simulation simulation = new Simulation(cluster, graph, failing);
         simulation.run();
         return new Outcome(
-                simulation.text(), simulation.cib(), simulation.displayCib(), simulation.complete());
+                simulation.text(),
+                simulation.cib(),
+                simulation.displayCib(),
+                simulation.complete());
     }
 
-    /** The result of a simulation. @param text the executed actions, in order @param cib the resulting CIB @param displayCib the resulting CIB plus the entries that crm_simulate writes for cancelled operations; it treats them as evidence that the resource is active when it prints the status @param complete whether every action was executed */
+    /**
+     * The result of a simulation. @param text the executed actions, in order @param cib the
+     * resulting CIB @param displayCib the resulting CIB plus the entries that crm_simulate writes
+     * for cancelled operations; it treats them as evidence that the resource is active when it
+     * prints the status @param complete whether every action was executed
+     */
     public record Outcome(String text, Element cib, Element displayCib, boolean complete) {}
 
-    /** Returns the placement scores and the remaining capacities, one per line. @param scores whether to include the scores @param utilization whether to include the capacities */
+    /**
+     * Returns the placement scores and the remaining capacities, one per line. @param scores
+     * whether to include the scores @param utilization whether to include the capacities
+     */
     public List<String> scores(boolean scores, boolean utilization) {
         return cluster.scores.texts(scores, utilization);
     }
@@ -62,7 +73,10 @@ public final class Decision {
         return Steps.of(cluster, graph);
     }
 
-    /** Returns the transition graph in the DOT language. @param all whether to include actions that will not be executed */
+    /**
+     * Returns the transition graph in the DOT language. @param all whether to include actions that
+     * will not be executed
+     */
     public String graphDot(boolean all) {
         return GraphDot.of(cluster, graph, all);
     }

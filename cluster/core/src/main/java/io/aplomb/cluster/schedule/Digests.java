@@ -15,7 +15,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Detects parameter changes by comparing the digests in the operation history with the current configuration. <p>Source: Pacemaker Explained, "Operation history": {@code op-digest}, {@code op-restart-digest}. */
+/**
+ * Detects parameter changes by comparing the digests in the operation history with the current
+ * configuration.
+ *
+ * <p>Source: Pacemaker Explained, "Operation history": {@code op-digest}, {@code
+ * op-restart-digest}.
+ */
 final class Digests {
     private static final Set<String> EXCLUDED =
             Set.of(
@@ -49,7 +55,10 @@ final class Digests {
                 : change;
     }
 
-    /** Returns whether only private parameters differ. They are masked in a CIB that was sanitized for simulation. */
+    /**
+     * Returns whether only private parameters differ. They are masked in a CIB that was sanitized
+     * for simulation.
+     */
     private boolean onlySecretsChanged(Primitive resource, Node node, Element entry) {
         String digest = entry.attribute("op-secure-digest");
         if (digest == null) {

@@ -6,7 +6,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads fail counts from the node attributes {@code fail-count-RESOURCE#OPERATION_INTERVAL}. <p>Source: Pacemaker Explained, "Failure Response"; Pacemaker Administration, "Clearing failures". */
+/**
+ * Reads fail counts from the node attributes {@code fail-count-RESOURCE#OPERATION_INTERVAL}.
+ *
+ * <p>Source: Pacemaker Explained, "Failure Response"; Pacemaker Administration, "Clearing
+ * failures".
+ */
 final class FailCounts {
     /** The first feature set version that counts failures per operation. */
     private static final int[] PER_OPERATION_SINCE = {3, 0, 13};
@@ -22,7 +27,10 @@ final class FailCounts {
         this.perOperation = perOperation(cluster.cib.attribute("crm_feature_set", ""));
     }
 
-    /** The failures of a resource on a node. @param count the fail count, at most INFINITY @param lastS the time of the last failure, in seconds since the epoch; 0 if unknown */
+    /**
+     * The failures of a resource on a node. @param count the fail count, at most INFINITY @param
+     * lastS the time of the last failure, in seconds since the epoch; 0 if unknown
+     */
     record Failures(int count, long lastS) {}
 
     /** Returns all recorded failures. */

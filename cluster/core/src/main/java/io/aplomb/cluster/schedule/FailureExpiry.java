@@ -16,7 +16,10 @@ final class FailureExpiry {
         this.digests = new Digests(cluster);
     }
 
-    /** Returns whether a history entry has expired, and schedules the clearing of its fail count if appropriate. */
+    /**
+     * Returns whether a history entry has expired, and schedules the clearing of its fail count if
+     * appropriate.
+     */
     boolean isExpired(Primitive resource, Node node, Element entry) {
         boolean lastFailure = entry.id().endsWith("_last_failure_0");
         boolean expired = false;
@@ -59,7 +62,9 @@ final class FailureExpiry {
         return expired;
     }
 
-    /** Returns whether the parameters changed since the failure, in which case a retry may succeed. */
+    /**
+     * Returns whether the parameters changed since the failure, in which case a retry may succeed.
+     */
     private boolean parametersChanged(Primitive resource, Node node, Element entry) {
         String task = History.task(entry);
         if (!task.equals(Task.START) && !task.equals(Task.MONITOR)) {

@@ -21,7 +21,10 @@ final class Fencing {
         var _ = request(node, null, true, reason, delayed);
     }
 
-    /** Returns the action that fences a node with the given operation, or with the configured one if that is null. */
+    /**
+     * Returns the action that fences a node with the given operation, or with the configured one if
+     * that is null.
+     */
     Action request(
             Node node,
             @Nullable String operation,

@@ -52,10 +52,13 @@ final class FencingPlan {
     /** Orders the leader's fencing or shutdown last, to avoid an election during the transition. */
     private void orderLast(Action dcAction, List<Action> fences, List<Action> shutdowns) {
         if (dcAction.is(Task.SHUTDOWN)) {
-            shutdowns.reversed().forEach(shutdown -> Action.order(shutdown, dcAction, OrderingFlags.ORDERED));
+            shutdowns
+                    .reversed()
+                    .forEach(shutdown -> Action.order(shutdown, dcAction, OrderingFlags.ORDERED));
         }
         if (cluster.settings.concurrentFencing()) {
-            fences.reversed().forEach(fence -> Action.order(fence, dcAction, OrderingFlags.ORDERED));
+            fences.reversed()
+                    .forEach(fence -> Action.order(fence, dcAction, OrderingFlags.ORDERED));
         } else if (!fences.isEmpty()) {
             Action.order(fences.getLast(), dcAction, OrderingFlags.ORDERED);
         }
@@ -80,7 +83,8 @@ final class FencingPlan {
                             || (!resource.managed && !resource.blocked);
             if (!untouched) {
                 action.optional = false;
-                orderings.actions(action, shutdown, OrderingFlags.ORDERED | OrderingFlags.FIRST_BLOCKS);
+                orderings.actions(
+                        action, shutdown, OrderingFlags.ORDERED | OrderingFlags.FIRST_BLOCKS);
             }
         }
         shutdown.meta.put("op_no_wait", "true");
@@ -111,7 +115,8 @@ final class FencingPlan {
                             && node != null
                             && resource.allowed.containsKey(node)
                             && !isKnownOn(resource, node)) {
-                        Action.order(fence, action, OrderingFlags.ORDERED | OrderingFlags.FIRST_BLOCKS);
+                        Action.order(
+                                fence, action, OrderingFlags.ORDERED | OrderingFlags.FIRST_BLOCKS);
                     }
                 }
             }
@@ -125,7 +130,10 @@ final class FencingPlan {
                         && clone.knownOn.contains(node));
     }
 
-    /** Turns the stops and demotions on a fenced node into pseudo-actions, because fencing implies them. */
+    /**
+     * Turns the stops and demotions on a fenced node into pseudo-actions, because fencing implies
+     * them.
+     */
     private void implyStops(Primitive resource, Action fence) {
         Node node = fence.node;
         if (node == null) {

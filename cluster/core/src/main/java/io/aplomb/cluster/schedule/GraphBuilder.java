@@ -95,10 +95,17 @@ final class GraphBuilder {
     }
 
     private static boolean changesActions(Action.Input input) {
-        return (input.kind & ~(OrderingFlags.FIRST_IN_GRAPH | OrderingFlags.THEN_IN_GRAPH | OrderingFlags.ORDERED)) != 0;
+        return (input.kind
+                        & ~(OrderingFlags.FIRST_IN_GRAPH
+                                | OrderingFlags.THEN_IN_GRAPH
+                                | OrderingFlags.ORDERED))
+                != 0;
     }
 
-    /** Returns whether an action must wait for an input. Disables orderings that turn out to be irrelevant. */
+    /**
+     * Returns whether an action must wait for an input. Disables orderings that turn out to be
+     * irrelevant.
+     */
     static boolean isInGraph(Action action, Action.Input input) {
         Action first = input.action;
         if (input.kind == OrderingFlags.NONE) {
@@ -114,7 +121,9 @@ final class GraphBuilder {
         if (input.has(OrderingFlags.APPLY_FIRST_NON_MIGRATABLE) && first.migrateRunnable) {
             return false;
         }
-        if (input.kind == OrderingFlags.ORDERED && first.migrateRunnable && first.key.endsWith("_stop_0")) {
+        if (input.kind == OrderingFlags.ORDERED
+                && first.migrateRunnable
+                && first.key.endsWith("_stop_0")) {
             return false;
         }
         if (input.kind == OrderingFlags.LOAD) {

@@ -7,7 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Writes a transition graph in the DOT language. Executed actions are bold and green, pseudo-actions have orange text, skipped actions are dashed, and unrunnable ones are red. <p>Source: the output of {@code crm_simulate --save-dotfile} of Pacemaker 2.1.5. */
+/**
+ * Writes a transition graph in the DOT language. Executed actions are bold and green,
+ * pseudo-actions have orange text, skipped actions are dashed, and unrunnable ones are red.
+ *
+ * <p>Source: the output of {@code crm_simulate --save-dotfile} of Pacemaker 2.1.5.
+ */
 final class GraphDot {
     private GraphDot() {}
 

@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes a transition graph in the XML form that Pacemaker's scheduler passes to its controller. <p>Source: the output of {@code crm_simulate --save-graph} of Pacemaker 2.1.5. */
+/**
+ * Writes a transition graph in the XML form that Pacemaker's scheduler passes to its controller.
+ *
+ * <p>Source: the output of {@code crm_simulate --save-graph} of Pacemaker 2.1.5.
+ */
 final class GraphXml {
     private static final String META = "CRM_meta_";
 

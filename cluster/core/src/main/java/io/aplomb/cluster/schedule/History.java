@@ -122,7 +122,10 @@ final class History {
         }
     }
 
-    /** The indexes of the start of the active part of a history and of the last successful stop; -1 if absent. */
+    /**
+     * The indexes of the start of the active part of a history and of the last successful stop; -1
+     * if absent.
+     */
     record Bounds(int start, int stop) {
         static Bounds of(List<Element> entries) {
             int stop = -1;

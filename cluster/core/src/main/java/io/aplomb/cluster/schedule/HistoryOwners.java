@@ -13,7 +13,10 @@ final class HistoryOwners {
         this.cluster = cluster;
     }
 
-    /** Returns the entry's resource, creating an orphan if the configuration has none with that name. */
+    /**
+     * Returns the entry's resource, creating an orphan if the configuration has none with that
+     * name.
+     */
     Primitive ownerOf(Node node, String id, Element entry) {
         Primitive known = configured(node, id);
         if (known != null) {
@@ -28,7 +31,10 @@ final class HistoryOwners {
         return orphan;
     }
 
-    /** Returns the configured resource with the given name; for an anonymous clone, its instance on the node. */
+    /**
+     * Returns the configured resource with the given name; for an anonymous clone, its instance on
+     * the node.
+     */
     @Nullable Primitive configured(Node node, String id) {
         Resource found = cluster.find(id);
         CloneSet clone = null;

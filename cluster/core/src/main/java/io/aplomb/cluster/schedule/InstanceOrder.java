@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The order in which clone instances are placed: healthy instances that can stay on their node come first. */
+/**
+ * The order in which clone instances are placed: healthy instances that can stay on their node come
+ * first.
+ */
 final class InstanceOrder {
     private final CloneSet clone;
 

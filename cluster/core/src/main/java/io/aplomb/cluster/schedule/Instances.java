@@ -19,7 +19,10 @@ final class Instances {
         return blocked[0];
     }
 
-    /** Returns the clone instance on the resource's node or, if the resource has no single node, on one of its allowed nodes. */
+    /**
+     * Returns the clone instance on the resource's node or, if the resource has no single node, on
+     * one of its allowed nodes.
+     */
     static @Nullable Resource compatible(
             Cluster cluster, Resource of, CloneSet clone, Role role, boolean now) {
         Node node = singleNode(of, now);

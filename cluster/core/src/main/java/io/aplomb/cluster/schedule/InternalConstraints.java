@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** Adds the implicit orderings and colocations that follow from each resource's type. */
 final class InternalConstraints {
     private static final int THEN_FOLLOWS =
-            OrderingFlags.FIRST_BLOCKS | OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.THEN_IN_GRAPH;
+            OrderingFlags.FIRST_BLOCKS
+                    | OrderingFlags.FIRST_IMPLIES_THEN
+                    | OrderingFlags.THEN_IN_GRAPH;
 
     private final Cluster cluster;
     private final Orderings orderings;
@@ -46,8 +48,10 @@ final class InternalConstraints {
                 Task.START,
                 OrderingFlags.ORDERED | OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.RESTART);
         if (resource.top().promotable || resource.role.above(Role.UNPROMOTED)) {
-            orderings.tasks(resource, Task.DEMOTE, resource, Task.STOP, OrderingFlags.PROMOTED_NEEDS_FIRST);
-            orderings.tasks(resource, Task.START, resource, Task.PROMOTE, OrderingFlags.FIRST_BLOCKS);
+            orderings.tasks(
+                    resource, Task.DEMOTE, resource, Task.STOP, OrderingFlags.PROMOTED_NEEDS_FIRST);
+            orderings.tasks(
+                    resource, Task.START, resource, Task.PROMOTE, OrderingFlags.FIRST_BLOCKS);
         }
         orderings.tasks(
                 resource,
@@ -67,9 +71,13 @@ final class InternalConstraints {
 
     private void orderAroundUnfencing(Primitive resource, Node node) {
         Action unfence = fencing.request(node, "on", true, null, false);
-        orderings.taskThen(resource, Task.STOP, unfence, OrderingFlags.ORDERED | OrderingFlags.SAME_NODE);
+        orderings.taskThen(
+                resource, Task.STOP, unfence, OrderingFlags.ORDERED | OrderingFlags.SAME_NODE);
         orderings.actionThen(
-                unfence, resource, Task.START, OrderingFlags.IMPLIES_THEN_ON_NODE | OrderingFlags.SAME_NODE);
+                unfence,
+                resource,
+                Task.START,
+                OrderingFlags.IMPLIES_THEN_ON_NODE | OrderingFlags.SAME_NODE);
     }
 
     /** Orders starts on a node after the stops that free its capacity. */
@@ -141,14 +149,18 @@ final class InternalConstraints {
             orderings.tasks(group, Task.DEMOTE, member, Task.DEMOTE, down);
             orderings.tasks(member, Task.DEMOTE, group, Task.DEMOTED, afterDown);
             orderings.tasks(member, Task.PROMOTE, group, Task.PROMOTED, THEN_FOLLOWS);
-            orderings.tasks(group, Task.PROMOTE, member, Task.PROMOTE, OrderingFlags.FIRST_IN_GRAPH);
+            orderings.tasks(
+                    group, Task.PROMOTE, member, Task.PROMOTE, OrderingFlags.FIRST_IN_GRAPH);
         }
         orderings.stops(group, member, down);
         orderings.tasks(member, Task.STOP, group, Task.STOPPED, afterDown);
         orderings.starts(group, member, OrderingFlags.FIRST_IN_GRAPH);
         orderings.tasks(member, Task.START, group, Task.STARTED, THEN_FOLLOWS);
         if (!group.ordered) {
-            int together = OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.FIRST_BLOCKS | OrderingFlags.FIRST_IN_GRAPH;
+            int together =
+                    OrderingFlags.FIRST_IMPLIES_THEN
+                            | OrderingFlags.FIRST_BLOCKS
+                            | OrderingFlags.FIRST_IN_GRAPH;
             orderings.starts(group, member, together);
             if (promotable) {
                 orderings.tasks(group, Task.PROMOTE, member, Task.PROMOTE, together);
@@ -183,7 +195,8 @@ final class InternalConstraints {
         Resource previous = null;
         for (Resource instance : clone.instances) {
             add(instance);
-            orderings.starts(clone, instance, OrderingFlags.FIRST_BLOCKS | OrderingFlags.FIRST_IN_GRAPH);
+            orderings.starts(
+                    clone, instance, OrderingFlags.FIRST_BLOCKS | OrderingFlags.FIRST_IN_GRAPH);
             orderings.tasks(instance, Task.START, clone, Task.STARTED, OrderingFlags.THEN_IN_GRAPH);
             if (clone.ordered && previous != null) {
                 orderings.starts(previous, instance, OrderingFlags.ORDERED);
@@ -213,12 +226,16 @@ final class InternalConstraints {
             orderings.tasks(clone, Task.PROMOTE, instance, Task.PROMOTE, OrderingFlags.ORDERED);
             orderings.tasks(instance, Task.PROMOTE, clone, Task.PROMOTED, OrderingFlags.ORDERED);
             if (clone.ordered && previous != null) {
-                orderings.tasks(previous, Task.PROMOTE, instance, Task.PROMOTE, OrderingFlags.ORDERED);
+                orderings.tasks(
+                        previous, Task.PROMOTE, instance, Task.PROMOTE, OrderingFlags.ORDERED);
             }
-            orderings.tasks(clone, Task.DEMOTE, instance, Task.DEMOTE, OrderingFlags.FIRST_IN_GRAPH);
-            orderings.tasks(instance, Task.DEMOTE, clone, Task.DEMOTED, OrderingFlags.THEN_IN_GRAPH);
+            orderings.tasks(
+                    clone, Task.DEMOTE, instance, Task.DEMOTE, OrderingFlags.FIRST_IN_GRAPH);
+            orderings.tasks(
+                    instance, Task.DEMOTE, clone, Task.DEMOTED, OrderingFlags.THEN_IN_GRAPH);
             if (clone.ordered && previous != null) {
-                orderings.tasks(instance, Task.DEMOTE, previous, Task.DEMOTE, OrderingFlags.ORDERED);
+                orderings.tasks(
+                        instance, Task.DEMOTE, previous, Task.DEMOTE, OrderingFlags.ORDERED);
             }
             previous = instance;
         }

@@ -2,7 +2,10 @@ package io.aplomb.cluster.schedule;
 
 import java.util.Map;
 
-/** A resource's scores for nodes, from a location constraint or from node health. @param role the role that it applies to; UNKNOWN for any */
+/**
+ * A resource's scores for nodes, from a location constraint or from node health. @param role the
+ * role that it applies to; UNKNOWN for any
+ */
 record LocationConstraint(
         String id,
         Resource resource,

@@ -24,11 +24,13 @@ final class MigrationActions {
         int onlyIfMigrating = OrderingFlags.ORDERED | OrderingFlags.THEN_NEEDS_FIRST_MIGRATABLE;
         if (send == null) {
             receive.needs = start.needs;
-            orderings.tasks(resource, Task.MONITOR, resource, Task.MIGRATE_FROM, OrderingFlags.ORDERED);
+            orderings.tasks(
+                    resource, Task.MONITOR, resource, Task.MIGRATE_FROM, OrderingFlags.ORDERED);
         } else {
             send.migrateRunnable = true;
             send.needs = start.needs;
-            orderings.tasks(resource, Task.MONITOR, resource, Task.MIGRATE_TO, OrderingFlags.ORDERED);
+            orderings.tasks(
+                    resource, Task.MONITOR, resource, Task.MIGRATE_TO, OrderingFlags.ORDERED);
             orderings.tasks(
                     resource, Task.MIGRATE_TO, resource, Task.MIGRATE_FROM, onlyIfMigrating);
             describe(send, source, target);

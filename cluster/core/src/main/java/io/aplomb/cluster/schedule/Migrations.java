@@ -6,7 +6,11 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Interprets the history of live migrations: {@code migrate_to} on the source, {@code migrate_from} on the target, then a stop on the source. Each may be missing, failed or superseded by a newer entry. */
+/**
+ * Interprets the history of live migrations: {@code migrate_to} on the source, {@code migrate_from}
+ * on the target, then a stop on the source. Each may be missing, failed or superseded by a newer
+ * entry.
+ */
 final class Migrations {
     private static final Set<String> STATE_CHANGES =
             Set.of(Task.START, Task.STOP, Task.MIGRATE_TO, Task.MIGRATE_FROM);

@@ -6,7 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Ranks candidate nodes for a resource: by score, by free capacity (balanced strategy), by fewest assigned resources, then the current node, then by name. */
+/**
+ * Ranks candidate nodes for a resource: by score, by free capacity (balanced strategy), by fewest
+ * assigned resources, then the current node, then by name.
+ */
 final class NodeOrder {
     private NodeOrder() {}
 

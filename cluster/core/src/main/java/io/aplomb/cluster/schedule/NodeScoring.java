@@ -4,7 +4,10 @@ import io.aplomb.cluster.rules.Scores;
 import java.util.List;
 import java.util.Map;
 
-/** Applies the node scores that precede placement: health, locations, stickiness, failures and shutdown locks. */
+/**
+ * Applies the node scores that precede placement: health, locations, stickiness, failures and
+ * shutdown locks.
+ */
 final class NodeScoring {
     private final Cluster cluster;
     private final FailCounts failures;

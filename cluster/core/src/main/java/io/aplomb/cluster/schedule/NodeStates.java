@@ -31,7 +31,10 @@ public final class NodeStates {
                                 change));
     }
 
-    /** Returns the state of a node that shut down cleanly or was fenced, without history or transient attributes. */
+    /**
+     * Returns the state of a node that shut down cleanly or was fenced, without history or
+     * transient attributes.
+     */
     public static Element down(Element state) {
         return state.with("in_ccm", "false")
                 .with("crmd", "offline")

@@ -4,7 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The notifications around one task of a clone, as four pseudo-actions: pre-notify, pre-notify confirmed, post-notify and post-notify confirmed. */
+/**
+ * The notifications around one task of a clone, as four pseudo-actions: pre-notify, pre-notify
+ * confirmed, post-notify and post-notify confirmed.
+ */
 final class Notification {
     final String task;
     @Nullable Action before;

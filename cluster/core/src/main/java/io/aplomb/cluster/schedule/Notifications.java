@@ -3,7 +3,11 @@ package io.aplomb.cluster.schedule;
 import io.aplomb.cluster.rules.Scores;
 import org.jspecify.annotations.Nullable;
 
-/** Plans the notify actions of clones with {@code notify=true}. <p>Source: Pacemaker Administration, "Clone notifications". */
+/**
+ * Plans the notify actions of clones with {@code notify=true}.
+ *
+ * <p>Source: Pacemaker Administration, "Clone notifications".
+ */
 final class Notifications {
     private static final String DONE = "notified";
 
@@ -13,7 +17,10 @@ final class Notifications {
         this.actions = new ActionFactory(cluster);
     }
 
-    /** Creates the pseudo-actions around a task, or returns null if the clone has notifications disabled. */
+    /**
+     * Creates the pseudo-actions around a task, or returns null if the clone has notifications
+     * disabled.
+     */
     @Nullable Notification createPseudoActions(
             Resource clone, String task, @Nullable Action action, @Nullable Action complete) {
         if (!clone.notify) {
@@ -60,7 +67,8 @@ final class Notifications {
         pseudoAction.pseudo = true;
         pseudoAction.meta.put("notify_key_type", type);
         pseudoAction.meta.put("notify_key_operation", about.task);
-        pseudoAction.meta.put("notify_type", type.startsWith("confirmed-") ? type.substring(10) : type);
+        pseudoAction.meta.put(
+                "notify_type", type.startsWith("confirmed-") ? type.substring(10) : type);
         pseudoAction.meta.put("notify_operation", operation);
         return pseudoAction;
     }

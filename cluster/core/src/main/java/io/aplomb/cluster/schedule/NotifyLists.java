@@ -8,7 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Builds the notification variables passed to a clone's agents, such as {@code CRM_meta_notify_start_resource}. <p>Source: Pacemaker Administration, "Clone notifications"; the variables that Pacemaker 2.1.5 passes. */
+/**
+ * Builds the notification variables passed to a clone's agents, such as {@code
+ * CRM_meta_notify_start_resource}.
+ *
+ * <p>Source: Pacemaker Administration, "Clone notifications"; the variables that Pacemaker 2.1.5
+ * passes.
+ */
 final class NotifyLists {
     private static final String PREFIX = "CRM_meta_notify_";
 
@@ -23,7 +29,8 @@ final class NotifyLists {
         for (String task : List.of(Task.STOP, Task.START, Task.DEMOTE, Task.PROMOTE)) {
             result.addByTask(task);
         }
-        result.addByRole("active", each -> each.role == Role.STARTED || each.role == Role.UNPROMOTED);
+        result.addByRole(
+                "active", each -> each.role == Role.STARTED || each.role == Role.UNPROMOTED);
         result.addByRole("inactive", each -> each.role == Role.STOPPED);
         for (String name : List.of("unpromoted", "slave")) {
             result.addByRole(name, each -> each.role == Role.UNPROMOTED);
@@ -64,7 +71,8 @@ final class NotifyLists {
         for (Primitive instance : instances) {
             if (wanted.test(instance)) {
                 resourceIds.add(instance.id);
-                nodeNames.add(instance.runningOn.isEmpty() ? "" : instance.runningOn.getFirst().name);
+                nodeNames.add(
+                        instance.runningOn.isEmpty() ? "" : instance.runningOn.getFirst().name);
             }
         }
         put(name, resourceIds, nodeNames);

@@ -11,7 +11,9 @@ enum OnFail {
     FENCE,
     DEMOTE;
 
-    /** Returns whether this is more severe than the other. DEMOTE is more severe only than IGNORE. */
+    /**
+     * Returns whether this is more severe than the other. DEMOTE is more severe only than IGNORE.
+     */
     boolean outweighs(OnFail other) {
         if (this == other) {
             return false;

@@ -5,7 +5,12 @@ import io.aplomb.cluster.rules.Scores;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Replays the operation history of one resource on one node, in order. <p>Source: Pacemaker Explained, "Resource Operations" and "Resource agents: exit status codes"; Pacemaker Administration, "Resource operation failure". */
+/**
+ * Replays the operation history of one resource on one node, in order.
+ *
+ * <p>Source: Pacemaker Explained, "Resource Operations" and "Resource agents: exit status codes";
+ * Pacemaker Administration, "Resource operation failure".
+ */
 final class OperationReader {
     static final int RC_OK = 0;
     static final int RC_INVALID = 2;
@@ -194,7 +199,10 @@ final class OperationReader {
                         || History.number(entry, "op-status", 0) == 7);
     }
 
-    /** Treats a probe that failed because the agent is missing or unusable as "not running", and bans the node. */
+    /**
+     * Treats a probe that failed because the agent is missing or unusable as "not running", and
+     * bans the node.
+     */
     private void maskProbe(Element entry, int expected) {
         succeeded(entry, expected);
         recordFailure(entry);

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 final class Operations {
     private Operations() {}
 
-    /** Returns the operation with the given key, or null. A configured {@code migrate} operation applies to both migrate_to and migrate_from. */
+    /**
+     * Returns the operation with the given key, or null. A configured {@code migrate} operation
+     * applies to both migrate_to and migrate_from.
+     */
     static @Nullable Element find(
             Primitive resource, String key, String task, long intervalMs, boolean includeDisabled) {
         Element found = exact(resource, task, intervalMs, includeDisabled);

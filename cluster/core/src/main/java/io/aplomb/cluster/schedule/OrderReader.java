@@ -91,7 +91,8 @@ final class OrderReader {
                                 case ASYMMETRIC -> OrderingFlags.ASYMMETRIC;
                                 case SYMMETRIC ->
                                         first.equals(Task.START) || first.equals(Task.PROMOTE)
-                                                ? OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.FIRST_BLOCKS
+                                                ? OrderingFlags.FIRST_IMPLIES_THEN
+                                                        | OrderingFlags.FIRST_BLOCKS
                                                 : OrderingFlags.FIRST_IMPLIES_THEN;
                                 case INVERSE -> OrderingFlags.THEN_NEEDS_FIRST;
                             };
@@ -166,7 +167,11 @@ final class OrderReader {
         met.minRunnable = true;
         met.requiredRunnable = minInstances;
         for (Resource instance : first.instances) {
-            orderings.taskThen(instance, firstTask, met, OrderingFlags.ONE_OR_MORE | OrderingFlags.THEN_IN_GRAPH);
+            orderings.taskThen(
+                    instance,
+                    firstTask,
+                    met,
+                    OrderingFlags.ONE_OR_MORE | OrderingFlags.THEN_IN_GRAPH);
         }
         orderings.actionThen(met, then, thenTask, kind | OrderingFlags.FIRST_BLOCKS);
     }
@@ -221,7 +226,11 @@ final class OrderReader {
             Action any = actions.clusterPseudoAction("one-or-more:" + one.id());
             any.minRunnable = true;
             for (Resource resource : first) {
-                orderings.taskThen(resource, firstTask, any, OrderingFlags.ONE_OR_MORE | OrderingFlags.THEN_IN_GRAPH);
+                orderings.taskThen(
+                        resource,
+                        firstTask,
+                        any,
+                        OrderingFlags.ONE_OR_MORE | OrderingFlags.THEN_IN_GRAPH);
             }
             for (Resource resource : then) {
                 orderings.actionThen(any, resource, thenTask, kind | OrderingFlags.FIRST_BLOCKS);

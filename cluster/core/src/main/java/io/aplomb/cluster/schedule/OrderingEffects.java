@@ -3,7 +3,10 @@ package io.aplomb.cluster.schedule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Propagates action flags along orderings: a required action can make others required, and an unrunnable one can make others unrunnable. Repeats until nothing changes. */
+/**
+ * Propagates action flags along orderings: a required action can make others required, and an
+ * unrunnable one can make others unrunnable. Repeats until nothing changes.
+ */
 final class OrderingEffects {
     private final CollectiveActions collectives;
 
@@ -75,7 +78,9 @@ final class OrderingEffects {
             return;
         }
         changes.first = false;
-        if (first.resource != null && input.has(OrderingFlags.THEN_CANCELS_FIRST) && !then.optional) {
+        if (first.resource != null
+                && input.has(OrderingFlags.THEN_CANCELS_FIRST)
+                && !then.optional) {
             first.optional = true;
             if (first.is(Task.RELOAD_AGENT)) {
                 first.resource.reload = false;
@@ -102,7 +107,10 @@ final class OrderingEffects {
                 : action.node;
     }
 
-    /** Returns the completion pseudo-action of a collective's action, which outside actions must wait for; otherwise the action itself. */
+    /**
+     * Returns the completion pseudo-action of a collective's action, which outside actions must
+     * wait for; otherwise the action itself.
+     */
     private static Action completionOf(Action first, Action then) {
         Resource resource = first.resource;
         if (!(resource instanceof Collective)
@@ -154,7 +162,9 @@ final class OrderingEffects {
         Changes changes = new Changes();
         Node node = then.node;
         if (input.has(OrderingFlags.IMPLIES_THEN_ON_NODE)) {
-            input.kind = (input.kind & ~OrderingFlags.IMPLIES_THEN_ON_NODE) | OrderingFlags.FIRST_IMPLIES_THEN;
+            input.kind =
+                    (input.kind & ~OrderingFlags.IMPLIES_THEN_ON_NODE)
+                            | OrderingFlags.FIRST_IMPLIES_THEN;
             node = first.node;
         }
         if (input.has(OrderingFlags.FIRST_IMPLIES_THEN)) {
@@ -163,7 +173,13 @@ final class OrderingEffects {
                 changes.then = true;
             }
             changes.add(
-                    update(first, then, node, firstView, Filter.OPTIONAL, OrderingFlags.FIRST_IMPLIES_THEN));
+                    update(
+                            first,
+                            then,
+                            node,
+                            firstView,
+                            Filter.OPTIONAL,
+                            OrderingFlags.FIRST_IMPLIES_THEN));
         }
         if (input.has(OrderingFlags.RESTART)) {
             changes.add(update(first, then, node, firstView, Filter.BOTH, OrderingFlags.RESTART));
@@ -181,9 +197,20 @@ final class OrderingEffects {
                 then.runnable = false;
                 changes.then = true;
             }
-            changes.add(update(first, then, node, firstView, Filter.RUNNABLE, OrderingFlags.FIRST_BLOCKS));
+            changes.add(
+                    update(
+                            first,
+                            then,
+                            node,
+                            firstView,
+                            Filter.RUNNABLE,
+                            OrderingFlags.FIRST_BLOCKS));
         }
-        applyEach(application, Filter.OPTIONAL, OrderingFlags.THEN_NEEDS_FIRST_MIGRATABLE, OrderingFlags.PSEUDO_THEN);
+        applyEach(
+                application,
+                Filter.OPTIONAL,
+                OrderingFlags.THEN_NEEDS_FIRST_MIGRATABLE,
+                OrderingFlags.PSEUDO_THEN);
         applyEach(application, Filter.RUNNABLE, OrderingFlags.ORDERED, OrderingFlags.ASYMMETRIC);
         applyPrinted(first, then, firstView, thenView, input);
         blockAfterBlockedStop(first, then, input, changes);
@@ -234,7 +261,14 @@ final class OrderingEffects {
     private void applyOneOrMore(
             Action first, Action then, @Nullable Node node, View firstView, Changes changes) {
         if (then.resource != null) {
-            changes.add(update(first, then, node, firstView, Filter.RUNNABLE, OrderingFlags.ONE_OR_MORE));
+            changes.add(
+                    update(
+                            first,
+                            then,
+                            node,
+                            firstView,
+                            Filter.RUNNABLE,
+                            OrderingFlags.ONE_OR_MORE));
         } else if (firstView.runnable) {
             then.runnableInputs++;
             if (then.runnableInputs >= then.requiredRunnable && !then.runnable) {
@@ -257,7 +291,10 @@ final class OrderingEffects {
     private static void blockAfterBlockedStop(
             Action first, Action then, Action.Input input, Changes changes) {
         boolean stopBlocked =
-                input.has(OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.THEN_NEEDS_FIRST | OrderingFlags.RESTART)
+                input.has(
+                                OrderingFlags.FIRST_IMPLIES_THEN
+                                        | OrderingFlags.THEN_NEEDS_FIRST
+                                        | OrderingFlags.RESTART)
                         && first.resource != null
                         && !first.resource.managed
                         && first.resource.blocked
@@ -292,7 +329,9 @@ final class OrderingEffects {
                 : updateOf(resource, first, then, node, view, filter, kind);
     }
 
-    /** Applies an ordering flag according to the resource's type, including to its affected members. */
+    /**
+     * Applies an ordering flag according to the resource's type, including to its affected members.
+     */
     Changes updateOf(
             Resource resource,
             Action first,
@@ -312,7 +351,9 @@ final class OrderingEffects {
         return new PairUpdate(this, first, then, view, filter, kind).run();
     }
 
-    /** Makes the mandatory dependents of a resource unrunnable if it cannot be started or promoted. */
+    /**
+     * Makes the mandatory dependents of a resource unrunnable if it cannot be started or promoted.
+     */
     void blockFollowers(Action action) {
         boolean start = action.is(Task.START);
         if (action.runnable || action.resource == null || (!start && !action.is(Task.PROMOTE))) {
@@ -334,7 +375,10 @@ final class OrderingEffects {
         }
     }
 
-    /** Returns the colocations that depend on a resource. Placement moved a group's to its last member. */
+    /**
+     * Returns the colocations that depend on a resource. Placement moved a group's to its last
+     * member.
+     */
     private static List<Colocation> withThis(Resource whole) {
         return whole instanceof Group group && !group.members.isEmpty()
                 ? group.last().colocationsAsPrimary

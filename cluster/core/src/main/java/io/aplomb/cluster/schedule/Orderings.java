@@ -2,7 +2,10 @@ package io.aplomb.cluster.schedule;
 
 import org.jspecify.annotations.Nullable;
 
-/** Creates orderings, and derives the matching orderings for migrations from those for starts and stops. */
+/**
+ * Creates orderings, and derives the matching orderings for migrations from those for starts and
+ * stops.
+ */
 final class Orderings {
     private final Cluster cluster;
 
@@ -78,7 +81,8 @@ final class Orderings {
         String firstTask = task(ordering.first(), ordering.firstKey());
         String thenTask = task(ordering.then(), ordering.thenKey());
         int kind = OrderingFlags.ORDERED;
-        int unlessMigrating = first.allowMigrate ? kind | OrderingFlags.APPLY_FIRST_NON_MIGRATABLE : kind;
+        int unlessMigrating =
+                first.allowMigrate ? kind | OrderingFlags.APPLY_FIRST_NON_MIGRATABLE : kind;
         if (firstTask.equals(Task.START) && thenTask.equals(Task.START)) {
             if (first.allowMigrate && then.allowMigrate) {
                 tasks(first, Task.MIGRATE_FROM, then, Task.MIGRATE_TO, kind);

@@ -85,9 +85,7 @@ final class PairUpdate {
         }
         if (action.reason == null) {
             String what =
-                    cause.resource == null
-                            ? cause.task
-                            : cause.resource.id + ' ' + cause.task;
+                    cause.resource == null ? cause.task : cause.resource.id + ' ' + cause.task;
             action.reason = prefix + what;
         }
     }

@@ -154,7 +154,10 @@ final class Placement {
         return best;
     }
 
-    /** Assigns a resource to a node, or to none if the node is null. {@code forced} means regardless of the score. */
+    /**
+     * Assigns a resource to a node, or to none if the node is null. {@code forced} means regardless
+     * of the score.
+     */
     void assign(Resource resource, @Nullable Node node, boolean forced) {
         if (!(resource instanceof Primitive primitive)) {
             resource.children().forEach(child -> assign(child, node, forced));
@@ -224,7 +227,10 @@ final class Placement {
         return group.colocated ? groupNode : null;
     }
 
-    /** Moves the group's own colocations to its first member, and those of its dependents to its last member. */
+    /**
+     * Moves the group's own colocations to its first member, and those of its dependents to its
+     * last member.
+     */
     private static void spreadColocations(Group group) {
         group.first().colocationsAsDependent.addAll(group.colocationsAsDependent);
         boolean anyUnmanaged = !group.first().managed;

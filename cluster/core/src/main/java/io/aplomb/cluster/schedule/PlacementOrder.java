@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Sorts resources for placement under limited capacity: by priority, then by node scores, highest first. */
+/**
+ * Sorts resources for placement under limited capacity: by priority, then by node scores, highest
+ * first.
+ */
 final class PlacementOrder {
     private final Cluster cluster;
 

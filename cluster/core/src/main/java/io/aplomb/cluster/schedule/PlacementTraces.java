@@ -44,7 +44,9 @@ final class PlacementTraces {
                         counted == null
                                 ? 0
                                 : new FailCounts(cluster).effective(counted, node, null).count();
-                nodeScores.add(new PlacementTrace.NodeScore(nodeState(node), candidate.score, failures, contributions));
+                nodeScores.add(
+                        new PlacementTrace.NodeScore(
+                                nodeState(node), candidate.score, failures, contributions));
             }
         }
         return new PlacementTrace(

@@ -170,7 +170,8 @@ final class Probes {
                     && instance.runningOn.isEmpty()
                     && instance.top() == start.resource
                     && then.action.is(Task.START)) {
-                Action.order(probe, then.action, OrderingFlags.ORDERED | OrderingFlags.FIRST_BLOCKS);
+                Action.order(
+                        probe, then.action, OrderingFlags.ORDERED | OrderingFlags.FIRST_BLOCKS);
             }
         }
     }
@@ -226,7 +227,9 @@ final class Probes {
         for (Ordering ordering : List.copyOf(cluster.orderings)) {
             Resource first = ordering.firstResource();
             Action firstAction = ordering.first();
-            if (ordering.kind() == OrderingFlags.NONE || first == null || first == ordering.thenResource()) {
+            if (ordering.kind() == OrderingFlags.NONE
+                    || first == null
+                    || first == ordering.thenResource()) {
                 continue;
             }
             boolean stops =
@@ -238,11 +241,13 @@ final class Probes {
                 continue;
             }
             int kind =
-                    ordering.kind() == OrderingFlags.ANTI_COLOCATION || ordering.kind() == OrderingFlags.LOAD
+                    ordering.kind() == OrderingFlags.ANTI_COLOCATION
+                                    || ordering.kind() == OrderingFlags.LOAD
                             ? ordering.kind()
                             : OrderingFlags.ORDERED
                                     | (ordering.kind()
-                                            & (OrderingFlags.APPLY_FIRST_NON_MIGRATABLE | OrderingFlags.SAME_NODE));
+                                            & (OrderingFlags.APPLY_FIRST_NON_MIGRATABLE
+                                                    | OrderingFlags.SAME_NODE));
             for (Action probe : probesOf(first)) {
                 for (Action then : thenActions(ordering)) {
                     if (mustWait(probe, then)) {

@@ -7,7 +7,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Selects the instances of a clone to promote. <p>Source: Pacemaker Explained, "Promotable clones". The scores are the node attributes {@code master-RESOURCE} that {@code crm_master} sets. */
+/**
+ * Selects the instances of a clone to promote.
+ *
+ * <p>Source: Pacemaker Explained, "Promotable clones". The scores are the node attributes {@code
+ * master-RESOURCE} that {@code crm_master} sets.
+ */
 final class Promotion {
     private final Cluster cluster;
     private final Colocations colocations;

@@ -74,7 +74,10 @@ final class RecurringActions {
                 : new Configured(op, name, interval, Role.parse(op.attribute("role")));
     }
 
-    /** Returns whether another operation has the same name and interval. Such operations are indistinguishable, so neither runs. */
+    /**
+     * Returns whether another operation has the same name and interval. Such operations are
+     * indistinguishable, so neither runs.
+     */
     private static boolean isDuplicate(Primitive resource, Element op) {
         int same = 0;
         for (Element other : resource.operations) {
@@ -196,7 +199,10 @@ final class RecurringActions {
                 monitor.runnable = false;
             }
             if (resource.managed) {
-                orderings.actions(stop, monitor, OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.FIRST_BLOCKS);
+                orderings.actions(
+                        stop,
+                        monitor,
+                        OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.FIRST_BLOCKS);
             }
         }
         if (!optional && probesOptional && stopOptional && !resource.managed) {

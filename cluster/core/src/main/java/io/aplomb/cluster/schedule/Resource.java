@@ -156,8 +156,13 @@ abstract sealed class Resource permits Primitive, Collective {
         allowed.forEach(
                 (node, candidate) -> {
                     int previous = before.getOrDefault(node, 0);
-                    boolean forbids = candidate.score <= -Scores.INFINITY && previous > -Scores.INFINITY;
-                    addContribution(cause, name, node, forbids ? -Scores.INFINITY : candidate.score - previous);
+                    boolean forbids =
+                            candidate.score <= -Scores.INFINITY && previous > -Scores.INFINITY;
+                    addContribution(
+                            cause,
+                            name,
+                            node,
+                            forbids ? -Scores.INFINITY : candidate.score - previous);
                 });
     }
 
@@ -167,7 +172,9 @@ abstract sealed class Resource permits Primitive, Collective {
         return scores;
     }
 
-    /** Applies the action to this resource if it is a primitive, or else to all primitives in it. */
+    /**
+     * Applies the action to this resource if it is a primitive, or else to all primitives in it.
+     */
     void eachPrimitive(Consumer<Primitive> action) {
         children().forEach(child -> child.eachPrimitive(action));
     }

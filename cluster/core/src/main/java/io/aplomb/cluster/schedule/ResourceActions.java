@@ -52,7 +52,9 @@ final class ResourceActions {
         var _ = actions.pseudoAction(group, task, true, true);
     }
 
-    /** The number of nodes on which a resource is active, and the one treated as its current node. */
+    /**
+     * The number of nodes on which a resource is active, and the one treated as its current node.
+     */
     private record Active(@Nullable Node current, int all, int clean) {
         static Active of(Primitive resource) {
             Node active = null;
@@ -162,7 +164,10 @@ final class ResourceActions {
                 && !resource.nextRole.below(Role.STARTED);
     }
 
-    /** Plans the actions down to Stopped and back up to the current role. They are required only for a restart. */
+    /**
+     * Plans the actions down to Stopped and back up to the current role. They are required only for
+     * a restart.
+     */
     private void restart(
             Primitive resource, @Nullable Node current, boolean needed, boolean mustPromote) {
         Role role = resource.role;

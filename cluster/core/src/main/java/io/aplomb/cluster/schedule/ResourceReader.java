@@ -14,7 +14,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reader for the resources section. <p>Source: Pacemaker Explained, "Resources" and "Collective Resources". */
+/**
+ * Reader for the resources section.
+ *
+ * <p>Source: Pacemaker Explained, "Resources" and "Collective Resources".
+ */
 final class ResourceReader {
     private final Cluster cluster;
     private final Map<String, Element> templates = new LinkedHashMap<>();
@@ -322,7 +326,9 @@ final class ResourceReader {
         return Element.of("none", Map.of());
     }
 
-    /** Returns the resource merged with its template. Its own operations and values take precedence. */
+    /**
+     * Returns the resource merged with its template. Its own operations and values take precedence.
+     */
     private Element withTemplate(Element configured) {
         String name = configured.attribute("template");
         Element template = name == null ? null : templates.get(name);

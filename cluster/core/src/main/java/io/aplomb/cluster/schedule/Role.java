@@ -22,7 +22,10 @@ public enum Role {
         return text;
     }
 
-    /** Parses a role, including the names used before Pacemaker 2.1. Returns UNKNOWN for anything else. */
+    /**
+     * Parses a role, including the names used before Pacemaker 2.1. Returns UNKNOWN for anything
+     * else.
+     */
     public static Role parse(@Nullable String text) {
         if (text == null) {
             return UNKNOWN;

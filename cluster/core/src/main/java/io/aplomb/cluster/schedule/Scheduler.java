@@ -4,7 +4,10 @@ import io.aplomb.cluster.model.Element;
 import java.time.OffsetDateTime;
 import java.util.List;
 
-/** Computes where each resource should run and the actions that get it there, as a pure function of the CIB and the time. */
+/**
+ * Computes where each resource should run and the actions that get it there, as a pure function of
+ * the CIB and the time.
+ */
 public final class Scheduler {
     private Scheduler() {}
 

@@ -5,11 +5,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Filter for the nodes and resources that a status report shows. @param nodes the node names; empty for all @param resources the display names, without instance numbers for anonymous clones; empty for all */
+/**
+ * Filter for the nodes and resources that a status report shows. @param nodes the node names; empty
+ * for all @param resources the display names, without instance numbers for anonymous clones; empty
+ * for all
+ */
 record Scope(Optional<Set<String>> nodes, Optional<Set<String>> resources) {
     static final Scope ALL = new Scope(Optional.empty(), Optional.empty());
 
-    /** Creates a filter from a node and a resource argument, each a name, a tag, or empty for all. An unknown name matches nothing. */
+    /**
+     * Creates a filter from a node and a resource argument, each a name, a tag, or empty for all.
+     * An unknown name matches nothing.
+     */
     static Scope of(Cluster cluster, String node, String resource) {
         return new Scope(nodes(cluster, node), resources(cluster, resource));
     }
@@ -39,7 +46,9 @@ record Scope(Optional<Set<String>> nodes, Optional<Set<String>> resources) {
                     });
         }
         return Optional.of(
-                names.isEmpty() ? Set.copyOf(cluster.tags.getOrDefault(nameOrTag, List.of())) : names);
+                names.isEmpty()
+                        ? Set.copyOf(cluster.tags.getOrDefault(nameOrTag, List.of()))
+                        : names);
     }
 
     /** Returns a resource's display name. Only unique clone instances have a number. */

@@ -5,14 +5,23 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Adds the scores of colocated resources to a resource's own, transitively, weighted by the colocation scores. */
+/**
+ * Adds the scores of colocated resources to a resource's own, transitively, weighted by the
+ * colocation scores.
+ */
 final class ScoreMerge {
-    /** Sentinel outside the score range: the resource prefers the node, but its dependents do not. */
+    /**
+     * Sentinel outside the score range: the resource prefers the node, but its dependents do not.
+     */
     private static final int UNWANTED = -100 * Scores.INFINITY;
 
     private ScoreMerge() {}
 
-    /** Merge options. @param positiveOnly whether the merge may not push a score below 0 @param optional whether to discard the merge if it leaves no usable node @param forward whether to follow primaries instead of dependents */
+    /**
+     * Merge options. @param positiveOnly whether the merge may not push a score below 0 @param
+     * optional whether to discard the merge if it leaves no usable node @param forward whether to
+     * follow primaries instead of dependents
+     */
     record Mode(boolean positiveOnly, boolean optional, boolean forward) {
         Mode optionally() {
             return new Mode(positiveOnly, true, forward);
@@ -65,7 +74,10 @@ final class ScoreMerge {
         addMatching(work, source, attribute, factor, mode.positiveOnly);
         if (Candidate.anyUsable(work)) {
             List<Colocation> next =
-                    List.copyOf(mode.forward ? source.colocationsAsDependent : source.colocationsAsPrimary);
+                    List.copyOf(
+                            mode.forward
+                                    ? source.colocationsAsDependent
+                                    : source.colocationsAsPrimary);
             float sign = factor < 0 ? -1 : 1;
             for (Colocation colocation : next) {
                 if (!mode.forward && !colocation.influence()) {

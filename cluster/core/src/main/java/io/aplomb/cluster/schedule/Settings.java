@@ -6,7 +6,14 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster properties, with Pacemaker's defaults. <p>Source: Pacemaker Explained, "Cluster-Wide Configuration", and pacemaker-schedulerd(7). @param healthBase the initial health score of a node under the {@code progressive} strategy @param shutdownLockLimitMs how long a resource stays locked to its node; 0 for no limit @param fencingTimeoutMs the timeout of one fencing action */
+/**
+ * The cluster properties, with Pacemaker's defaults.
+ *
+ * <p>Source: Pacemaker Explained, "Cluster-Wide Configuration", and pacemaker-schedulerd(7). @param
+ * healthBase the initial health score of a node under the {@code progressive} strategy @param
+ * shutdownLockLimitMs how long a resource stays locked to its node; 0 for no limit @param
+ * fencingTimeoutMs the timeout of one fencing action
+ */
 public record Settings(
         Map<String, String> all,
         QuorumPolicy noQuorumPolicy,

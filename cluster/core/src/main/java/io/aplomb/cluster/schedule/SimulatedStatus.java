@@ -29,7 +29,10 @@ final class SimulatedStatus {
         return cib;
     }
 
-    /** Returns the CIB without the cancelled operations, which would otherwise be cancelled again on every run. */
+    /**
+     * Returns the CIB without the cancelled operations, which would otherwise be cancelled again on
+     * every run.
+     */
     Element settled() {
         Element settled = cib;
         for (Cancelled each : cancelled) {
@@ -77,7 +80,10 @@ final class SimulatedStatus {
                                 state, list -> inResource(list, resource, change)));
     }
 
-    /** Merges duplicate resource entries in a node's history into the first one. Pacemaker updates a node's status as a whole and matches its parts by id. */
+    /**
+     * Merges duplicate resource entries in a node's history into the first one. Pacemaker updates a
+     * node's status as a whole and matches its parts by id.
+     */
     private static Element withDuplicatesMerged(Element list) {
         Map<String, Element> merged = new LinkedHashMap<>();
         list.children().forEach(entry -> merged.merge(entry.id(), entry, SimulatedStatus::merge));
@@ -128,10 +134,12 @@ final class SimulatedStatus {
         long known = list.children().stream().filter(child -> child.id().equals(id)).count();
         if (known > 1) {
             // Pacemaker does not choose between duplicate entries, and restarts the call count.
-            List<Element> all = withDuplicatesMerged(list.withChild(change.apply(fresh))).children();
+            List<Element> all =
+                    withDuplicatesMerged(list.withChild(change.apply(fresh))).children();
             return list.withChildren(all.subList(0, all.size() - 1));
         }
-        return withDuplicatesMerged(list.withChanged(child -> child.id().equals(id), fresh, change));
+        return withDuplicatesMerged(
+                list.withChanged(child -> child.id().equals(id), fresh, change));
     }
 
     private Element withOperation(

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Simulates the execution of a transition graph, producing the action order and the resulting status. */
+/**
+ * Simulates the execution of a transition graph, producing the action order and the resulting
+ * status.
+ */
 final class Simulation {
     private final Cluster cluster;
     private final Graph graph;
@@ -66,7 +69,10 @@ final class Simulation {
         }
     }
 
-    /** Returns whether all inputs are done. A failed input blocks the action unless it has the highest priority. */
+    /**
+     * Returns whether all inputs are done. A failed input blocks the action unless it has the
+     * highest priority.
+     */
     private boolean isReady(Graph.Synapse synapse) {
         boolean first = synapse.priority() >= Scores.INFINITY;
         return wanted(synapse).stream()

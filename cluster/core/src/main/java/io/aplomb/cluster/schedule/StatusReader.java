@@ -151,7 +151,10 @@ final class StatusReader {
         return Settings.isTrue(terminate, false) || (first >= '1' && first <= '9');
     }
 
-    /** Reads the histories. An offline node's is skipped unless fencing or shutdown locks are enabled, because only then can its resources not simply start elsewhere. */
+    /**
+     * Reads the histories. An offline node's is skipped unless fencing or shutdown locks are
+     * enabled, because only then can its resources not simply start elsewhere.
+     */
     private void readHistories() {
         boolean ofAll = cluster.settings.fencingEnabled() || cluster.settings.shutdownLock();
         for (Element state : cluster.status().children("node_state")) {

@@ -13,7 +13,10 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The status of nodes, resources and operations in a CIB, in the text and XML forms of Pacemaker's {@code crm_mon}. Performs no I/O and does not run the scheduler. */
+/**
+ * The status of nodes, resources and operations in a CIB, in the text and XML forms of Pacemaker's
+ * {@code crm_mon}. Performs no I/O and does not run the scheduler.
+ */
 public final class StatusReport {
     /** The node attribute in which nodes report their feature set since Pacemaker 2.1.5. */
     private static final String FEATURES = "#feature-set";
@@ -26,16 +29,28 @@ public final class StatusReport {
         this.scope = scope;
     }
 
-    /** Display options for resources. @param inactive whether to include inactive resources @param each whether to show each clone instance on its own line @param brief whether to count resources by agent and node */
+    /**
+     * Display options for resources. @param inactive whether to include inactive resources @param
+     * each whether to show each clone instance on its own line @param brief whether to count
+     * resources by agent and node
+     */
     public record DisplayOptions(boolean inactive, boolean each, boolean brief) {}
 
     /** A failed operation. @param entry its history entry */
     public record Failure(String resource, String node, Element entry) {}
 
-    /** A location constraint that keeps a resource off a node. @param promotedOnly whether it only prevents promotion there */
+    /**
+     * A location constraint that keeps a resource off a node. @param promotedOnly whether it only
+     * prevents promotion there
+     */
     public record Ban(String id, String resource, String node, int score, boolean promotedOnly) {}
 
-    /** The operation history of a resource on a node. @param resource the display name, without an instance number for anonymous clones @param entry the name in the history @param operations the history entries, oldest first @param failCount at most INFINITY; 0 if nothing failed @param lastFailureS in seconds since the epoch; 0 if unknown */
+    /**
+     * The operation history of a resource on a node. @param resource the display name, without an
+     * instance number for anonymous clones @param entry the name in the history @param operations
+     * the history entries, oldest first @param failCount at most INFINITY; 0 if nothing
+     * failed @param lastFailureS in seconds since the epoch; 0 if unknown
+     */
     public record ResourceHistory(
             String resource,
             String entry,
@@ -58,7 +73,10 @@ public final class StatusReport {
         }
     }
 
-    /** The status of one node. @param state the state as text, such as {@code online} @param running one line per resource running on it, without the node name @param element the XML form */
+    /**
+     * The status of one node. @param state the state as text, such as {@code online} @param running
+     * one line per resource running on it, without the node name @param element the XML form
+     */
     public record NodeLine(
             String name, String id, String state, List<String> running, Element element) {
         /** Copies the list. */
@@ -74,7 +92,10 @@ public final class StatusReport {
         return new StatusReport(cluster, Scope.ALL);
     }
 
-    /** Returns a report restricted to some nodes and resources. @param node a name or a tag; empty for all @param resource a name or a tag; empty for all */
+    /**
+     * Returns a report restricted to some nodes and resources. @param node a name or a tag; empty
+     * for all @param resource a name or a tag; empty for all
+     */
     public StatusReport only(String node, String resource) {
         return new StatusReport(cluster, Scope.of(cluster, node, resource));
     }
@@ -149,7 +170,8 @@ public final class StatusReport {
     }
 
     private StatusText.DisplayOptions text(DisplayOptions visible) {
-        return new StatusText.DisplayOptions(true, visible.inactive(), visible.each(), visible.brief(), scope);
+        return new StatusText.DisplayOptions(
+                true, visible.inactive(), visible.each(), visible.brief(), scope);
     }
 
     /** Returns the status of each node. */
@@ -192,7 +214,10 @@ public final class StatusReport {
         return visible;
     }
 
-    /** Returns the value that a ping resource's attribute has when all its hosts respond; empty if no ping resource on the node sets the attribute. */
+    /**
+     * Returns the value that a ping resource's attribute has when all its hosts respond; empty if
+     * no ping resource on the node sets the attribute.
+     */
     public OptionalInt expected(String name, String attribute) {
         Node node = cluster.node(name);
         if (node == null) {
@@ -235,7 +260,9 @@ public final class StatusReport {
                                         .children()
                                         .stream()
                                         .map(resource -> resourceHistory(node, resource))
-                                        .filter(resourceHistory -> scope.hasName(resourceHistory.resource()))
+                                        .filter(
+                                                resourceHistory ->
+                                                        scope.hasName(resourceHistory.resource()))
                                         .toList()));
             }
         }
@@ -275,7 +302,10 @@ public final class StatusReport {
                 || (History.isProbe(entry) && rc == OperationReader.RC_NOT_RUNNING);
     }
 
-    /** Returns the location constraints with negative scores, with rules evaluated at the current time. */
+    /**
+     * Returns the location constraints with negative scores, with rules evaluated at the current
+     * time.
+     */
     public List<Ban> bans() {
         List<Ban> bans = new ArrayList<>();
         for (LocationConstraint constraint : cluster.locations) {
@@ -321,7 +351,10 @@ public final class StatusReport {
         return key.replaceFirst("_(migrate_to|migrate_from|[a-zA-Z-]+)_[0-9]+$", "");
     }
 
-    /** Returns whether this is a probe whose agent is missing or misconfigured, which counts as "not running". */
+    /**
+     * Returns whether this is a probe whose agent is missing or misconfigured, which counts as "not
+     * running".
+     */
     private static boolean isMasked(Element operation) {
         int rc = History.number(operation, "rc-code", 0);
         return History.isProbe(operation)
@@ -371,7 +404,9 @@ public final class StatusReport {
         return elements(resource -> !resource.orphan || resource.isActive(false));
     }
 
-    /** Returns the resources that are not fully active; {@link #runningElements} covers the rest. */
+    /**
+     * Returns the resources that are not fully active; {@link #runningElements} covers the rest.
+     */
     public List<Element> inactiveResourceElements() {
         return elements(resource -> !resource.orphan && !resource.isActive(true));
     }
@@ -461,6 +496,7 @@ public final class StatusReport {
                         .with("failure_ignored", Boolean.toString(primitive.failureIgnored))
                         .with("nodes_running_on", Integer.toString(nodeElements.size()));
         boolean monitoring = Task.MONITOR.equals(primitive.pendingTask);
-        return (monitoring ? element.with("pending", "Monitoring") : element).withChildren(nodeElements);
+        return (monitoring ? element.with("pending", "Monitoring") : element)
+                .withChildren(nodeElements);
     }
 }

@@ -20,8 +20,14 @@ final class StatusText {
         this.options = options;
     }
 
-    /** Display options for resources. @param pending whether to show pending operations @param inactive whether to include inactive resources @param each whether to show each clone instance on its own line @param brief whether to only count standalone primitives and group members */
-    record DisplayOptions(boolean pending, boolean inactive, boolean each, boolean brief, Scope scope) {
+    /**
+     * Display options for resources. @param pending whether to show pending operations @param
+     * inactive whether to include inactive resources @param each whether to show each clone
+     * instance on its own line @param brief whether to only count standalone primitives and group
+     * members
+     */
+    record DisplayOptions(
+            boolean pending, boolean inactive, boolean each, boolean brief, Scope scope) {
         /** Shows everything. */
         static final DisplayOptions ALL = new DisplayOptions(true, true, false, false, Scope.ALL);
     }
@@ -68,7 +74,8 @@ final class StatusText {
 
     /** Returns the node list. A node in a special state gets its own line. */
     static String nodes(Cluster cluster, Scope scope) {
-        StatusText status = new StatusText(cluster, new DisplayOptions(true, true, false, false, scope));
+        StatusText status =
+                new StatusText(cluster, new DisplayOptions(true, true, false, false, scope));
         status.nodeList("  ");
         return status.text.toString();
     }
@@ -91,7 +98,8 @@ final class StatusText {
     /** Returns the node and resource lists, optionally with pending operations. */
     static String of(Cluster cluster, boolean showPending) {
         StatusText status =
-                new StatusText(cluster, new DisplayOptions(showPending, true, false, false, Scope.ALL));
+                new StatusText(
+                        cluster, new DisplayOptions(showPending, true, false, false, Scope.ALL));
         if (!cluster.nodes.isEmpty()) {
             status.nodes();
             status.text.append('\n');
@@ -118,7 +126,10 @@ final class StatusText {
         return !resource.runningOn.isEmpty();
     }
 
-    /** Returns the maintenance banner and the counts of disabled and blocked resources; empty if neither applies. */
+    /**
+     * Returns the maintenance banner and the counts of disabled and blocked resources; empty if
+     * neither applies.
+     */
     static String counts(Cluster cluster) {
         return banner(cluster) + disabled(cluster);
     }
@@ -371,7 +382,8 @@ final class StatusText {
         }
         boolean[] special = new boolean[1];
         instance.eachPrimitive(
-                primitive -> special[0] |= primitive.orphan || !primitive.managed || primitive.failed);
+                primitive ->
+                        special[0] |= primitive.orphan || !primitive.managed || primitive.failed);
         if (special[0] || instance.orphan || !instance.managed || !instance.isActive(true)) {
             return null;
         }
@@ -398,7 +410,10 @@ final class StatusText {
         byState.forEach((state, names) -> list(indent, state, names));
     }
 
-    /** Returns whether to list the node. An asymmetric cluster lists only nodes on which the clone was probed. */
+    /**
+     * Returns whether to list the node. An asymmetric cluster lists only nodes on which the clone
+     * was probed.
+     */
     private boolean concerns(CloneSet clone, Node node) {
         boolean[] known = {cluster.settings.symmetric()};
         clone.eachPrimitive(primitive -> known[0] |= primitive.knownOn.contains(node));

@@ -101,7 +101,11 @@ final class Steps {
         return digests.digest(primitive, action.node, digested, action.intervalMs);
     }
 
-    /** Adds the notification variables for an instance of a clone with notifications enabled. <p>Source: Pacemaker Administration, "Clone notifications". */
+    /**
+     * Adds the notification variables for an instance of a clone with notifications enabled.
+     *
+     * <p>Source: Pacemaker Administration, "Clone notifications".
+     */
     private void addInstances(Action action, Map<String, String> parameters) {
         CloneSet clone = action.resource == null ? null : action.resource.cloneSet();
         if (clone == null || !clone.notify || action.pseudo) {

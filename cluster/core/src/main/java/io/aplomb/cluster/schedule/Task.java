@@ -36,7 +36,10 @@ final class Task {
         return resource + '_' + type + "_notify_" + task + "_0";
     }
 
-    /** Returns the name of the pseudo-action that marks a task as complete for all members or instances. */
+    /**
+     * Returns the name of the pseudo-action that marks a task as complete for all members or
+     * instances.
+     */
     static String completed(String task) {
         return switch (task) {
             case START -> STARTED;

@@ -5,7 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Accounting of resource utilization against node capacity. <p>Source: Pacemaker Explained, "Utilization and Placement Strategy". */
+/**
+ * Accounting of resource utilization against node capacity.
+ *
+ * <p>Source: Pacemaker Explained, "Utilization and Placement Strategy".
+ */
 final class Utilization {
     private Utilization() {}
 
@@ -13,7 +17,10 @@ final class Utilization {
         return !cluster.settings.placementStrategy().equals("default");
     }
 
-    /** Returns a positive value if the first node has more free capacity than the other in more attributes. */
+    /**
+     * Returns a positive value if the first node has more free capacity than the other in more
+     * attributes.
+     */
     static int compareCapacity(Node one, Node other) {
         Set<String> kinds = new HashSet<>(one.capacity.keySet());
         kinds.addAll(other.capacity.keySet());
@@ -51,7 +58,9 @@ final class Utilization {
                         node.capacity.computeIfPresent(kind, (_, left) -> left + sign * amount));
     }
 
-    /** Bans the nodes with too little capacity for the resource and the resources colocated with it. */
+    /**
+     * Bans the nodes with too little capacity for the resource and the resources colocated with it.
+     */
     static void banFullNodes(Cluster cluster, Primitive resource) {
         if (!isEnabled(cluster)) {
             return;

@@ -1,9 +1,14 @@
 package io.aplomb.cluster.simulate;
 
-/** A simulated event to inject into a CIB. @param kind the kind of event @param subject the node, ticket, value or operation it applies to */
+/**
+ * A simulated event to inject into a CIB. @param kind the kind of event @param subject the node,
+ * ticket, value or operation it applies to
+ */
 public record InjectedChange(Kind kind, String subject) {
 
-    /** The kinds of event, in the order in which they are applied regardless of the order requested. */
+    /**
+     * The kinds of event, in the order in which they are applied regardless of the order requested.
+     */
     public enum Kind {
         QUORUM("Setting quorum: %s"),
         WATCHDOG("Setting watchdog: %s"),

@@ -11,7 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Injects simulated events into a CIB: a lost node, a failed monitor, a revoked ticket. <p>The changes and their messages match {@code crm_simulate} of Pacemaker 2.1.5, whose output was compared. Unlike crm_simulate, it rejects unknown names. */
+/**
+ * Injects simulated events into a CIB: a lost node, a failed monitor, a revoked ticket.
+ *
+ * <p>The changes and their messages match {@code crm_simulate} of Pacemaker 2.1.5, whose output was
+ * compared. Unlike crm_simulate, it rejects unknown names.
+ */
 public final class Injection {
     private final long nowS;
     private final List<String> lines = new ArrayList<>();
@@ -23,7 +28,10 @@ public final class Injection {
         this.nowS = nowS;
     }
 
-    /** The result of an injection. @param lines the messages for the applied changes, in order @param problems the errors; the CIB is usable only if there are none */
+    /**
+     * The result of an injection. @param lines the messages for the applied changes, in
+     * order @param problems the errors; the CIB is usable only if there are none
+     */
     public record Injected(Element cib, List<String> lines, List<String> problems) {
         public Injected {
             lines = List.copyOf(lines);
@@ -31,7 +39,10 @@ public final class Injection {
         }
     }
 
-    /** Applies changes to a CIB. @param nowS the time recorded for failures, in seconds since the epoch */
+    /**
+     * Applies changes to a CIB. @param nowS the time recorded for failures, in seconds since the
+     * epoch
+     */
     public static Injected apply(Element cib, List<InjectedChange> changes, long nowS) {
         Injection injection = new Injection(cib, nowS);
         changes.stream()

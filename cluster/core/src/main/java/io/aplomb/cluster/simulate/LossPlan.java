@@ -13,7 +13,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Simulates the failure of each online node, then of each pair, as {@code --node-fail} does, and runs the scheduler until the cluster is stable. <p>Quorum is computed like corosync's votequorum with one vote per node: more than half of all nodes must remain. A two-node cluster is treated as having {@code two_node: 1}, so one node is enough. */
+/**
+ * Simulates the failure of each online node, then of each pair, as {@code --node-fail} does, and
+ * runs the scheduler until the cluster is stable.
+ *
+ * <p>Quorum is computed like corosync's votequorum with one vote per node: more than half of all
+ * nodes must remain. A two-node cluster is treated as having {@code two_node: 1}, so one node is
+ * enough.
+ */
 public final class LossPlan {
     /** A state that still changes after this many transitions is assumed never to stabilize. */
     private static final int MAX_TRANSITIONS = 8;
@@ -22,7 +29,10 @@ public final class LossPlan {
     private final OffsetDateTime now;
     private final ClusterStatus before;
 
-    /** The stable state without any loss. Resources that are stopped there are not attributed to a loss. */
+    /**
+     * The stable state without any loss. Resources that are stopped there are not attributed to a
+     * loss.
+     */
     private final ClusterStatus settled;
 
     private LossPlan(Element cib, OffsetDateTime now) {
@@ -46,10 +56,19 @@ public final class LossPlan {
         NOT_DONE
     }
 
-    /** An overloaded node. @param kind the utilization attribute; empty if resources are counted instead @param used the amount required, or the number of resources @param limit the capacity, or an even share of the resources */
+    /**
+     * An overloaded node. @param kind the utilization attribute; empty if resources are counted
+     * instead @param used the amount required, or the number of resources @param limit the
+     * capacity, or an even share of the resources
+     */
     public record Overload(String node, String kind, int used, int limit) {}
 
-    /** The outcome of one simulated loss. @param lost the lost nodes @param quorumLost whether the loss removed quorum @param stopped the resources that stop because of the loss; {@code db (promoted)} for a clone that lost all promoted instances @param overloads the overloaded nodes @param twice the resources that may run in two places */
+    /**
+     * The outcome of one simulated loss. @param lost the lost nodes @param quorumLost whether the
+     * loss removed quorum @param stopped the resources that stop because of the loss; {@code db
+     * (promoted)} for a clone that lost all promoted instances @param overloads the overloaded
+     * nodes @param twice the resources that may run in two places
+     */
     public record Loss(
             List<String> lost,
             boolean quorumLost,
@@ -70,7 +89,11 @@ public final class LossPlan {
         }
     }
 
-    /** The outcomes of all simulated losses. @param nodes the online nodes, which are lost in turn @param byUtilization whether overload is judged by node capacity rather than by resource count */
+    /**
+     * The outcomes of all simulated losses. @param nodes the online nodes, which are lost in
+     * turn @param byUtilization whether overload is judged by node capacity rather than by resource
+     * count
+     */
     public record Plan(List<String> nodes, boolean byUtilization, List<Loss> losses) {
         public Plan {
             nodes = List.copyOf(nodes);
@@ -113,7 +136,8 @@ public final class LossPlan {
         changes.add(new InjectedChange(InjectedChange.Kind.QUORUM, Boolean.toString(quorum)));
         lost.forEach(node -> changes.add(new InjectedChange(InjectedChange.Kind.NODE_FAIL, node)));
         Element state = Injection.apply(cib, changes, now.toEpochSecond()).cib();
-        ClusterStatus after = left == 0 ? nothingLeft() : ClusterStatus.of(runToStableState(state), now);
+        ClusterStatus after =
+                left == 0 ? nothingLeft() : ClusterStatus.of(runToStableState(state), now);
         Fencing fencing = left == 0 ? Fencing.NOT_DONE : fencing(after, lost, quorum);
         List<String> twice = left == 0 ? List.of() : twice(after, lost, fencing);
         return new Loss(
@@ -157,7 +181,10 @@ public final class LossPlan {
         };
     }
 
-    /** Returns the names of the resources, and promoted roles, that are active on the remaining nodes. */
+    /**
+     * Returns the names of the resources, and promoted roles, that are active on the remaining
+     * nodes.
+     */
     private static Set<String> alive(ClusterStatus status, List<String> lost) {
         Set<String> names = new TreeSet<>();
         for (ClusterStatus.ResourceInstance instance : status.instances()) {
@@ -198,7 +225,8 @@ public final class LossPlan {
             Map<String, Integer> used = new TreeMap<>();
             for (ClusterStatus.ResourceInstance instance : after.instances()) {
                 if (machine.online() && instance.nodes().contains(machine.name())) {
-                    instance.needs().forEach((kind, amount) -> used.merge(kind, amount, Integer::sum));
+                    instance.needs()
+                            .forEach((kind, amount) -> used.merge(kind, amount, Integer::sum));
                 }
             }
             used.forEach(
@@ -212,14 +240,18 @@ public final class LossPlan {
         return overloads;
     }
 
-    /** Returns the nodes with more than twice an even share of the resources. Used if there are no capacities. */
+    /**
+     * Returns the nodes with more than twice an even share of the resources. Used if there are no
+     * capacities.
+     */
     private static List<Overload> overShare(ClusterStatus after) {
         Map<String, Integer> counts = new TreeMap<>();
         after.machines().stream()
                 .filter(ClusterStatus.NodeStatus::online)
                 .forEach(machine -> counts.put(machine.name(), 0));
         for (ClusterStatus.ResourceInstance instance : after.instances()) {
-            instance.nodes().forEach(node -> counts.computeIfPresent(node, (_, count) -> count + 1));
+            instance.nodes()
+                    .forEach(node -> counts.computeIfPresent(node, (_, count) -> count + 1));
         }
         int all = counts.values().stream().mapToInt(Integer::intValue).sum();
         int share = counts.isEmpty() ? 0 : (all + counts.size() - 1) / counts.size();
@@ -229,7 +261,10 @@ public final class LossPlan {
                 .toList();
     }
 
-    /** Returns the resources that are active in two places afterwards, or that restart elsewhere while their lost node is not fenced and may only be partitioned. */
+    /**
+     * Returns the resources that are active in two places afterwards, or that restart elsewhere
+     * while their lost node is not fenced and may only be partitioned.
+     */
     private List<String> twice(ClusterStatus after, List<String> lost, Fencing fencing) {
         Set<String> names = new TreeSet<>();
         for (ClusterStatus.ResourceInstance instance : after.instances()) {

@@ -3,7 +3,10 @@ package io.aplomb.cluster.simulate;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Converts output to the plain form that Pacemaker prints when scores are shown and the fancy form is not requested: no titles, bullets or indentation. */
+/**
+ * Converts output to the plain form that Pacemaker prints when scores are shown and the fancy form
+ * is not requested: no titles, bullets or indentation.
+ */
 public final class PlainText {
     private static final Pattern TITLE =
             Pattern.compile(

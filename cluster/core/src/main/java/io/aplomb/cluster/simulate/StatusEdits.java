@@ -156,7 +156,10 @@ final class StatusEdits {
                 pair -> pair.with("value", value));
     }
 
-    /** Records an operation result in a node's history. @param agent supplies the agent's class, provider and type */
+    /**
+     * Records an operation result in a node's history. @param agent supplies the agent's class,
+     * provider and type
+     */
     static Element history(Element cib, InjectedResult result, Element agent, long nowS) {
         Element fresh = element("lrm_resource", "id", result.resource());
         for (String part : new String[] {"class", "provider", "type"}) {

@@ -1,4 +1,7 @@
-/** What-if simulation: injects events into a CIB, runs the scheduler, simulates the transition and formats the result. Pure: no files, no clock. */
+/**
+ * What-if simulation: injects events into a CIB, runs the scheduler, simulates the transition and
+ * formats the result. Pure: no files, no clock.
+ */
 @NullMarked
 package io.aplomb.cluster.simulate;
 

@@ -46,7 +46,8 @@ class AlertCorrelatorTest {
         return new OperationFinished(node, resource, operation, 0, 0, 0, 0, 20, "");
     }
 
-    static OperationFinished failed(String resource, String operation, long intervalMs, String node) {
+    static OperationFinished failed(
+            String resource, String operation, long intervalMs, String node) {
         return new OperationFinished(node, resource, operation, intervalMs, 7, 0, 0, 20, "");
     }
 
@@ -88,7 +89,8 @@ class AlertCorrelatorTest {
         assertThat(recordEvents(done("web", "start", "n1")).incident()).isEqualTo(cause.number());
         assertThat(transitions()).containsExactly(IncidentOutcome.RESTORED);
         assertThat(recordEvents(joined("n3")).incident()).isEqualTo(cause.number());
-        assertThat(transitions()).containsExactly(IncidentOutcome.RESTORED, IncidentOutcome.RECOVERED);
+        assertThat(transitions())
+                .containsExactly(IncidentOutcome.RESTORED, IncidentOutcome.RECOVERED);
         assertThat(log.open()).isEmpty();
         assertThat(recordEvents(done("vip", "start", "n3")).incident()).isZero();
     }
@@ -195,7 +197,8 @@ class AlertCorrelatorTest {
 
         assertThat(recordEvents(failed("vip", "start", 0, "n1")).isCause()).isTrue();
         recordEvents(done("vip", "start", "n2"));
-        assertThat(transitions()).containsExactly(IncidentOutcome.RESTORED, IncidentOutcome.RECOVERED);
+        assertThat(transitions())
+                .containsExactly(IncidentOutcome.RESTORED, IncidentOutcome.RECOVERED);
     }
 
     @Test
@@ -210,7 +213,8 @@ class AlertCorrelatorTest {
     @Test
     void operations_withoutIncident_areStandalone() {
         assertThat(recordEvents(done("vip", "stop", "n1")).incident()).isZero();
-        assertThat(recordEvents(new AttributeChanged("n1", 1, "standby", "on")).incident()).isZero();
+        assertThat(recordEvents(new AttributeChanged("n1", 1, "standby", "on")).incident())
+                .isZero();
     }
 
     @Test
@@ -222,7 +226,8 @@ class AlertCorrelatorTest {
         log = AlertCorrelator.reevaluate(log, clockMs, context);
         assertThat(transitions()).containsExactly(IncidentOutcome.DROPPED);
         recordEvents(done("vip", "start", "n1"));
-        assertThat(transitions()).containsExactly(IncidentOutcome.DROPPED, IncidentOutcome.RESTORED);
+        assertThat(transitions())
+                .containsExactly(IncidentOutcome.DROPPED, IncidentOutcome.RESTORED);
     }
 
     @Test
@@ -255,8 +260,7 @@ class AlertCorrelatorTest {
     @Test
     void log_isBounded_andKeepsNewest() {
         for (int i = 0; i < 3 * AlertLog.MAX_PENDING; i++) {
-            log =
-                    AlertCorrelator.record(log, failed("r" + i, "start", 0, "n1"), clockMs, context);
+            log = AlertCorrelator.record(log, failed("r" + i, "start", 0, "n1"), clockMs, context);
         }
 
         assertThat(log.pending()).hasSize(AlertLog.MAX_PENDING);

@@ -52,9 +52,7 @@ class AlertDispatcherTest {
 
     private void recipients(Recipient... all) {
         recipients.addAll(List.of(all));
-        log =
-                log.forRecipients(
-                        Set.copyOf(recipients.stream().map(Recipient::key).toList()));
+        log = log.forRecipients(Set.copyOf(recipients.stream().map(Recipient::key).toList()));
     }
 
     private void recordEvents(AlertEvent... all) {
@@ -163,15 +161,21 @@ class AlertDispatcherTest {
         recordEvents(done("cache", "stop", "n1"), lost("n3"));
 
         Delivery first = only();
-        assertThat(first.messages()).extracting(AlertMessage::status).containsExactly(Status.NOTICE);
+        assertThat(first.messages())
+                .extracting(AlertMessage::status)
+                .containsExactly(Status.NOTICE);
         dispatcher.finished(first);
-        assertThat(only().messages()).extracting(AlertMessage::status).containsExactly(Status.ALARM);
+        assertThat(only().messages())
+                .extracting(AlertMessage::status)
+                .containsExactly(Status.ALARM);
     }
 
     @Test
     void twoRootCauses_giveTwoAlarms_andTwoFollowUps() {
         recipients(MAIL);
-        recordEvents(lost("n2", new ActiveResource("a", false)), lost("n3", new ActiveResource("b", false)));
+        recordEvents(
+                lost("n2", new ActiveResource("a", false)),
+                lost("n3", new ActiveResource("b", false)));
         dispatcher.finished(only());
         dispatcher.finished(only());
         recordEvents(done("a", "start", "n1"), done("b", "start", "n1"));
@@ -185,14 +189,17 @@ class AlertDispatcherTest {
     @Test
     void filter_forGroupingRecipient_appliesToRootCause() {
         recipients(recipient("nodes", true, new AlertFilter(Set.of(Category.NODE), Set.of())));
-        recordEvents(failed("cache", "monitor", 10_000, "n1"), lost("n3", new ActiveResource("vip", false)));
+        recordEvents(
+                failed("cache", "monitor", 10_000, "n1"),
+                lost("n3", new ActiveResource("vip", false)));
 
         Delivery alarm = only();
         assertThat(alarm.messages().getFirst().incident()).isEqualTo(2);
         dispatcher.finished(alarm);
         recordEvents(done("vip", "start", "n1"));
         next();
-        assertThat(after(AlertDispatcher.QUIET_NS).getFirst().messages().getFirst().records()).hasSize(2);
+        assertThat(after(AlertDispatcher.QUIET_NS).getFirst().messages().getFirst().records())
+                .hasSize(2);
     }
 
     @Test

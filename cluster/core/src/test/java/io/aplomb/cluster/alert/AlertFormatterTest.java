@@ -13,13 +13,16 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the human-readable text of alert messages. */
 class AlertFormatterTest {
-    private static final AlertFormatter ENGLISH = new AlertFormatter(Language.ENGLISH, ZoneId.of("UTC"));
-    private static final AlertFormatter FRENCH = new AlertFormatter(Language.FRENCH, ZoneId.of("UTC"));
+    private static final AlertFormatter ENGLISH =
+            new AlertFormatter(Language.ENGLISH, ZoneId.of("UTC"));
+    private static final AlertFormatter FRENCH =
+            new AlertFormatter(Language.FRENCH, ZoneId.of("UTC"));
     private static final AlertRecord CAUSE =
             new AlertRecord(
                     42,
                     1_795_298_218_599L,
-                    AlertCorrelatorTest.lost("n3", new ActiveResource("vip", false), new ActiveResource("db", true)),
+                    AlertCorrelatorTest.lost(
+                            "n3", new ActiveResource("vip", false), new ActiveResource("db", true)),
                     42);
     private static final AlertMessage ALARM = AlertMessage.of(CAUSE);
     private static final AlertMessage RESTORED =
@@ -36,12 +39,16 @@ class AlertFormatterTest {
                                     44,
                                     CAUSE.atMs() + 412,
                                     new IncidentTransition(
-                                            IncidentOutcome.RESTORED, Incident.Kind.NODE, "n3", CAUSE.atMs()),
+                                            IncidentOutcome.RESTORED,
+                                            Incident.Kind.NODE,
+                                            "n3",
+                                            CAUSE.atMs()),
                                     42)));
 
     @Test
     void alarm_inEnglish() {
-        assertThat(ENGLISH.subject(ALARM)).isEqualTo("ALARM: node n3 is lost (it is not responding)");
+        assertThat(ENGLISH.subject(ALARM))
+                .isEqualTo("ALARM: node n3 is lost (it is not responding)");
         assertThat(ENGLISH.text(ALARM, "shop", "n1"))
                 .isEqualTo(
                         """
@@ -57,7 +64,8 @@ class AlertFormatterTest {
     @Test
     void restored_inEnglish() {
         assertThat(ENGLISH.subject(RESTORED))
-                .isEqualTo("restored: all resources that ran only on n3 are running elsewhere, after 0.412 s");
+                .isEqualTo(
+                        "restored: all resources that ran only on n3 are running elsewhere, after 0.412 s");
         assertThat(ENGLISH.text(RESTORED, "shop", "n1"))
                 .contains("21:56:58.999  vip: start on n1 done in 20 ms\n");
     }
@@ -82,7 +90,9 @@ class AlertFormatterTest {
 
     @Test
     void failure_showsResult() {
-        AlertRecord failure = new AlertRecord(1, 0, AlertCorrelatorTest.failed("vip", "monitor", 10_000, "n1"), 1);
+        AlertRecord failure =
+                new AlertRecord(
+                        1, 0, AlertCorrelatorTest.failed("vip", "monitor", 10_000, "n1"), 1);
 
         assertThat(ENGLISH.line(failure)).isEqualTo("vip: monitor on n1 failed: not running");
         assertThat(FRENCH.line(failure)).isEqualTo("vip : monitor sur n1 en échec : not running");

@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Compares the environment of alert scripts with the one that Pacemaker 2.1.5 passed for the same cluster and events. */
+/**
+ * Compares the environment of alert scripts with the one that Pacemaker 2.1.5 passed for the same
+ * cluster and events.
+ */
 class ScriptEnvironmentTest {
     private static final long AT_MS = 1_795_298_218_599L;
 
@@ -80,7 +83,9 @@ class ScriptEnvironmentTest {
 
     @Test
     void resourceEvent_hasTheVariablesOfPacemaker() {
-        assertThat(pacemakerVariables(new OperationFinished("n2", "d", "monitor", 5000, 7, 0, 0, 0, "")))
+        assertThat(
+                        pacemakerVariables(
+                                new OperationFinished("n2", "d", "monitor", 5000, 7, 0, 0, 0, "")))
                 .isEqualTo(
                         with(
                                 Map.of(
@@ -98,7 +103,9 @@ class ScriptEnvironmentTest {
 
     @Test
     void operation_timedOut_isDescribedAsTimeout() {
-        assertThat(pacemakerVariables(new OperationFinished("n2", "d", "start", 0, 1, 2, 0, 20_000, "")))
+        assertThat(
+                        pacemakerVariables(
+                                new OperationFinished("n2", "d", "start", 0, 1, 2, 0, 20_000, "")))
                 .contains(entry("CRM_alert_desc", "Timed Out"), entry("CRM_alert_status", "2"));
     }
 
@@ -112,7 +119,8 @@ class ScriptEnvironmentTest {
                                         "CRM_alert_desc", "lost",
                                         "CRM_alert_node", "n3",
                                         "CRM_alert_nodeid", "3")));
-        assertThat(pacemakerVariables(AlertCorrelatorTest.joined("n3"))).containsEntry("CRM_alert_desc", "member");
+        assertThat(pacemakerVariables(AlertCorrelatorTest.joined("n3")))
+                .containsEntry("CRM_alert_desc", "member");
     }
 
     @Test
@@ -171,7 +179,8 @@ class ScriptEnvironmentTest {
                         entry("colour", "blue"),
                         entry("CRM_alert_recipient", "first"),
                         entry("CRM_alert_timestamp", "2026-11-21 21:56:58.599 %N"));
-        assertThat(environment(AlertCorrelatorTest.lost("n3"), found.get(1))).containsEntry("colour", "red");
+        assertThat(environment(AlertCorrelatorTest.lost("n3"), found.get(1)))
+                .containsEntry("colour", "red");
     }
 
     @Test

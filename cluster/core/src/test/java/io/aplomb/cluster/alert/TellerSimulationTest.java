@@ -15,7 +15,11 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Randomized fault simulation of alert delivery: leaders die during deliveries or are deposed without knowing it, and offsets are lost. Every alert must be delivered in order, and duplicated only across a leader change. */
+/**
+ * Randomized fault simulation of alert delivery: leaders die during deliveries or are deposed
+ * without knowing it, and offsets are lost. Every alert must be delivered in order, and duplicated
+ * only across a leader change.
+ */
 class TellerSimulationTest {
     private static final int RUNS = 300;
     private static final int STEPS = 400;
@@ -89,7 +93,8 @@ class TellerSimulationTest {
             String node = "n" + random.nextInt(3);
             AlertEvent event =
                     switch (random.nextInt(5)) {
-                        case 0 -> AlertCorrelatorTest.lost(node, new ActiveResource(resource, false));
+                        case 0 ->
+                                AlertCorrelatorTest.lost(node, new ActiveResource(resource, false));
                         case 1 -> AlertCorrelatorTest.joined(node);
                         case 2 -> AlertCorrelatorTest.failed(resource, "monitor", 10_000, node);
                         case 3 -> AlertCorrelatorTest.done(resource, "stop", node);
@@ -192,14 +197,19 @@ class TellerSimulationTest {
         for (Received received : simulation.received.getOrDefault("mail", List.of())) {
             received.message().records().forEach(each -> alert.add(each.number()));
             if (received.message().status() == Status.ALARM) {
-                assertThat(received.message().records()).as("seed %d: an alarm is one", seed).hasSize(1);
+                assertThat(received.message().records())
+                        .as("seed %d: an alarm is one", seed)
+                        .hasSize(1);
                 alarms.add(received.message().incident());
             }
         }
         assertThat(alarms)
                 .as("seed %d: alarms", seed)
                 .containsExactlyInAnyOrderElementsOf(
-                        simulation.all.stream().filter(AlertRecord::isCause).map(AlertRecord::number).toList());
+                        simulation.all.stream()
+                                .filter(AlertRecord::isCause)
+                                .map(AlertRecord::number)
+                                .toList());
         assertThat(alert)
                 .as("seed %d: all that came of it", seed)
                 .containsAll(simulation.all.stream().map(AlertRecord::number).toList());

@@ -9,7 +9,12 @@ import io.aplomb.cluster.model.Element;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Fuzz target for the reader. For any text, it must terminate without throwing, return a tree exactly when there is no error, and round-trip that tree through the writer. The committed inputs run in every build; to search for new ones, set the environment variable {@code JAZZER_FUZZ=1} and run this class alone. */
+/**
+ * Fuzz target for the reader. For any text, it must terminate without throwing, return a tree
+ * exactly when there is no error, and round-trip that tree through the writer. The committed inputs
+ * run in every build; to search for new ones, set the environment variable {@code JAZZER_FUZZ=1}
+ * and run this class alone.
+ */
 class CibFuzzTest {
 
     @FuzzTest(maxDuration = "60s")

@@ -275,7 +275,8 @@ final class CibReaderTest {
     void read_invalidScore_isAnError(String score) {
         assertThat(read(withResources("", "<rsc_order id='x' score='" + score + "'/>"))).isEmpty();
         assertThat(diagnostics.render())
-                .contains("error: '" + score + "' is not a valid score", "a score is a whole number");
+                .contains(
+                        "error: '" + score + "' is not a valid score", "a score is a whole number");
     }
 
     @Test

@@ -6,7 +6,9 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.model.Element;
 import org.junit.jupiter.api.Test;
 
-/** The expectations were compared with the output of {@code cibadmin --upgrade} of Pacemaker 2.1.5. */
+/**
+ * The expectations were compared with the output of {@code cibadmin --upgrade} of Pacemaker 2.1.5.
+ */
 final class CibUpgradeTest {
 
     private static Element written(String version, String configuration) {

@@ -64,7 +64,9 @@ final class CibWriterTest {
 
             String text = CibWriter.write(cib);
 
-            assertThat(CibReader.readAsWritten(text, "x", diagnostics).map(CibWriterTest::withoutLines))
+            assertThat(
+                            CibReader.readAsWritten(text, "x", diagnostics)
+                                    .map(CibWriterTest::withoutLines))
                     .as("seed %d: %s", seed, text)
                     .hasValue(cib);
         }

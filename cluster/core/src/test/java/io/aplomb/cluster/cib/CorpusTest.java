@@ -37,7 +37,9 @@ final class CorpusTest {
             String text = CibWriter.write(read);
 
             assertThat(diagnostics.render()).isEmpty();
-            assertThat(CibReader.readAsWritten(text, name, diagnostics).map(CibWriterTest::withoutLines))
+            assertThat(
+                            CibReader.readAsWritten(text, name, diagnostics)
+                                    .map(CibWriterTest::withoutLines))
                     .as(name)
                     .hasValue(CibWriterTest.withoutLines(read));
         }

@@ -134,7 +134,8 @@ class AlertRecorderTest {
 
         assertThat(((AlertEvent.NodeChanged) newest().event()).exclusiveResources())
                 .containsExactlyInAnyOrder(
-                        new AlertEvent.ActiveResource("vip", false), new AlertEvent.ActiveResource("web", true));
+                        new AlertEvent.ActiveResource("vip", false),
+                        new AlertEvent.ActiveResource("web", true));
     }
 
     @Test
@@ -174,7 +175,9 @@ class AlertRecorderTest {
         up("n1", "i1");
         OperationRequest request = result("vip", "start", 0, 0).request();
         apply(new Command.BecomeLeader("n1", 1));
-        apply(new Command.DispatchOperations(1, List.of(new PendingRequest("n1", 1, request, 2500))));
+        apply(
+                new Command.DispatchOperations(
+                        1, List.of(new PendingRequest("n1", 1, request, 2500))));
         apply(new Command.ExpireOperation("n1", request, 2900));
 
         assertThat(events()).anyMatch(each -> "Timed Out".equals(each.get("desc")));

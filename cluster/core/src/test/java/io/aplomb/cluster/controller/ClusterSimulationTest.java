@@ -109,7 +109,8 @@ class ClusterSimulationTest {
         for (long seed = 1; seed <= 100; seed++) {
             SimulatedCluster cluster = started(seed, 3, false);
             SimulatedNode victim =
-                    cluster.node(cluster.locations().getOrDefault("vip1", List.of("none")).getFirst());
+                    cluster.node(
+                            cluster.locations().getOrDefault("vip1", List.of("none")).getFirst());
             victim.powerOff();
             cluster.run(500);
             assertThat(cluster.locations().get("vip1"))
@@ -224,7 +225,10 @@ class ClusterSimulationTest {
         return LongStream.range(0, 4);
     }
 
-    /** Changes the lease time during the faults, including while voters die and restart, and while only some nodes know the new time. */
+    /**
+     * Changes the lease time during the faults, including while voters die and restart, and while
+     * only some nodes know the new time.
+     */
     @ParameterizedTest
     @MethodSource("changes")
     void cluster_leaseTimeChangesUnderFaults_runsNothingTwice_andStabilizes(long block) {

@@ -123,14 +123,17 @@ class CodecTest {
 
     @Test
     void alertLog_roundTrips() {
-        Set<ActiveResource> ran = Set.of(new ActiveResource("db", true), new ActiveResource("vip", false));
-        CorrelationContext none = new ReplicatedCorrelationContext(ClusterState.initial(MEMBERSHIP));
+        Set<ActiveResource> ran =
+                Set.of(new ActiveResource("db", true), new ActiveResource("vip", false));
+        CorrelationContext none =
+                new ReplicatedCorrelationContext(ClusterState.initial(MEMBERSHIP));
         AlertLog log = AlertLog.EMPTY.forRecipients(Set.of("alert", "alert/recipient"));
         for (AlertEvent what :
                 List.of(
                         new AlertEvent.NodeChanged("n1", 1, false, false, "why", ran),
                         new AlertEvent.Fenced("n1", "off", "d", "w", false, false, "no", ran),
-                        new AlertEvent.OperationFinished("n1", "vip", "monitor", 5, 7, 0, 0, 9, "gone"),
+                        new AlertEvent.OperationFinished(
+                                "n1", "vip", "monitor", 5, 7, 0, 0, 9, "gone"),
                         new AlertEvent.OperationFinished("w", "vip", "start", 0, 1, 0, 0, 9, ""),
                         new AlertEvent.AttributeChanged("w", 2, "colour", "\u00e9t\u00e9"),
                         new AlertEvent.OperationFinished("w", "vip", "start", 0, 0, 0, 0, 9, ""),

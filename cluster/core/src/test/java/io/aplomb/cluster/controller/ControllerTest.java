@@ -159,7 +159,10 @@ class ControllerTest {
         assertThat(submitted(Command.RevokeSession.class)).isEmpty();
     }
 
-    /** Log replay reveals late that the node had continued alone, when it has already joined and become leader. */
+    /**
+     * Log replay reveals late that the node had continued alone, when it has already joined and
+     * become leader.
+     */
     @Test
     void node_waitingForOtherMembers_shutsDownCleanly() {
         joined();

@@ -157,7 +157,8 @@ class FencingCoordinatorTest {
         coordinator.fence(fencing(), "b", state, at(1000), effects);
         assertThat(effects).singleElement().isInstanceOf(Effect.Fence.class);
         effects.clear();
-        coordinator.recorded(new FencingRecord("b", "off", "ipmi", "a", false, 0, "no answer"), at(1500));
+        coordinator.recorded(
+                new FencingRecord("b", "off", "ipmi", "a", false, 0, "no answer"), at(1500));
 
         assertThat(fence(state, 3000)).isEmpty();
         assertThat(work(state, 23_000))
@@ -169,7 +170,8 @@ class FencingCoordinatorTest {
     void freezePolicy_disablesWatchdogFencing() {
         ClusterState state = withDevice(lost(true, WATCHDOG_REQUIRED));
         state = state.with(Cibs.withProperty(state.cib(), "no-quorum-policy", "freeze"));
-        coordinator.recorded(new FencingRecord("b", "off", "ipmi", "a", false, 0, "no answer"), at(1500));
+        coordinator.recorded(
+                new FencingRecord("b", "off", "ipmi", "a", false, 0, "no answer"), at(1500));
         coordinator.fence(fencing(), "b", state, at(3000), effects);
 
         assertThat(effects).singleElement().isInstanceOf(Effect.Fence.class);

@@ -20,7 +20,8 @@ class LeasesTest {
     }
 
     /** Delivers one heartbeat with no latency. */
-    private static void heartbeat(Leases from, String fromName, Leases to, String toName, long nowNs) {
+    private static void heartbeat(
+            Leases from, String fromName, Leases to, String toName, long nowNs) {
         to.received(fromName, from.heartbeat(toName, nowNs), nowNs);
     }
 

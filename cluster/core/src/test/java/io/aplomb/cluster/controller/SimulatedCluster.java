@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Deterministic simulation of machines, network links and a replicated log, driven by one seed. Checks continuously that no resource runs twice. */
+/**
+ * Deterministic simulation of machines, network links and a replicated log, driven by one seed.
+ * Checks continuously that no resource runs twice.
+ */
 final class SimulatedCluster {
     /** A cloned resource, which may run on all nodes at once. */
     static final String CLONED = "everywhere";
@@ -129,11 +132,12 @@ final class SimulatedCluster {
                 .allMatch(member -> node(member.name()).active().contains(CLONED));
     }
 
-    /** Randomly fails a start, at most once per resource so that it can still run elsewhere. The clone never fails, because it must run on every node. */
+    /**
+     * Randomly fails a start, at most once per resource so that it can still run elsewhere. The
+     * clone never fails, because it must run on every node.
+     */
     boolean startFails(String resource) {
-        return random.nextInt(200) == 0
-                && !resource.equals(CLONED)
-                && failedStarts.add(resource);
+        return random.nextInt(200) == 0 && !resource.equals(CLONED) && failedStarts.add(resource);
     }
 
     /** Returns whether fence devices fail randomly. */
@@ -206,7 +210,11 @@ final class SimulatedCluster {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Builds a configuration with the given number of monitored addresses, plus a clone. @param device whether to add a fence device; a node without a lease then keeps its resources running until it is fenced */
+    /**
+     * Builds a configuration with the given number of monitored addresses, plus a clone. @param
+     * device whether to add a fence device; a node without a lease then keeps its resources running
+     * until it is fenced
+     */
     static Element configuration(ClusterState state, int resources, boolean device) {
         List<Element> all = new ArrayList<>();
         for (int i = 1; i <= resources; i++) {

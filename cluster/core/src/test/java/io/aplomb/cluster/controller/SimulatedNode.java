@@ -11,7 +11,11 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated machine that runs the real controller. Its process can be killed, suspended and started, and the machine can lose power. Resources outlive the process until the lease watchdog stops them. */
+/**
+ * A simulated machine that runs the real controller. Its process can be killed, suspended and
+ * started, and the machine can lose power. Resources outlive the process until the lease watchdog
+ * stops them.
+ */
 final class SimulatedNode {
     /** The maximum time that the lease watchdog takes to stop all resources. */
     private static final int WATCHDOG_STOP_MS = 30;
@@ -97,7 +101,8 @@ final class SimulatedNode {
                         appliedTo,
                         own == null
                                 ? 0
-                                : (own.leaseUntilNs(events.nowNs()) - events.nowNs()) / EventQueue.MS,
+                                : (own.leaseUntilNs(events.nowNs()) - events.nowNs())
+                                        / EventQueue.MS,
                         peerUp,
                         active);
     }
@@ -142,7 +147,9 @@ final class SimulatedNode {
             events.after(
                     (5 + random.nextInt(15)) * EventQueue.MS,
                     () -> {
-                        if (!running && incarnation == mine && cluster.areConnected(name, other.name)) {
+                        if (!running
+                                && incarnation == mine
+                                && cluster.areConnected(name, other.name)) {
                             other.lose(name, Input.Loss.PROCESS_DEATH);
                         }
                     });
@@ -264,12 +271,18 @@ final class SimulatedNode {
                     long remaining = mine.remainingMs(revocation.node(), events.nowNs());
                     message(
                             revocation.to(),
-                            new NodeMessage.RevocationAck(revocation.node(), revocation.session(), revocation.revocation(), remaining));
+                            new NodeMessage.RevocationAck(
+                                    revocation.node(),
+                                    revocation.session(),
+                                    revocation.revocation(),
+                                    remaining));
                 }
             }
             case Effect.SetLeaseExpiryPolicy expiry -> policy = expiry.policy();
-            case Effect.ContinueAlone _ -> throw new IllegalStateException("two-node clusters are not simulated");
-            case Effect.RejoinGeneration _ -> throw new IllegalStateException("only one generation is simulated");
+            case Effect.ContinueAlone _ ->
+                    throw new IllegalStateException("two-node clusters are not simulated");
+            case Effect.RejoinGeneration _ ->
+                    throw new IllegalStateException("only one generation is simulated");
             case Effect.Left _ -> {
                 running = false;
                 controller = null;
@@ -279,7 +292,9 @@ final class SimulatedNode {
         }
     }
 
-    /** Simulates a fence device, which powers the machine off, and on again for a reboot, or fails. */
+    /**
+     * Simulates a fence device, which powers the machine off, and on again for a reboot, or fails.
+     */
     private void fence(Effect.Fence fence) {
         SimulatedNode target = cluster.node(fence.target());
         int mine = incarnation;
@@ -354,7 +369,8 @@ final class SimulatedNode {
                                 finish(request, 0, 1);
                             });
             case "cancel" -> {
-                String operation = request.parameters().getOrDefault("CRM_meta_operation", "monitor");
+                String operation =
+                        request.parameters().getOrDefault("CRM_meta_operation", "monitor");
                 recurring.remove(request.resource() + '/' + operation + '/' + request.intervalMs());
                 finish(request, 0, 5);
             }
@@ -421,9 +437,12 @@ final class SimulatedNode {
                 if (other == this || !cluster.areConnected(name, other.name)) {
                     continue;
                 }
-                LeaseHeartbeat heartbeat = LeaseHeartbeat.decode(own.heartbeat(other.name, events.nowNs()).encode());
+                LeaseHeartbeat heartbeat =
+                        LeaseHeartbeat.decode(own.heartbeat(other.name, events.nowNs()).encode());
                 if (heartbeat != null) {
-                    events.after(random.nextInt(4) * EventQueue.MS, () -> other.receiveHeartbeat(name, heartbeat));
+                    events.after(
+                            random.nextInt(4) * EventQueue.MS,
+                            () -> other.receiveHeartbeat(name, heartbeat));
                 }
             }
         }
@@ -450,7 +469,9 @@ final class SimulatedNode {
         }
     }
 
-    /** Runs every ten milliseconds: detects silent peers, checks the lease and ticks the controller. */
+    /**
+     * Runs every ten milliseconds: detects silent peers, checks the lease and ticks the controller.
+     */
     private void tick(int mine) {
         if (incarnation != mine || !running || !powered) {
             return;
@@ -485,7 +506,10 @@ final class SimulatedNode {
         }
     }
 
-    /** Simulates the lease watchdog, which enforces the deadline even while the process is suspended. */
+    /**
+     * Simulates the lease watchdog, which enforces the deadline even while the process is
+     * suspended.
+     */
     private void runWatchdog() {
         Leases own = leases;
         if (own == null) {

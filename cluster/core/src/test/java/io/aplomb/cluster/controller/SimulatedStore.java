@@ -6,7 +6,12 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** A replicated log with the same contract as the real one, over the links of a {@link SimulatedCluster}. Committed entries are durable and totally ordered; a minority commits nothing; a deposed leader may briefly believe that it still leads; and the outcome of a submission may remain unknown. */
+/**
+ * A replicated log with the same contract as the real one, over the links of a {@link
+ * SimulatedCluster}. Committed entries are durable and totally ordered; a minority commits nothing;
+ * a deposed leader may briefly believe that it still leads; and the outcome of a submission may
+ * remain unknown.
+ */
 final class SimulatedStore {
     private final SimulatedCluster cluster;
     private final EventQueue events;
@@ -19,7 +24,8 @@ final class SimulatedStore {
     private long term;
     private boolean electing;
 
-    SimulatedStore(SimulatedCluster cluster, EventQueue events, Random random, ClusterState initial) {
+    SimulatedStore(
+            SimulatedCluster cluster, EventQueue events, Random random, ClusterState initial) {
         this.cluster = cluster;
         this.events = events;
         this.random = random;
@@ -50,14 +56,18 @@ final class SimulatedStore {
         return term;
     }
 
-    /** Returns whether the elected process is still running. After a restart, it needs a new term. */
+    /**
+     * Returns whether the elected process is still running. After a restart, it needs a new term.
+     */
     boolean isLed() {
         return leader != null && cluster.node(leader).incarnation() == leaderIncarnation;
     }
 
     /** Checks whether an election is needed. Called every few milliseconds. */
     void tick() {
-        if (leader != null && (!hasMajority(leader) || cluster.node(leader).incarnation() != leaderIncarnation)) {
+        if (leader != null
+                && (!hasMajority(leader)
+                        || cluster.node(leader).incarnation() != leaderIncarnation)) {
             leader = null;
             // The leader does not know yet; notify the nodes that can be reached.
             cluster.nodes().forEach(node -> notifyLater(node, null, term));
@@ -113,7 +123,8 @@ final class SimulatedStore {
         events.after(
                 (1 + random.nextInt(150)) * EventQueue.MS,
                 () -> {
-                    boolean reachable = newLeader == null || cluster.areConnected(node.name(), newLeader);
+                    boolean reachable =
+                            newLeader == null || cluster.areConnected(node.name(), newLeader);
                     if (term == since && reachable && !node.name().equals(leader)) {
                         node.on(new Input.Follows(newLeader, since));
                     }

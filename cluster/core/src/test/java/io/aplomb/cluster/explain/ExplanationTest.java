@@ -46,7 +46,9 @@ class ExplanationTest {
     @Test
     void documentedExample_matchesExplanation() throws IOException {
         String actual = Explanation.of(state(), NOW, "vip", Language.ENGLISH).orElseThrow();
-        assertThat(ProjectDirectory.root().resolve("docs/internals/scheduler.md")).content().contains(actual);
+        assertThat(ProjectDirectory.root().resolve("docs/internals/scheduler.md"))
+                .content()
+                .contains(actual);
     }
 
     @Test
@@ -55,8 +57,7 @@ class ExplanationTest {
                 new WhatIf.Time(
                         NOW, WhatIf.Time.Origin.OPTION, Optional.of("2026-03-01T12:00:00Z"));
         var question =
-                new WhatIf.Request(
-                        time, WhatIf.Depth.SIMULATE, List.of(), List.of(), false, false);
+                new WhatIf.Request(time, WhatIf.Depth.SIMULATE, List.of(), List.of(), false, false);
         assertThat(ProjectDirectory.root().resolve("docs/internals/scheduler.md"))
                 .content()
                 .contains(WhatIf.run(state(), question).text().stripTrailing().replace('\t', ' '));

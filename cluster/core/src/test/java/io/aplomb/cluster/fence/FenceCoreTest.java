@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Runs fencing requests against fake devices on a virtual clock. Events are logged as lines of the form {@code MS DEVICE ACTION TARGET}. */
+/**
+ * Runs fencing requests against fake devices on a virtual clock. Events are logged as lines of the
+ * form {@code MS DEVICE ACTION TARGET}.
+ */
 class FenceCoreTest {
     private static final long TIMEOUT_MS = 60_000;
     private static final String PLAIN = "pcmk_host_list=n1,n2,n3";
@@ -101,8 +104,7 @@ class FenceCoreTest {
         durations.put("a", 3_000L);
         fence("n1", "off");
         assertThat(run())
-                .containsExactly(
-                        "0 a off n1", "3000 n1 not fenced: a: off: timed out (why)");
+                .containsExactly("0 a off n1", "3000 n1 not fenced: a: off: timed out (why)");
     }
 
     @Test
@@ -136,7 +138,8 @@ class FenceCoreTest {
                         0));
         effects.addAll(
                 fresh.on(
-                        new FenceInput.FenceRequested(new FenceRequest("1", "n1", "off", TIMEOUT_MS, 0), 0),
+                        new FenceInput.FenceRequested(
+                                new FenceRequest("1", "n1", "off", TIMEOUT_MS, 0), 0),
                         0));
         assertThat(effects).containsExactly(new FenceEffect.Describe("fence_a"));
         assertThat(
@@ -269,7 +272,8 @@ class FenceCoreTest {
 
     @Test
     void patternsAndAttributes_chooseLevels_namesBeforeAll() {
-        FenceLevel byPattern = new FenceLevel(new FenceLevel.NamePattern("^n[12]$"), 1, List.of("p"));
+        FenceLevel byPattern =
+                new FenceLevel(new FenceLevel.NamePattern("^n[12]$"), 1, List.of("p"));
         FenceLevel byAttribute =
                 new FenceLevel(new FenceLevel.Attribute("rack", "1"), 1, List.of("r"));
         FenceConfiguration configuration =
@@ -457,7 +461,8 @@ class FenceCoreTest {
             case FenceEffect.Abort _ -> log("abort");
             case FenceEffect.Finished(FenceRequest of, boolean succeeded, String by, String why) ->
                     log(of.target() + (succeeded ? " fenced by " + by : " not fenced: " + why));
-            case FenceEffect.MonitorFinished(_, FenceAgentResult answer) -> log("looked at: " + answer.text());
+            case FenceEffect.MonitorFinished(_, FenceAgentResult answer) ->
+                    log("looked at: " + answer.text());
         }
     }
 

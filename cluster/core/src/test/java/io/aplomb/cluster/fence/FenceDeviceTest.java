@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the interpretation of device parameters. The expected arguments are those that pacemaker-fenced 2.1.5 was observed to pass. */
+/**
+ * Tests the interpretation of device parameters. The expected arguments are those that
+ * pacemaker-fenced 2.1.5 was observed to pass.
+ */
 class FenceDeviceTest {
     private static final Map<String, FenceMetadata.Action> ACTIONS =
             Map.of(

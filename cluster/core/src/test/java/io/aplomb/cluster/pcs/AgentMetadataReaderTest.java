@@ -53,7 +53,8 @@ final class AgentMetadataReaderTest {
         assertThat(port.required()).isTrue();
         assertThat(port.defaultValue()).isEqualTo("80");
         assertThat(port.type()).isEqualTo("integer");
-        assertThat(port.uniqueGroup()).isEqualTo(AgentMetadata.Parameter.SINGLE_GROUP_PREFIX + "port");
+        assertThat(port.uniqueGroup())
+                .isEqualTo(AgentMetadata.Parameter.SINGLE_GROUP_PREFIX + "port");
         assertThat(port.deprecatedBy()).containsExactly("plug");
         assertThat(agent.parameter("mode").orElseThrow().choices()).containsExactly("a", "b");
         assertThat(agent.parameter("old").orElseThrow().deprecated()).isTrue();

@@ -14,7 +14,10 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the commands in docs/guides/alerts.md are accepted and that it documents every option. */
+/**
+ * Checks that the commands in docs/guides/alerts.md are accepted and that it documents every
+ * option.
+ */
 final class AlertPageTest {
     private static final Path PAGE = ProjectDirectory.root().resolve("docs/guides/alerts.md");
     private static final String PROGRAM = "aplomb ";

@@ -8,7 +8,10 @@ final class Difference {
 
     private Difference() {}
 
-    /** Returns the removed and added lines, prefixed with {@code - } and {@code + }, using a longest common subsequence. */
+    /**
+     * Returns the removed and added lines, prefixed with {@code - } and {@code + }, using a longest
+     * common subsequence.
+     */
     static List<String> of(List<String> before, List<String> after) {
         int start = 0;
         while (start < Math.min(before.size(), after.size())

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Runs mutated transcript commands, with arguments dropped, duplicated, replaced, truncated and shuffled. A command may fail only with an error result, and must never produce an unreadable CIB. */
+/**
+ * Runs mutated transcript commands, with arguments dropped, duplicated, replaced, truncated and
+ * shuffled. A command may fail only with an error result, and must never produce an unreadable CIB.
+ */
 final class MutatedCommandsTest {
 
     private static final int RUNS = 4000;

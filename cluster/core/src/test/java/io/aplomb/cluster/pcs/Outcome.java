@@ -9,8 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The result of a command line, in the form that transcripts store. @param code the exit code @param output the lines of standard output @param errors the lines of standard error @param clusterRequest the request to the cluster; empty for none @param after the resulting CIB */
-record Outcome(int code, List<String> output, List<String> errors, String clusterRequest, Element after) {
+/**
+ * The result of a command line, in the form that transcripts store. @param code the exit
+ * code @param output the lines of standard output @param errors the lines of standard error @param
+ * clusterRequest the request to the cluster; empty for none @param after the resulting CIB
+ */
+record Outcome(
+        int code, List<String> output, List<String> errors, String clusterRequest, Element after) {
 
     /** Converts Aplomb's result. */
     static Outcome of(PcsResult result, Element before) {
@@ -74,7 +79,10 @@ record Outcome(int code, List<String> output, List<String> errors, String cluste
         }
     }
 
-    /** Returns the transcript lines that follow the command. @param asPcs whether to omit the messages that only Aplomb prints */
+    /**
+     * Returns the transcript lines that follow the command. @param asPcs whether to omit the
+     * messages that only Aplomb prints
+     */
     List<String> block(Element before, boolean asPcs) {
         List<String> block = new ArrayList<>();
         if (code != 0) {

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Agent catalog backed by files such as {@code ocf.heartbeat.Dummy.xml}, which hold the names, defaults and actions of Debian 12's agents without their descriptions. */
+/**
+ * Agent catalog backed by files such as {@code ocf.heartbeat.Dummy.xml}, which hold the names,
+ * defaults and actions of Debian 12's agents without their descriptions.
+ */
 final class RecordedAgents implements AgentCatalog {
 
     private final Map<String, AgentMetadata> agents = new TreeMap<>();

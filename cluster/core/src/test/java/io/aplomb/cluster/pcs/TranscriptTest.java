@@ -16,7 +16,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that command lines give the same results as pcs 0.11.5. {@code APLOMB_GOLDEN_RECORD=true} rewrites the transcripts from the real program. {@code APLOMB_PCS_ALL=true} compares all commands with it, instead of the first few of each file, at nearly a second each. {@code APLOMB_OURS} names a directory that receives Aplomb's results, for use with a diff tool. */
+/**
+ * Checks that command lines give the same results as pcs 0.11.5. {@code APLOMB_GOLDEN_RECORD=true}
+ * rewrites the transcripts from the real program. {@code APLOMB_PCS_ALL=true} compares all commands
+ * with it, instead of the first few of each file, at nearly a second each. {@code APLOMB_OURS}
+ * names a directory that receives Aplomb's results, for use with a diff tool.
+ */
 final class TranscriptTest {
 
     private static final int SAMPLE = 2;

@@ -13,7 +13,13 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Tests that repeated scheduling converges to a stable state. <p>There are exceptions, and Pacemaker 2.1.5 mostly behaved identically, step by step, when given such states. The allowed exceptions are listed here; docs/internals/scheduler.md gives the reasons. */
+/**
+ * Tests that repeated scheduling converges to a stable state.
+ *
+ * <p>There are exceptions, and Pacemaker 2.1.5 mostly behaved identically, step by step, when given
+ * such states. The allowed exceptions are listed here; docs/internals/scheduler.md gives the
+ * reasons.
+ */
 class ConvergenceTest {
     private static final int CLUSTERS = 1000;
 
@@ -26,7 +32,10 @@ class ConvergenceTest {
     /** The number of clusters with failures whose transition may remain incomplete. */
     private static final int STUCK_LIMIT = CLUSTERS / 40;
 
-    /** The state after several scheduler runs. The last decision is empty only if the state is stable. */
+    /**
+     * The state after several scheduler runs. The last decision is empty only if the state is
+     * stable.
+     */
     private record End(Element cib, @Nullable Decision last, String steps, boolean complete) {}
 
     private static End runToStableState(String xml) {
@@ -92,7 +101,12 @@ class ConvergenceTest {
         }
     }
 
-    /** Returns a step that a stable state should not have. Tolerated are clone instances that swap nodes forever and the steps that wait for them; failure clearing, which the simulation does not perform, so that failed monitors are cancelled or rescheduled repeatedly; and pseudo-actions around blocked actions. */
+    /**
+     * Returns a step that a stable state should not have. Tolerated are clone instances that swap
+     * nodes forever and the steps that wait for them; failure clearing, which the simulation does
+     * not perform, so that failed monitors are cancelled or rescheduled repeatedly; and
+     * pseudo-actions around blocked actions.
+     */
     private static @Nullable String unexcused(Decision decision) {
         boolean clonesMove = false;
         boolean hasFailures = !decision.cluster().failures.isEmpty();

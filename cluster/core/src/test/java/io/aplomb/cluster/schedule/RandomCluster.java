@@ -119,7 +119,8 @@ final class RandomCluster {
             }
             boolean active = left + twice > 0 && chance(80);
             left -= active ? 1 : 0;
-            boolean promote = active && resource.kind() == Kind.PROMOTABLE && !promoted && chance(60);
+            boolean promote =
+                    active && resource.kind() == Kind.PROMOTABLE && !promoted && chance(60);
             promoted |= promote;
             int running = active ? chance(85) ? 99 : random.nextInt(5) : 0;
             for (int m = 0; m < resource.members().size(); m++) {
@@ -128,7 +129,8 @@ final class RandomCluster {
         }
     }
 
-    private void entry(GeneratedResource resource, String id, int node, boolean active, boolean promoted) {
+    private void entry(
+            GeneratedResource resource, String id, int node, boolean active, boolean promoted) {
         boolean fenceDevice = id.equals("Fence");
         if (!active && chance(20)) {
             return;

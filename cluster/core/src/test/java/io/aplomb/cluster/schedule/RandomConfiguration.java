@@ -39,7 +39,9 @@ final class RandomConfiguration {
     private int constraints;
     private boolean fencing;
 
-    /** Generates a configuration. A healthy cluster has no lost nodes, failures or manual overrides. */
+    /**
+     * Generates a configuration. A healthy cluster has no lost nodes, failures or manual overrides.
+     */
     RandomConfiguration(Random random, boolean healthy) {
         this.random = random;
         this.healthy = healthy;

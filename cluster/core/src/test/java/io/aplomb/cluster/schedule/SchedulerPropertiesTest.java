@@ -20,7 +20,11 @@ class SchedulerPropertiesTest {
 
     /** A cluster, the decision for it, and the simulated outcome. */
     private record Trial(
-            Cluster before, Decision decision, GraphDependencies way, Decision.Outcome outcome, Cluster after) {
+            Cluster before,
+            Decision decision,
+            GraphDependencies way,
+            Decision.Outcome outcome,
+            Cluster after) {
 
         Cluster decided() {
             return decision.cluster();
@@ -210,7 +214,10 @@ class SchedulerPropertiesTest {
                 Primitive first = group.members.get(i - 1);
                 Primitive then = group.members.get(i);
                 String violation = disorder(trial.way(), first, then, Task.START);
-                violation = violation == null ? disorder(trial.way(), then, first, Task.STOP) : violation;
+                violation =
+                        violation == null
+                                ? disorder(trial.way(), then, first, Task.STOP)
+                                : violation;
                 if (violation != null) {
                     return violation;
                 }
@@ -219,7 +226,8 @@ class SchedulerPropertiesTest {
         return null;
     }
 
-    private static @Nullable String disorder(GraphDependencies way, Resource first, Resource then, String task) {
+    private static @Nullable String disorder(
+            GraphDependencies way, Resource first, Resource then, String task) {
         boolean migrates =
                 !way.steps(first, Task.MIGRATE_TO).isEmpty()
                         || !way.steps(then, Task.MIGRATE_TO).isEmpty();
@@ -253,7 +261,8 @@ class SchedulerPropertiesTest {
                 continue;
             }
             String violation = disorder(trial.way(), first, then, Task.START);
-            violation = violation == null ? disorder(trial.way(), then, first, Task.STOP) : violation;
+            violation =
+                    violation == null ? disorder(trial.way(), then, first, Task.STOP) : violation;
             if (violation != null) {
                 return order.id() + ": " + violation;
             }

@@ -34,7 +34,8 @@ class InjectionTest {
 
     @Test
     void nodeFail_keepsHistory() {
-        Element state = node(apply(new InjectedChange(InjectedChange.Kind.NODE_FAIL, "n1")).cib(), "n1");
+        Element state =
+                node(apply(new InjectedChange(InjectedChange.Kind.NODE_FAIL, "n1")).cib(), "n1");
         assertThat(state.attribute("in_ccm")).isEqualTo("false");
         assertThat(state.attribute("expected")).isEqualTo("member");
         assertThat(state.child("lrm")).isPresent();
@@ -113,7 +114,8 @@ class InjectionTest {
 
     @Test
     void probeThatFindsNothing_isNoFailure() {
-        var injected = apply(new InjectedChange(InjectedChange.Kind.OPERATION, "vip_monitor_0@n2=7"));
+        var injected =
+                apply(new InjectedChange(InjectedChange.Kind.OPERATION, "vip_monitor_0@n2=7"));
         assertThat(injected.lines()).hasSize(1);
         assertThat(node(injected.cib(), "n2").child("transient_attributes")).isEmpty();
     }
@@ -122,7 +124,9 @@ class InjectionTest {
     void unknownNames_areRejectedWithSuggestion() {
         assertThat(apply(new InjectedChange(InjectedChange.Kind.NODE_DOWN, "m1")).problems())
                 .containsExactly("no node is named 'm1'; did you mean 'n1'?");
-        assertThat(apply(new InjectedChange(InjectedChange.Kind.OPERATION, "vop_stop_0@n1=1")).problems())
+        assertThat(
+                        apply(new InjectedChange(InjectedChange.Kind.OPERATION, "vop_stop_0@n1=1"))
+                                .problems())
                 .containsExactly("no resource is named 'vop'; did you mean 'vip'?");
         assertThat(apply(new InjectedChange(InjectedChange.Kind.OPERATION, "nonsense")).problems())
                 .hasSize(1)

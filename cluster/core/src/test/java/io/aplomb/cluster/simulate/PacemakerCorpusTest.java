@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 /** Compares the scheduler's decisions with those of Pacemaker 2.1.5 for 270 states. */
 class PacemakerCorpusTest {
 
-    /** States whose decision or output differs. docs/internals/scheduler.md gives the reasons; this list may only shrink. */
+    /**
+     * States whose decision or output differs. docs/internals/scheduler.md gives the reasons; this
+     * list may only shrink.
+     */
     private static final Set<String> KNOWN_DIFFERENCES = Set.of("promoted-with-blocked");
 
     @Test

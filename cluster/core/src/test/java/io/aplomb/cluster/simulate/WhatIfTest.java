@@ -13,7 +13,10 @@ class WhatIfTest {
             new WhatIf.Time(States.NOW, WhatIf.Time.Origin.STATE, Optional.empty());
 
     private static WhatIf.Result simulate(
-            WhatIf.Depth depth, List<InjectedChange> changes, List<String> failing, boolean scores) {
+            WhatIf.Depth depth,
+            List<InjectedChange> changes,
+            List<String> failing,
+            boolean scores) {
         Element state =
                 States.state(
                         2, "", States.fenceDevice() + States.dummy("vip"), "fence@n2", "vip@n1");

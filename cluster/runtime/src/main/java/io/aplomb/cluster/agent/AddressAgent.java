@@ -12,10 +12,17 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Built-in agent {@code aplomb:IPaddr2}, which manages an IP address on an interface. It takes the parameters of {@code ocf:heartbeat:IPaddr2} and rejects those that it does not support. It uses netlink instead of running a program, so an operation takes about a millisecond. */
+/**
+ * Built-in agent {@code aplomb:IPaddr2}, which manages an IP address on an interface. It takes the
+ * parameters of {@code ocf:heartbeat:IPaddr2} and rejects those that it does not support. It uses
+ * netlink instead of running a program, so an operation takes about a millisecond.
+ */
 final class AddressAgent implements Agent {
 
-    /** IFA_PROTO value that marks an address as owned by the cluster. The kernel assigns it no meaning. */
+    /**
+     * IFA_PROTO value that marks an address as owned by the cluster. The kernel assigns it no
+     * meaning.
+     */
     static final int PROTOCOL = 0xbb;
 
     private final GratuitousArpSender arpSender;
@@ -57,7 +64,8 @@ final class AddressAgent implements Agent {
             return AgentResult.of(Ocf.GENERIC_ERROR, "interface " + link.name() + " is down");
         }
         for (InterfaceAddress existing : all) {
-            if (existing.address().ip().equals(wanted.ip()) && existing.linkIndex() != link.index()) {
+            if (existing.address().ip().equals(wanted.ip())
+                    && existing.linkIndex() != link.index()) {
                 return AgentResult.of(
                         Ocf.GENERIC_ERROR,
                         wanted.ip() + " is already on " + name(links, existing.linkIndex()));
@@ -91,7 +99,10 @@ final class AddressAgent implements Agent {
                 .orElse("interface " + index);
     }
 
-    /** Removes the address. A resource without a valid address was never started, so its stop succeeds. */
+    /**
+     * Removes the address. A resource without a valid address was never started, so its stop
+     * succeeds.
+     */
     private AgentResult stop(Network network, @Nullable IpAddress ip) throws SystemCallException {
         if (ip == null) {
             return AgentResult.of(Ocf.SUCCESS);
@@ -128,7 +139,9 @@ final class AddressAgent implements Agent {
         IpAddress ip = IpAddress.parse(call.parameter("ip", ""));
         return ip == null
                 ? Optional.empty()
-                : Optional.of(new EmergencyStopPlan(List.of(new LeasedResource.Address(ip, "")), List.of(), List.of()));
+                : Optional.of(
+                        new EmergencyStopPlan(
+                                List.of(new LeasedResource.Address(ip, "")), List.of(), List.of()));
     }
 
     @Override

@@ -13,7 +13,13 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Parsed parameters of {@code IPaddr2}. Immutable. @param nic the interface, or empty to use the one whose network contains the address @param netmask the prefix length, or -1 to use that of the network @param broadcast {@code +}, {@code -}, an address, or empty to let the agent choose @param label the label suffix that follows the interface name and a colon, or empty for none @param announcements the number of announcements to send to neighbours; 0 for none */
+/**
+ * Parsed parameters of {@code IPaddr2}. Immutable. @param nic the interface, or empty to use the
+ * one whose network contains the address @param netmask the prefix length, or -1 to use that of the
+ * network @param broadcast {@code +}, {@code -}, an address, or empty to let the agent
+ * choose @param label the label suffix that follows the interface name and a colon, or empty for
+ * none @param announcements the number of announcements to send to neighbours; 0 for none
+ */
 record AddressParameters(
         IpAddress ip,
         String nic,
@@ -70,12 +76,14 @@ record AddressParameters(
     private static void rejectUnsupported(AgentCall call) throws InvalidParameterException {
         for (String name : UNSUPPORTED_FLAGS) {
             if (isTrue(call, name)) {
-                throw new InvalidParameterException("aplomb:IPaddr2 does not support " + name + "; use ocf:heartbeat:IPaddr2");
+                throw new InvalidParameterException(
+                        "aplomb:IPaddr2 does not support " + name + "; use ocf:heartbeat:IPaddr2");
             }
         }
         for (String name : UNSUPPORTED_PARAMETERS) {
             if (call.parameter(name).isPresent()) {
-                throw new InvalidParameterException("aplomb:IPaddr2 does not support " + name + "; use ocf:heartbeat:IPaddr2");
+                throw new InvalidParameterException(
+                        "aplomb:IPaddr2 does not support " + name + "; use ocf:heartbeat:IPaddr2");
             }
         }
     }
@@ -84,7 +92,8 @@ record AddressParameters(
         return TRUE.contains(call.parameter(name, "").toLowerCase(Locale.ROOT));
     }
 
-    private static long number(AgentCall call, String name, long defaultValue) throws InvalidParameterException {
+    private static long number(AgentCall call, String name, long defaultValue)
+            throws InvalidParameterException {
         String text = call.parameter(name, Long.toString(defaultValue));
         try {
             return Long.parseLong(text);
@@ -106,7 +115,8 @@ record AddressParameters(
         IpAddress dotted = text.indexOf('.') >= 0 ? IpAddress.parse(text) : null;
         int bits = dotted != null ? maskLength(dotted) : (int) number(call, "cidr_netmask", -1);
         if (bits < 0 || bits > ip.widthBits()) {
-            throw new InvalidParameterException("cidr_netmask: " + text + " is not a valid netmask for " + ip);
+            throw new InvalidParameterException(
+                    "cidr_netmask: " + text + " is not a valid netmask for " + ip);
         }
         return bits;
     }
@@ -122,19 +132,26 @@ record AddressParameters(
             return links.stream()
                     .filter(link -> link.name().equals(nic))
                     .findFirst()
-                    .orElseThrow(() -> new InvalidParameterException("there is no interface " + nic));
+                    .orElseThrow(
+                            () -> new InvalidParameterException("there is no interface " + nic));
         }
         InterfaceAddress matching = network(addresses);
         if (matching == null) {
-            throw new InvalidParameterException("no interface is on a network that contains " + ip + "; specify nic=");
+            throw new InvalidParameterException(
+                    "no interface is on a network that contains " + ip + "; specify nic=");
         }
         return links.stream()
                 .filter(link -> link.index() == matching.linkIndex())
                 .findFirst()
-                .orElseThrow(() -> new InvalidParameterException("interface " + matching.linkIndex() + " no longer exists"));
+                .orElseThrow(
+                        () ->
+                                new InvalidParameterException(
+                                        "interface " + matching.linkIndex() + " no longer exists"));
     }
 
-    /** Returns the other address with the most specific network that contains this address, or null. */
+    /**
+     * Returns the other address with the most specific network that contains this address, or null.
+     */
     private @Nullable InterfaceAddress network(List<InterfaceAddress> addresses) {
         return addresses.stream()
                 .filter(other -> other.address().ip().v6() == ip.v6())
@@ -150,7 +167,10 @@ record AddressParameters(
                 .contains(ip);
     }
 
-    /** Returns the configured prefix length, else that of the matching network on the interface, else that of a single host. */
+    /**
+     * Returns the configured prefix length, else that of the matching network on the interface,
+     * else that of a single host.
+     */
     int prefixBits(Link link, List<InterfaceAddress> addresses) {
         if (netmask >= 0) {
             return netmask;

@@ -3,19 +3,31 @@ package io.aplomb.cluster.agent;
 import java.util.Optional;
 import java.util.Set;
 
-/** Resource agent: implements the operations for one kind of resource. Implementations are thread-safe. */
+/**
+ * Resource agent: implements the operations for one kind of resource. Implementations are
+ * thread-safe.
+ */
 interface Agent {
 
-    /** Runs an operation and blocks until it finishes. @param interruption the handle through which the caller can abort the operation @throws InterruptedException if the operation was aborted */
+    /**
+     * Runs an operation and blocks until it finishes. @param interruption the handle through which
+     * the caller can abort the operation @throws InterruptedException if the operation was aborted
+     */
     AgentResult perform(AgentCall call, Interruption interruption) throws InterruptedException;
 
-    /** Returns how the watchdog can stop the resource, or empty if it has nothing that must not be active on two nodes at once. */
+    /**
+     * Returns how the watchdog can stop the resource, or empty if it has nothing that must not be
+     * active on two nodes at once.
+     */
     Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call);
 
     /** Returns the IDs of the processes whose exit means that the running resource has failed. */
     Set<Integer> mainProcesses(AgentCall call);
 
-    /** Returns whether a start may leave processes running, in which case the executor searches for them. */
+    /**
+     * Returns whether a start may leave processes running, in which case the executor searches for
+     * them.
+     */
     default boolean leavesProcesses() {
         return true;
     }

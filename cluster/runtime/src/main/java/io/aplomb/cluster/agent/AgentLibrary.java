@@ -17,7 +17,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Catalog of the agents installed on this machine and their OCF metadata XML. Metadata obtained from a program is cached until the program file changes. <p>Thread-safe. Calls may run external programs. */
+/**
+ * Catalog of the agents installed on this machine and their OCF metadata XML. Metadata obtained
+ * from a program is cached until the program file changes.
+ *
+ * <p>Thread-safe. Calls may run external programs.
+ */
 public final class AgentLibrary {
 
     /** Timeout for a metadata query. An agent that takes longer is assumed to hang. */
@@ -49,7 +54,10 @@ public final class AgentLibrary {
     /** Cached metadata, valid while the file has this modification time and size. */
     private record CacheEntry(FileTime modified, long bytes, Metadata result) {}
 
-    /** Result of a metadata query. @param xml the metadata, or empty if it is unavailable @param reason a human-readable reason why it is unavailable, without a trailing period */
+    /**
+     * Result of a metadata query. @param xml the metadata, or empty if it is unavailable @param
+     * reason a human-readable reason why it is unavailable, without a trailing period
+     */
     public record Metadata(Optional<String> xml, String reason) {
 
         static Metadata of(String xml) {
@@ -148,7 +156,8 @@ public final class AgentLibrary {
         }
     }
 
-    private Metadata run(Path program, AgentName name, String... arguments) throws SystemCallException {
+    private Metadata run(Path program, AgentName name, String... arguments)
+            throws SystemCallException {
         AgentCall call = new AgentCall(name.type(), name, arguments[0], TIMEOUT_MS, Map.of());
         Map<String, String> environment = OcfEnvironment.of(paths, call);
         environment.remove(OcfEnvironment.RESOURCE); // a metadata query belongs to no resource
@@ -160,7 +169,9 @@ public final class AgentLibrary {
                 return Metadata.none("the agent timed out");
             }
             String text = ended.output().text();
-            if (ended.end() instanceof Termination.Exited(int status) && status == 0 && !text.isBlank()) {
+            if (ended.end() instanceof Termination.Exited(int status)
+                    && status == 0
+                    && !text.isBlank()) {
                 return Metadata.of(text);
             }
             String result = ended.output().error().lines().findFirst().orElse("");
@@ -190,7 +201,9 @@ public final class AgentLibrary {
         return names;
     }
 
-    /** Returns the systemd service names without their suffix, or an empty set if systemd is absent. */
+    /**
+     * Returns the systemd service names without their suffix, or an empty set if systemd is absent.
+     */
     private Set<String> units() {
         Optional<Path> systemctl = paths.program("systemctl");
         if (systemctl.isEmpty()) {

@@ -27,7 +27,8 @@ final class AgentOutputHistory {
         if (silent && run.rc() == Ocf.SUCCESS) {
             return;
         }
-        Deque<PastRun> runs = runsByResource.computeIfAbsent(run.resource(), _ -> new ArrayDeque<>());
+        Deque<PastRun> runs =
+                runsByResource.computeIfAbsent(run.resource(), _ -> new ArrayDeque<>());
         PastRun last = runs.peekLast();
         if (last != null && last.hasSameResult(run)) {
             runs.removeLast(); // a monitor with unchanging output must not evict the other runs

@@ -8,7 +8,10 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** Directory for agents' state files and PID files. If it is on disk, it is emptied once per boot to behave like {@code /run}, because a PID from a previous boot may now belong to any process. */
+/**
+ * Directory for agents' state files and PID files. If it is on disk, it is emptied once per boot to
+ * behave like {@code /run}, because a PID from a previous boot may now belong to any process.
+ */
 final class AgentRunDirectory {
     private static final String MARK = ".boot";
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
@@ -24,7 +27,10 @@ final class AgentRunDirectory {
         Files.createDirectories(paths.temporary());
     }
 
-    /** Empties a directory unless that was already done during this boot. @param bootId the kernel's boot ID */
+    /**
+     * Empties a directory unless that was already done during this boot. @param bootId the kernel's
+     * boot ID
+     */
     static void emptyOnce(Path directory, String bootId) throws IOException {
         Path mark = directory.resolve(MARK);
         if (Files.exists(mark) && Files.readString(mark).strip().equals(bootId)) {
@@ -43,7 +49,8 @@ final class AgentRunDirectory {
         }
 
         @Override
-        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+                throws IOException {
             Files.delete(file);
             return FileVisitResult.CONTINUE;
         }

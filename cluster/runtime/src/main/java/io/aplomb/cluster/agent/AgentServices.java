@@ -4,7 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Cluster queries and updates that agents make through {@code crm_attribute}, {@code attrd_updater}, {@code crm_node} and {@code crm_resource}. <p>Thread-safe. Calls may block on the cluster, but only for seconds, because an agent is waiting. */
+/**
+ * Cluster queries and updates that agents make through {@code crm_attribute}, {@code
+ * attrd_updater}, {@code crm_node} and {@code crm_resource}.
+ *
+ * <p>Thread-safe. Calls may block on the cluster, but only for seconds, because an agent is
+ * waiting.
+ */
 public interface AgentServices {
 
     /** Storage class of a node attribute. */
@@ -20,7 +26,10 @@ public interface AgentServices {
     /** A cluster node. @param member whether the node is currently a member */
     record Node(String name, long id, boolean member) {}
 
-    /** A node on which a resource is active. @param promoted whether the resource has the promoted role there */
+    /**
+     * A node on which a resource is active. @param promoted whether the resource has the promoted
+     * role there
+     */
     record Location(String node, boolean promoted) {}
 
     /** Thrown when the cluster is unavailable or rejects the request. */
@@ -45,7 +54,11 @@ public interface AgentServices {
     /** Returns a node attribute. */
     Optional<String> attribute(String node, String name, Store store) throws RequestFailedException;
 
-    /** Sets a node attribute. @param value the new value, or null to remove the attribute @param dampening how long to wait for further changes, such as {@code 5s}, or null to keep the current setting */
+    /**
+     * Sets a node attribute. @param value the new value, or null to remove the attribute @param
+     * dampening how long to wait for further changes, such as {@code 5s}, or null to keep the
+     * current setting
+     */
     void attribute(
             String node,
             String name,
@@ -57,8 +70,12 @@ public interface AgentServices {
     /** Returns a cluster option. */
     Optional<String> option(String name) throws RequestFailedException;
 
-    /** Sets a cluster option. @param set the ID of the property set, or null for the default set @param value the new value, or null to remove the option */
-    void option(@Nullable String set, String name, @Nullable String value) throws RequestFailedException;
+    /**
+     * Sets a cluster option. @param set the ID of the property set, or null for the default
+     * set @param value the new value, or null to remove the option
+     */
+    void option(@Nullable String set, String name, @Nullable String value)
+            throws RequestFailedException;
 
     /** Returns the nodes on which a resource is active. */
     List<Location> locations(String resource) throws RequestFailedException;

@@ -44,7 +44,10 @@ public final class AgentSpool implements Closeable {
     /** Maximum request size. No well-behaved agent exceeds it. */
     private static final int MAX_REQUEST_BYTES = 64 * 1024;
 
-    /** Maximum reply size. A named pipe holds 64 KiB, and the client does not read until the whole reply is written. */
+    /**
+     * Maximum reply size. A named pipe holds 64 KiB, and the client does not read until the whole
+     * reply is written.
+     */
     private static final int MAX_REPLY_BYTES = 48 * 1024;
 
     private final Path directory;
@@ -62,7 +65,11 @@ public final class AgentSpool implements Closeable {
         this.poller = poller;
     }
 
-    /** Installs the commands that agents call and starts serving requests. @param program the main executable, such as {@code /usr/bin/aplomb}, which handles the requests that are not served here */
+    /**
+     * Installs the commands that agents call and starts serving requests. @param program the main
+     * executable, such as {@code /usr/bin/aplomb}, which handles the requests that are not served
+     * here
+     */
     public static AgentSpool open(AgentPaths paths, AgentServices services, Path program)
             throws IOException {
         install(paths, program);
@@ -143,7 +150,9 @@ public final class AgentSpool implements Closeable {
                         case DirectoryEvents.Event.Changed(int _, String name) -> onFileEvent(name);
                         case DirectoryEvents.Event.Lost() -> scanDirectory();
                         case DirectoryEvents.Event.DirectoryGone(int _) ->
-                                LOG.error("{} was removed: agent requests cannot be served", directory);
+                                LOG.error(
+                                        "{} was removed: agent requests cannot be served",
+                                        directory);
                     }
                 }
             }
@@ -169,7 +178,8 @@ public final class AgentSpool implements Closeable {
     private void serve(Path request) {
         String name = request.getFileName().toString();
         Path pipe =
-                directory.resolve(name.substring(0, name.length() - REQUEST_SUFFIX.length()) + REPLY_SUFFIX);
+                directory.resolve(
+                        name.substring(0, name.length() - REQUEST_SUFFIX.length()) + REPLY_SUFFIX);
         try {
             Optional<ToolResult> reply = handleRequest(request);
             if (reply.isPresent()) {
@@ -201,11 +211,14 @@ public final class AgentSpool implements Closeable {
                         .orElseGet(
                                 () ->
                                         ToolResult.failure(
-                                                ToolResult.USAGE,
-                                                "the request is malformed\n")));
+                                                ToolResult.USAGE, "the request is malformed\n")));
     }
 
-    /** Parses a request into its arguments. Each is encoded as a line with its length in bytes, then the bytes and a newline. A line with a single dot ends the request. The first two arguments are the command name and the calling resource. */
+    /**
+     * Parses a request into its arguments. Each is encoded as a line with its length in bytes, then
+     * the bytes and a newline. A line with a single dot ends the request. The first two arguments
+     * are the command name and the calling resource.
+     */
     static Optional<List<String>> parse(byte[] bytes) {
         List<String> arguments = new ArrayList<>();
         int at = 0;
@@ -234,7 +247,10 @@ public final class AgentSpool implements Closeable {
         return Optional.empty();
     }
 
-    /** Writes the reply. The client has the pipe open for reading and writing, so the data stays buffered in it. */
+    /**
+     * Writes the reply. The client has the pipe open for reading and writing, so the data stays
+     * buffered in it.
+     */
     private static void send(Path pipe, ToolResult reply) throws IOException {
         List<String> output = reply.output().lines().toList();
         List<String> error = reply.error().lines().toList();

@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Implementation of the commands that agents use to call the cluster, with Pacemaker's options, output and exit codes. Features that agents do not use are delegated to the main executable ({@link ToolResult#NOT_HANDLED}). */
+/**
+ * Implementation of the commands that agents use to call the cluster, with Pacemaker's options,
+ * output and exit codes. Features that agents do not use are delegated to the main executable
+ * ({@link ToolResult#NOT_HANDLED}).
+ */
 final class AgentTools {
 
     /** The commands implemented here. */
@@ -80,13 +84,17 @@ final class AgentTools {
         this.services = services;
     }
 
-    /** Executes a command. May block as {@link AgentServices} does. @param instance the caller's OCF_RESOURCE_INSTANCE, or empty if it has none */
+    /**
+     * Executes a command. May block as {@link AgentServices} does. @param instance the caller's
+     * OCF_RESOURCE_INSTANCE, or empty if it has none
+     */
     ToolResult execute(String tool, String instance, List<String> arguments) {
         try {
             return switch (tool) {
                 case "crm_attribute" ->
                         attribute(ToolOptions.parse(arguments, ATTRIBUTE), instance, false);
-                case "crm_master" -> attribute(ToolOptions.parse(arguments, ATTRIBUTE), instance, true);
+                case "crm_master" ->
+                        attribute(ToolOptions.parse(arguments, ATTRIBUTE), instance, true);
                 case "attrd_updater" -> updater(ToolOptions.parse(arguments, UPDATER));
                 case "crm_node" -> node(ToolOptions.parse(arguments, NODE));
                 case "crm_resource" -> resource(ToolOptions.parse(arguments, RESOURCE));
@@ -131,7 +139,10 @@ final class AgentTools {
                 : ToolResult.notHandled();
     }
 
-    /** Selects the storage class. A promotion score is transient by default, except when set through crm_master. */
+    /**
+     * Selects the storage class. A promotion score is transient by default, except when set through
+     * crm_master.
+     */
     private static Store store(
             ToolOptions options, String type, boolean promotion, boolean master) {
         if (options.has("utilization")) {
@@ -143,7 +154,8 @@ final class AgentTools {
         return lifetime.equals("reboot") ? Store.TRANSIENT : Store.PERMANENT;
     }
 
-    private ToolResult nodeAttribute(ToolOptions options, String name, Store store) throws RequestFailedException {
+    private ToolResult nodeAttribute(ToolOptions options, String name, Store store)
+            throws RequestFailedException {
         String node = options.of("node", "uname").orElse(services.self());
         if (options.has("delete") || options.has("delete-attr")) {
             services.attribute(node, name, null, store, null);
@@ -215,7 +227,8 @@ final class AgentTools {
         return ToolResult.success("");
     }
 
-    private ToolResult query(ToolOptions options, String name, String node) throws RequestFailedException {
+    private ToolResult query(ToolOptions options, String name, String node)
+            throws RequestFailedException {
         StringBuilder lines = new StringBuilder();
         for (Node one : services.nodes()) {
             if (options.has("all") || one.name().equals(node)) {
@@ -302,7 +315,9 @@ final class AgentTools {
                                                             + resource
                                                             + " is running on: "
                                                             + location.node()
-                                                            + (location.promoted() ? " Promoted" : "")
+                                                            + (location.promoted()
+                                                                    ? " Promoted"
+                                                                    : "")
                                                             + "\n")
                                     .collect(Collectors.joining()));
         }

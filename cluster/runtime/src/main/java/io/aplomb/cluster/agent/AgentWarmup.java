@@ -4,7 +4,11 @@ import io.aplomb.cluster.controller.AgentName;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Warms up the failover path by adding and removing an address on the loopback interface and running a program. This keeps class loading and the linking of system calls (hundreds of milliseconds) out of the first real failover. */
+/**
+ * Warms up the failover path by adding and removing an address on the loopback interface and
+ * running a program. This keeps class loading and the linking of system calls (hundreds of
+ * milliseconds) out of the first real failover.
+ */
 final class AgentWarmup {
 
     private static final AgentName ADDRESS = new AgentName("aplomb", null, "IPaddr2");

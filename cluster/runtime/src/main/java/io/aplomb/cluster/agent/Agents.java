@@ -18,7 +18,10 @@ public final class Agents implements Closeable {
     private final Map<String, Agent> builtIn;
 
     private Agents(
-            AgentPaths paths, FenceRegistry devices, ProcessExitWatcher exitWatcher, GratuitousArpSender arpSender) {
+            AgentPaths paths,
+            FenceRegistry devices,
+            ProcessExitWatcher exitWatcher,
+            GratuitousArpSender arpSender) {
         this.paths = paths;
         this.exitWatcher = exitWatcher;
         this.arpSender = arpSender;
@@ -39,7 +42,10 @@ public final class Agents implements Closeable {
                         "Filesystem", new FilesystemAgent(paths));
     }
 
-    /** Creates the directories that agents need and starts the threads shared by the built-in agents. @throws IOException if the state directory is not writable */
+    /**
+     * Creates the directories that agents need and starts the threads shared by the built-in
+     * agents. @throws IOException if the state directory is not writable
+     */
     public static Agents open(AgentPaths paths, FenceRegistry devices) throws IOException {
         AgentRunDirectory.prepare(paths);
         ProcessExitWatcher exitWatcher = ProcessExitWatcher.start();
@@ -56,7 +62,10 @@ public final class Agents implements Closeable {
         }
     }
 
-    /** Returns the agent with the given name. If it is not installed, returns one whose operations all report that. */
+    /**
+     * Returns the agent with the given name. If it is not installed, returns one whose operations
+     * all report that.
+     */
     Agent of(AgentName name) {
         if (!isSafeName(name.type()) || !isSafeName(name.provider())) {
             return new MissingAgent("invalid agent name " + name);
@@ -66,7 +75,10 @@ public final class Agents implements Closeable {
             return agent != null
                     ? agent
                     : new MissingAgent(
-                            "there is no agent " + name + "; available agents: " + BuiltInAgents.NAMES);
+                            "there is no agent "
+                                    + name
+                                    + "; available agents: "
+                                    + BuiltInAgents.NAMES);
         }
         Agent agent = classes.get(name.standard());
         return agent != null ? agent : new MissingAgent("there are no agents of class " + name);

@@ -17,7 +17,8 @@ final class BuiltInAgents {
     /** Loads an agent's metadata from the class path. */
     static Metadata metadata(String type) {
         if (!NAMES.contains(type)) {
-            return Metadata.none("there is no agent aplomb:" + type + "; available agents: " + NAMES);
+            return Metadata.none(
+                    "there is no agent aplomb:" + type + "; available agents: " + NAMES);
         }
         String file = "/io/aplomb/cluster/agent/" + type + ".xml";
         try (var text = BuiltInAgents.class.getResourceAsStream(file)) {

@@ -3,7 +3,10 @@ package io.aplomb.cluster.agent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splitter for command lines. Whitespace separates arguments; quotes and backslashes work as in sh(1). A line that uses other shell syntax is passed to a shell. */
+/**
+ * Splitter for command lines. Whitespace separates arguments; quotes and backslashes work as in
+ * sh(1). A line that uses other shell syntax is passed to a shell.
+ */
 final class CommandLineSplitter {
 
     private static final String SHELL_METACHARACTERS = "|&;<>()$`*?[]#~{}\n";

@@ -4,11 +4,15 @@ import io.aplomb.linux.ChildProcess.Command;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Foreground program given as an arbitrary command, with an optional second command as its health check. */
+/**
+ * Foreground program given as an arbitrary command, with an optional second command as its health
+ * check.
+ */
 record CommandProgram(AgentPaths paths) implements ForegroundProgram {
 
     @Override
-    public ProcessParameters parameters(AgentCall call) throws ProcessParameters.InvalidParameterException {
+    public ProcessParameters parameters(AgentCall call)
+            throws ProcessParameters.InvalidParameterException {
         return ProcessParameters.of(call);
     }
 

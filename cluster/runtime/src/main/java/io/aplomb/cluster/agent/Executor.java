@@ -23,7 +23,15 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Local executor of the one-off and recurring resource operations that the cluster requests. It reports their results to a listener. <p>{@link OperationSchedule} makes the decisions. One dispatcher thread applies them and notifies the listener. Each running operation has its own thread, because agents block in system calls. <p>Thread-safe. Only {@link #debug} and {@link #stopAll} wait for an agent. */
+/**
+ * Local executor of the one-off and recurring resource operations that the cluster requests. It
+ * reports their results to a listener.
+ *
+ * <p>{@link OperationSchedule} makes the decisions. One dispatcher thread applies them and notifies
+ * the listener. Each running operation has its own thread, because agents block in system calls.
+ *
+ * <p>Thread-safe. Only {@link #debug} and {@link #stopAll} wait for an agent.
+ */
 public final class Executor implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Executor.class);
@@ -59,10 +67,15 @@ public final class Executor implements Closeable {
         this.schedule = schedule;
         this.heldResources = new HeldResources(listener);
         this.processes =
-                new MainProcessWatch(agents.paths(), agents.exitWatcher(), listener, this::monitorNow);
+                new MainProcessWatch(
+                        agents.paths(), agents.exitWatcher(), listener, this::monitorNow);
     }
 
-    /** Starts an executor. The processes that it runs inherit the namespaces of the calling thread. @param limit the maximum number of concurrent operations (node-action-limit) @param firstCallId the call ID of the first request */
+    /**
+     * Starts an executor. The processes that it runs inherit the namespaces of the calling
+     * thread. @param limit the maximum number of concurrent operations (node-action-limit) @param
+     * firstCallId the call ID of the first request
+     */
     public static Executor start(
             Clock clock, Agents agents, ExecutorListener listener, int limit, long firstCallId) {
         OperationSchedule schedule =
@@ -83,7 +96,11 @@ public final class Executor implements Closeable {
         updateSchedule(() -> schedule.submit(request, now()));
     }
 
-    /** Cancels a recurring operation or a request that has not started. If one is found, the listener receives {@link OperationResult.Status#CANCELLED} for it. @return whether one was found */
+    /**
+     * Cancels a recurring operation or a request that has not started. If one is found, the
+     * listener receives {@link OperationResult.Status#CANCELLED} for it. @return whether one was
+     * found
+     */
     public boolean cancel(String resource, String operation, long intervalMs) {
         lock.lock();
         try {
@@ -136,7 +153,11 @@ public final class Executor implements Closeable {
         return outputs.of(resource);
     }
 
-    /** Runs an operation outside the cluster's control, for debugging, and waits for it to finish. @param resource the resource name, which agents use to name their state files @param trace whether to enable agent tracing */
+    /**
+     * Runs an operation outside the cluster's control, for debugging, and waits for it to
+     * finish. @param resource the resource name, which agents use to name their state files @param
+     * trace whether to enable agent tracing
+     */
     public AgentResult debug(
             AgentName agent,
             String resource,
@@ -150,10 +171,15 @@ public final class Executor implements Closeable {
             all.put("trace_ra", "1");
             all.put(OcfEnvironment.TRACE_FILE, "/dev/stderr");
         }
-        return performWithTimeout(agents.of(agent), new AgentCall(resource, agent, operation, timeoutMs, all));
+        return performWithTimeout(
+                agents.of(agent), new AgentCall(resource, agent, operation, timeoutMs, all));
     }
 
-    /** Cancels all recurring operations and stops every resource of this node, dependents first. Used when the node leaves the cluster. Blocks until all stops have finished. @return the resources that could not be stopped */
+    /**
+     * Cancels all recurring operations and stops every resource of this node, dependents first.
+     * Used when the node leaves the cluster. Blocks until all stops have finished. @return the
+     * resources that could not be stopped
+     */
     public List<String> stopAll() throws InterruptedException {
         for (OperationRequest request : recurring()) {
             boolean _ = cancel(request.resource(), request.operation(), request.intervalMs());
@@ -170,7 +196,8 @@ public final class Executor implements Closeable {
     }
 
     /** Runs an operation with its timeout on the calling thread, bypassing the schedule. */
-    private static AgentResult performWithTimeout(Agent agent, AgentCall call) throws InterruptedException {
+    private static AgentResult performWithTimeout(Agent agent, AgentCall call)
+            throws InterruptedException {
         Interruption interruption = new Interruption();
         try (TimeLimit limit = new TimeLimit(interruption, call.timeoutMs())) {
             AgentResult result = agent.perform(call, interruption);
@@ -274,7 +301,9 @@ public final class Executor implements Closeable {
             operations.execute(() -> runOperation(run, request, interruption));
         } catch (RejectedExecutionException | OutOfMemoryError noThread) {
             interruptions.remove(run);
-            AgentResult result = AgentResult.failed("cannot start a thread for the operation: " + noThread.getMessage());
+            AgentResult result =
+                    AgentResult.failed(
+                            "cannot start a thread for the operation: " + noThread.getMessage());
             updateSchedule(() -> schedule.finished(run, result, now()));
         }
     }
@@ -301,7 +330,8 @@ public final class Executor implements Closeable {
         AgentCall call = AgentCall.of(request);
         long startNs = clock.monotonicNs();
         Agent agent = agents.of(request.agent());
-        AgentResult result = trackResult(agent, call, invokeAgent(agent, call, interruption), request.isProbe());
+        AgentResult result =
+                trackResult(agent, call, invokeAgent(agent, call, interruption), request.isProbe());
         outputs.record(
                 new PastRun(
                         request.resource(),
@@ -333,8 +363,12 @@ public final class Executor implements Closeable {
         }
     }
 
-    /** Reports the consequences of a result to the watchdog and returns the result, or a failure if reporting fails. */
-    private AgentResult trackResult(Agent agent, AgentCall call, AgentResult result, boolean probe) {
+    /**
+     * Reports the consequences of a result to the watchdog and returns the result, or a failure if
+     * reporting fails.
+     */
+    private AgentResult trackResult(
+            Agent agent, AgentCall call, AgentResult result, boolean probe) {
         try {
             heldResources.after(agent, call, result, probe);
             return result;

@@ -15,7 +15,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Built-in agent {@code aplomb:Filesystem}, which manages a mounted file system and takes the parameters of {@code ocf:heartbeat:Filesystem}. It delegates to mount(8) and umount(8), which know the file system types. Processes that block an unmount are found through /proc and terminated. */
+/**
+ * Built-in agent {@code aplomb:Filesystem}, which manages a mounted file system and takes the
+ * parameters of {@code ocf:heartbeat:Filesystem}. It delegates to mount(8) and umount(8), which
+ * know the file system types. Processes that block an unmount are found through /proc and
+ * terminated.
+ */
 final class FilesystemAgent implements Agent {
 
     /** Time between SIGTERM and SIGKILL for processes that use the file system. */
@@ -102,12 +107,14 @@ final class FilesystemAgent implements Agent {
                         result.exitReason() + "; in use by " + users,
                         result.output());
             }
-            boolean inGracePeriod = System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(TERM_GRACE_MS);
+            boolean inGracePeriod =
+                    System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(TERM_GRACE_MS);
             if (!signalled || !inGracePeriod) {
                 for (int pid : users) {
                     boolean _ =
                             Processes.signal(
-                                    pid, inGracePeriod ? ChildProcess.SIGTERM : ChildProcess.SIGKILL);
+                                    pid,
+                                    inGracePeriod ? ChildProcess.SIGTERM : ChildProcess.SIGKILL);
                 }
                 signalled = true;
             }
@@ -115,7 +122,10 @@ final class FilesystemAgent implements Agent {
         }
     }
 
-    /** Evaluates {@code force_unmount}. The value {@code no} forbids killing; {@code safe} is accepted, since it describes how processes are always found here. */
+    /**
+     * Evaluates {@code force_unmount}. The value {@code no} forbids killing; {@code safe} is
+     * accepted, since it describes how processes are always found here.
+     */
     private static boolean isKillingAllowed(AgentCall call) {
         String force = call.parameter("force_unmount", "true").toLowerCase(Locale.ROOT);
         return !Set.of("no", "false", "0", "off").contains(force);

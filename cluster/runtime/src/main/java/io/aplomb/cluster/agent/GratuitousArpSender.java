@@ -15,7 +15,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends gratuitous ARP or unsolicited neighbour advertisements after an address has moved. The first announcement is sent immediately. A background thread repeats it, because frames can be lost. <p>Thread-safe. */
+/**
+ * Sends gratuitous ARP or unsolicited neighbour advertisements after an address has moved. The
+ * first announcement is sent immediately. A background thread repeats it, because frames can be
+ * lost.
+ *
+ * <p>Thread-safe.
+ */
 final class GratuitousArpSender implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(GratuitousArpSender.class);
@@ -26,7 +32,10 @@ final class GratuitousArpSender implements Closeable {
     private final Map<IpAddress, Future<?>> repeated = new ConcurrentHashMap<>();
     private @Nullable FrameSocket socket;
 
-    /** Announces an address on an interface and schedules the repetitions. @param count the total number of announcements @param refresh whether to repeat indefinitely */
+    /**
+     * Announces an address on an interface and schedules the repetitions. @param count the total
+     * number of announcements @param refresh whether to repeat indefinitely
+     */
     void announce(IpAddress address, Link link, int count, long intervalMs, boolean refresh)
             throws SystemCallException {
         cancelAnnouncements(address);
@@ -57,7 +66,10 @@ final class GratuitousArpSender implements Closeable {
         }
     }
 
-    /** Sends one announcement. The socket is kept open, because closing it blocks in the kernel for milliseconds. */
+    /**
+     * Sends one announcement. The socket is kept open, because closing it blocks in the kernel for
+     * milliseconds.
+     */
     private synchronized void send(IpAddress address, Link link) throws SystemCallException {
         FrameSocket open = socket;
         if (open == null) {

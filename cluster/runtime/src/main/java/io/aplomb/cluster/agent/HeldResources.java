@@ -10,13 +10,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Tracks the resources that are active on this node according to operation results, and how the watchdog can stop each. <p>A resource is assumed to depend on all those that had already started when its own start began, because dependents always start after their dependencies. <p>Thread-safe. */
+/**
+ * Tracks the resources that are active on this node according to operation results, and how the
+ * watchdog can stop each.
+ *
+ * <p>A resource is assumed to depend on all those that had already started when its own start
+ * began, because dependents always start after their dependencies.
+ *
+ * <p>Thread-safe.
+ */
 final class HeldResources {
 
     private final ExecutorListener listener;
     private final Map<String, HeldResource> held = new LinkedHashMap<>();
 
-    /** One held resource. @param call the last call, kept so that the resource can be stopped @param reported whether the watchdog has received this state */
+    /**
+     * One held resource. @param call the last call, kept so that the resource can be stopped @param
+     * reported whether the watchdog has received this state
+     */
     record HeldResource(
             AgentCall call,
             Agent agent,
@@ -31,7 +42,8 @@ final class HeldResources {
             }
             Set<String> needs = new HashSet<>(leased.dependencies());
             needs.remove(needed);
-            return new HeldResource(call, agent, leased.withDependencies(needs), started, promoted, reported);
+            return new HeldResource(
+                    call, agent, leased.withDependencies(needs), started, promoted, reported);
         }
 
         HeldResource asReported() {
@@ -90,7 +102,10 @@ final class HeldResources {
                 || rc == Ocf.DEGRADED_PROMOTED;
     }
 
-    /** Returns whether the resource has started here and is unchanged. In that case a monitor, which has its own parameters, must not replace the entry. */
+    /**
+     * Returns whether the resource has started here and is unchanged. In that case a monitor, which
+     * has its own parameters, must not replace the entry.
+     */
     private synchronized boolean isHeldAs(String resource, boolean promoted) {
         HeldResource entry = held.get(resource);
         return entry != null && entry.reported() && entry.started() && entry.promoted() == promoted;
@@ -113,9 +128,12 @@ final class HeldResources {
                             plan.stop(),
                             promoted ? plan.demote() : List.of(),
                             plan.processes());
-            boolean alreadyReported = former != null && former.reported() && former.leased().equals(leased);
+            boolean alreadyReported =
+                    former != null && former.reported() && former.leased().equals(leased);
             boolean everStarted = started || (former != null && former.started());
-            held.put(call.resource(), new HeldResource(call, agent, leased, everStarted, promoted, alreadyReported));
+            held.put(
+                    call.resource(),
+                    new HeldResource(call, agent, leased, everStarted, promoted, alreadyReported));
             if (alreadyReported) {
                 return;
             }
@@ -137,7 +155,10 @@ final class HeldResources {
         return names;
     }
 
-    /** Removes a resource, including from the dependencies of others, because the direction of a dependency may be reversed when it starts again. */
+    /**
+     * Removes a resource, including from the dependencies of others, because the direction of a
+     * dependency may be reversed when it starts again.
+     */
     private void release(String resource) {
         List<LeasedResource> changed = new ArrayList<>();
         synchronized (this) {

@@ -6,7 +6,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handle for aborting a running operation from another thread. It signals the child process that the operation is waiting for or, if there is none, interrupts the operation's thread. <p>Thread-safe. */
+/**
+ * Handle for aborting a running operation from another thread. It signals the child process that
+ * the operation is waiting for or, if there is none, interrupts the operation's thread.
+ *
+ * <p>Thread-safe.
+ */
 final class Interruption {
 
     private static final Logger LOG = LoggerFactory.getLogger(Interruption.class);

@@ -14,12 +14,22 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Detects the exit of the main processes of resources, for any agent. The processes are identified after a start, or after the first monitor that finds the resource active, from two sources: the agent (a unit's main process, or a PID file named by a parameter) and the resource's marker variables in process environments ({@link MarkedProcesses}). An exit only triggers the monitors, which decide whether the resource has failed. After a successful monitor, the processes are identified again. */
+/**
+ * Detects the exit of the main processes of resources, for any agent. The processes are identified
+ * after a start, or after the first monitor that finds the resource active, from two sources: the
+ * agent (a unit's main process, or a PID file named by a parameter) and the resource's marker
+ * variables in process environments ({@link MarkedProcesses}). An exit only triggers the monitors,
+ * which decide whether the resource has failed. After a successful monitor, the processes are
+ * identified again.
+ */
 final class MainProcessWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MainProcessWatch.class);
 
-    /** Number of polls while waiting for the parent to reap a process. A parent that takes longer is assumed to hang. */
+    /**
+     * Number of polls while waiting for the parent to reap a process. A parent that takes longer is
+     * assumed to hang.
+     */
     private static final int MAX_REAP_POLLS = 6_000;
 
     private static final int EARLY_MONITOR_POLLS = 5;
@@ -125,7 +135,11 @@ final class MainProcessWatch implements AutoCloseable {
         }
     }
 
-    /** Waits for the parent to reap a dead process. Until then the PID stays in use, and an agent that tests it with {@code kill -0} considers it alive. This normally takes microseconds; if it takes longer, the monitors run both before and after the reaping. */
+    /**
+     * Waits for the parent to reap a dead process. Until then the PID stays in use, and an agent
+     * that tests it with {@code kill -0} considers it alive. This normally takes microseconds; if
+     * it takes longer, the monitors run both before and after the reaping.
+     */
     private void awaitReaped(String resource, int pid) {
         try {
             for (int poll = 0; poll < MAX_REAP_POLLS; poll++) {

@@ -12,7 +12,11 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the processes of a resource by the marker variables that they inherit from {@link OcfEnvironment}. This also finds processes that double-fork or start a new session. It misses only those that clear their environment, as {@code su -} does. */
+/**
+ * Finds the processes of a resource by the marker variables that they inherit from {@link
+ * OcfEnvironment}. This also finds processes that double-fork or start a new session. It misses
+ * only those that clear their environment, as {@code su -} does.
+ */
 final class MarkedProcesses {
 
     private static final Logger LOG = LoggerFactory.getLogger(MarkedProcesses.class);
@@ -41,7 +45,11 @@ final class MarkedProcesses {
         return found;
     }
 
-    /** Returns the processes whose parent is not in the set. These are the main processes of daemons, as opposed to their short-lived workers. @param sessions the sessions to exclude, which are those of agent programs still running */
+    /**
+     * Returns the processes whose parent is not in the set. These are the main processes of
+     * daemons, as opposed to their short-lived workers. @param sessions the sessions to exclude,
+     * which are those of agent programs still running
+     */
     static Set<Integer> roots(Map<Integer, ProcessStatus> all, Set<Integer> sessions) {
         return all.values().stream()
                 .filter(process -> !sessions.contains(process.session()))

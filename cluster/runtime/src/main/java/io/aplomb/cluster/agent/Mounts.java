@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Immutable snapshot of the mount table ({@code /proc/self/mountinfo}, proc(5)). @param all the entries in mount order */
+/**
+ * Immutable snapshot of the mount table ({@code /proc/self/mountinfo}, proc(5)). @param all the
+ * entries in mount order
+ */
 record Mounts(List<Mount> all) {
 
     private static final int ID_FIELDS = 6;
@@ -49,7 +52,10 @@ record Mounts(List<Mount> all) {
                         unescaped(fields[hyphen + 2])));
     }
 
-    /** Decodes escapes. The kernel writes spaces and similar characters as a backslash and three octal digits. */
+    /**
+     * Decodes escapes. The kernel writes spaces and similar characters as a backslash and three
+     * octal digits.
+     */
     private static String unescaped(String field) {
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < field.length(); i++) {
@@ -78,7 +84,10 @@ record Mounts(List<Mount> all) {
                 .toList();
     }
 
-    /** Returns the processes that have a file of the mount open or mapped, or have their working directory, root or executable on it. */
+    /**
+     * Returns the processes that have a file of the mount open or mapped, or have their working
+     * directory, root or executable on it.
+     */
     static Set<Integer> users(Mount mount) throws IOException {
         Set<Integer> users = new HashSet<>();
         int self = Math.toIntExact(ProcessHandle.current().pid());

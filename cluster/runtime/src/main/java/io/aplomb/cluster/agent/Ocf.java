@@ -36,7 +36,10 @@ public final class Ocf {
 
     private Ocf() {}
 
-    /** Returns whether a monitor's exit code means that the resource is active and would need a stop. */
+    /**
+     * Returns whether a monitor's exit code means that the resource is active and would need a
+     * stop.
+     */
     public static boolean isActive(int rc) {
         return switch (rc) {
             case SUCCESS, RUNNING_PROMOTED, FAILED_PROMOTED, DEGRADED, DEGRADED_PROMOTED -> true;

@@ -5,14 +5,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Builds the environment of agents (OCF Resource Agent API 1.1, section 3.4), plus the further variables that Debian's agents read. <p>Agents inherit only {@code HOME}, {@code USER} and {@code LOGNAME} from this process. Every process of a resource carries {@code APLOMB_STATE} and {@code APLOMB_RESOURCE}, by which {@link MarkedProcesses} finds it. */
+/**
+ * Builds the environment of agents (OCF Resource Agent API 1.1, section 3.4), plus the further
+ * variables that Debian's agents read.
+ *
+ * <p>Agents inherit only {@code HOME}, {@code USER} and {@code LOGNAME} from this process. Every
+ * process of a resource carries {@code APLOMB_STATE} and {@code APLOMB_RESOURCE}, by which {@link
+ * MarkedProcesses} finds it.
+ */
 final class OcfEnvironment {
 
     static final String EXIT_REASON_PREFIX = "ocf-exit-reason:";
     static final String STATE = "APLOMB_STATE";
     static final String RESOURCE = "APLOMB_RESOURCE";
 
-    /** Variable naming the file to which agents of the resource-agents package write their trace when trace_ra is set. */
+    /**
+     * Variable naming the file to which agents of the resource-agents package write their trace
+     * when trace_ra is set.
+     */
     static final String TRACE_FILE = "OCF_TRACE_FILE";
 
     private static final String PARAMETER = "OCF_RESKEY_";
@@ -71,7 +81,11 @@ final class OcfEnvironment {
         return environment;
     }
 
-    /** Maps a parameter name to a variable name as Pacemaker does. OCF_CHECK_LEVEL and the trace file are unchanged. All others get the prefix, and hyphens in meta attributes become underscores. */
+    /**
+     * Maps a parameter name to a variable name as Pacemaker does. OCF_CHECK_LEVEL and the trace
+     * file are unchanged. All others get the prefix, and hyphens in meta attributes become
+     * underscores.
+     */
     private static String variable(String parameter) {
         if (parameter.equals(CHECK_LEVEL) || parameter.equals(TRACE_FILE)) {
             return parameter;

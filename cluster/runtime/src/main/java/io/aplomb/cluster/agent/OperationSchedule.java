@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  * Operations of different resources run concurrently, up to a limit. When the limit is reached, new
  * requests take priority over repetitions, so that slow monitors cannot delay a stop.
  *
- * <p><b>Recurring operations.</b> A recurring operation runs immediately and then one interval after
- * the end of each run. A jitter of up to 1/{@value #JITTER_PARTS} of the interval spreads out
- * operations that were submitted together. The first result is reported, and after that only changed
- * results. A request with the same operation and interval replaces the previous one, runs immediately
- * and reports its first result. As in Pacemaker, an operation that changes the resource cancels its
- * recurring operations. That applies to every one-off operation except monitor, status, notify,
- * meta-data and validate-all.
+ * <p><b>Recurring operations.</b> A recurring operation runs immediately and then one interval
+ * after the end of each run. A jitter of up to 1/{@value #JITTER_PARTS} of the interval spreads out
+ * operations that were submitted together. The first result is reported, and after that only
+ * changed results. A request with the same operation and interval replaces the previous one, runs
+ * immediately and reports its first result. As in Pacemaker, an operation that changes the resource
+ * cancels its recurring operations. That applies to every one-off operation except monitor, status,
+ * notify, meta-data and validate-all.
  *
  * <p><b>Immediate monitors.</b> When a process of a resource exits, its monitors run immediately
  * instead of at the next interval, at most once per second.
@@ -54,7 +54,10 @@ final class OperationSchedule {
     /** The jitter added to an interval is less than the interval divided by this number. */
     static final int JITTER_PARTS = 10;
 
-    /** Minimum time between immediate monitors, so that a crash-looping process cannot make them run continuously. */
+    /**
+     * Minimum time between immediate monitors, so that a crash-looping process cannot make them run
+     * continuously.
+     */
     static final long IMMEDIATE_MONITOR_GAP_MS = 1_000;
 
     private static final Set<String> READ_ONLY_OPERATIONS =
@@ -68,7 +71,11 @@ final class OperationSchedule {
     private long lastRun;
     private long lastSequence;
 
-    /** Creates an empty schedule. @param random returns a number from 0 (inclusive) to its argument (exclusive), which is at least 1 @param limit the maximum number of concurrent runs, at least 1 @param firstCallId the call ID of the first request */
+    /**
+     * Creates an empty schedule. @param random returns a number from 0 (inclusive) to its argument
+     * (exclusive), which is at least 1 @param limit the maximum number of concurrent runs, at least
+     * 1 @param firstCallId the call ID of the first request
+     */
     OperationSchedule(LongUnaryOperator random, int limit, long firstCallId) {
         this.random = random;
         this.limit = limit;
@@ -169,7 +176,8 @@ final class OperationSchedule {
     /** Submits a request. */
     List<ScheduleEffect> submit(OperationRequest request, ClockReading now) {
         List<ScheduleEffect> effects = new ArrayList<>();
-        ResourceJobs resourceJobs = jobsByResource.computeIfAbsent(request.resource(), _ -> new ResourceJobs());
+        ResourceJobs resourceJobs =
+                jobsByResource.computeIfAbsent(request.resource(), _ -> new ResourceJobs());
         if (request.intervalMs() > 0) {
             replace(resourceJobs, request);
         } else if (!READ_ONLY_OPERATIONS.contains(request.operation())) {
@@ -188,9 +196,13 @@ final class OperationSchedule {
         return effects;
     }
 
-    /** Drops the job that a new request replaces. Its result is not reported, because the submitter waits for that of the new request. */
+    /**
+     * Drops the job that a new request replaces. Its result is not reported, because the submitter
+     * waits for that of the new request.
+     */
     private static void replace(ResourceJobs resourceJobs, OperationRequest request) {
-        resourceJobs.all()
+        resourceJobs
+                .all()
                 .filter(former -> former.is(request.operation(), request.intervalMs()))
                 .toList()
                 .forEach(
@@ -205,7 +217,10 @@ final class OperationSchedule {
                         });
     }
 
-    /** Cancels a recurring operation or a request that has not started. {@link Status#CANCELLED} is reported once it is no longer running. @return whether one was found */
+    /**
+     * Cancels a recurring operation or a request that has not started. {@link Status#CANCELLED} is
+     * reported once it is no longer running. @return whether one was found
+     */
     boolean cancel(
             String resource,
             String operation,
@@ -217,7 +232,8 @@ final class OperationSchedule {
             return false;
         }
         List<Job> found =
-                resourceJobs.all()
+                resourceJobs
+                        .all()
                         .filter(job -> job.is(operation, intervalMs))
                         .filter(job -> job.recurring() || job.state != JobState.RUNNING)
                         .filter(job -> job.state != JobState.ENDING)
@@ -227,7 +243,8 @@ final class OperationSchedule {
         return !found.isEmpty();
     }
 
-    private void cancelJob(ResourceJobs resourceJobs, Job job, List<ScheduleEffect> effects, ClockReading now) {
+    private void cancelJob(
+            ResourceJobs resourceJobs, Job job, List<ScheduleEffect> effects, ClockReading now) {
         Running running = resourceJobs.running;
         if (running != null && running.job == job) {
             if (job.state == JobState.RUNNING) {
@@ -248,7 +265,10 @@ final class OperationSchedule {
 
     private static final Outcome CANCELLED = new Outcome(Ocf.UNKNOWN, Status.CANCELLED, "");
 
-    /** Runs the recurring monitors of a resource now. A monitor that is already running may have missed the triggering event, so it runs once more. */
+    /**
+     * Runs the recurring monitors of a resource now. A monitor that is already running may have
+     * missed the triggering event, so it runs once more.
+     */
     List<ScheduleEffect> monitorNow(String resource, ClockReading now) {
         List<ScheduleEffect> effects = new ArrayList<>();
         ResourceJobs resourceJobs = jobsByResource.get(resource);
@@ -258,9 +278,12 @@ final class OperationSchedule {
         long atMs =
                 resourceJobs.immediateMonitorMs > now.ms()
                         ? resourceJobs.immediateMonitorMs
-                        : Math.max(now.ms(), resourceJobs.immediateMonitorMs + IMMEDIATE_MONITOR_GAP_MS);
+                        : Math.max(
+                                now.ms(),
+                                resourceJobs.immediateMonitorMs + IMMEDIATE_MONITOR_GAP_MS);
         resourceJobs.immediateMonitorMs = atMs;
-        resourceJobs.all()
+        resourceJobs
+                .all()
                 .filter(job -> job.recurring() && job.request.operation().equals("monitor"))
                 .toList()
                 .forEach(
@@ -325,7 +348,9 @@ final class OperationSchedule {
         long jitterMs = random.applyAsLong(Math.max(1, interval / JITTER_PARTS));
         job.state = JobState.WAITING;
         job.dueMs =
-                job.rerun ? Math.max(now.ms(), resourceJobs.immediateMonitorMs) : now.ms() + interval + jitterMs;
+                job.rerun
+                        ? Math.max(now.ms(), resourceJobs.immediateMonitorMs)
+                        : now.ms() + interval + jitterMs;
         job.rerun = false;
         resourceJobs.waiting.add(job);
     }
@@ -333,7 +358,9 @@ final class OperationSchedule {
     private static Outcome outcome(Running running, AgentResult agentResult) {
         if (running.timedOut) {
             return new Outcome(
-                    Ocf.GENERIC_ERROR, Status.TIMEOUT, timeoutReason(timeoutMs(running.job.request)));
+                    Ocf.GENERIC_ERROR,
+                    Status.TIMEOUT,
+                    timeoutReason(timeoutMs(running.job.request)));
         }
         return new Outcome(agentResult.rc(), agentResult.status(), agentResult.exitReason());
     }
@@ -367,7 +394,8 @@ final class OperationSchedule {
             }
         }
         for (ResourceJobs resourceJobs : jobsByResource.values()) {
-            for (Job job : resourceJobs.waiting.stream().filter(job -> job.dueMs <= now.ms()).toList()) {
+            for (Job job :
+                    resourceJobs.waiting.stream().filter(job -> job.dueMs <= now.ms()).toList()) {
                 resourceJobs.waiting.remove(job);
                 queue(resourceJobs, job, now.ms());
             }
@@ -376,7 +404,8 @@ final class OperationSchedule {
         return effects;
     }
 
-    private static void escalateTimeout(Running running, List<ScheduleEffect> effects, ClockReading now) {
+    private static void escalateTimeout(
+            Running running, List<ScheduleEffect> effects, ClockReading now) {
         effects.add(new ScheduleEffect.Abort(running.run, running.timedOut));
         running.killed = running.timedOut;
         running.deadlineMs = running.killed ? Long.MAX_VALUE : now.ms() + GRACE_MS;
@@ -405,13 +434,18 @@ final class OperationSchedule {
         }
     }
 
-    /** Returns the resource whose operation should start next: new requests before repetitions, then in arrival order. */
+    /**
+     * Returns the resource whose operation should start next: new requests before repetitions, then
+     * in arrival order.
+     */
     private @Nullable ResourceJobs next() {
         ResourceJobs best = null;
         Job first = null;
         for (ResourceJobs resourceJobs : jobsByResource.values()) {
             Job head = resourceJobs.queue.peek();
-            if (head != null && resourceJobs.running == null && (first == null || before(head, first))) {
+            if (head != null
+                    && resourceJobs.running == null
+                    && (first == null || before(head, first))) {
                 best = resourceJobs;
                 first = head;
             }
@@ -431,7 +465,10 @@ final class OperationSchedule {
         }
     }
 
-    /** Returns the time in milliseconds at which {@link #advance} next has work, or {@code Long.MAX_VALUE} if never. */
+    /**
+     * Returns the time in milliseconds at which {@link #advance} next has work, or {@code
+     * Long.MAX_VALUE} if never.
+     */
     long nextDueMs() {
         long next = Long.MAX_VALUE;
         for (Running running : runs.values()) {
@@ -465,9 +502,13 @@ final class OperationSchedule {
                 .toList();
     }
 
-    /** Returns whether a resource has no queued or running operation. Jobs that are not yet due do not count. */
+    /**
+     * Returns whether a resource has no queued or running operation. Jobs that are not yet due do
+     * not count.
+     */
     boolean isIdle(String resource) {
         ResourceJobs resourceJobs = jobsByResource.get(resource);
-        return resourceJobs == null || (resourceJobs.running == null && resourceJobs.queue.isEmpty());
+        return resourceJobs == null
+                || (resourceJobs.running == null && resourceJobs.queue.isEmpty());
     }
 }

@@ -16,7 +16,20 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ensures that the background processes of agents are reaped promptly. An agent that kills its daemon and waits for {@code kill -0} to fail is blocked as long as the zombie exists. <p>PID 1 normally reaps them. This process adopts them only in containers whose PID 1 does not reap. It avoids doing so elsewhere: while suspended (SIGSTOP) it cannot reap, and the zombies would block the watchdog, which stops the resources in that situation. <p>A dead child that this program did not start and that belongs to another session is certainly an orphan. One in this session may be a Java {@link Process}, which the JVM reaps quickly, so it counts as an orphan only after it has been dead for a long time. <p>There is one instance per process, and it runs until the process exits. */
+/**
+ * Ensures that the background processes of agents are reaped promptly. An agent that kills its
+ * daemon and waits for {@code kill -0} to fail is blocked as long as the zombie exists.
+ *
+ * <p>PID 1 normally reaps them. This process adopts them only in containers whose PID 1 does not
+ * reap. It avoids doing so elsewhere: while suspended (SIGSTOP) it cannot reap, and the zombies
+ * would block the watchdog, which stops the resources in that situation.
+ *
+ * <p>A dead child that this program did not start and that belongs to another session is certainly
+ * an orphan. One in this session may be a Java {@link Process}, which the JVM reaps quickly, so it
+ * counts as an orphan only after it has been dead for a long time.
+ *
+ * <p>There is one instance per process, and it runs until the process exits.
+ */
 final class OrphanReaper {
     private static final Logger LOG = LoggerFactory.getLogger(OrphanReaper.class);
 
@@ -44,7 +57,10 @@ final class OrphanReaper {
         this.session = self.session();
     }
 
-    /** Makes this process reap orphans if no other process does. Only the first call has an effect; it takes about 15 ms. */
+    /**
+     * Makes this process reap orphans if no other process does. Only the first call has an effect;
+     * it takes about 15 ms.
+     */
     static synchronized void ensureReaping() throws SystemCallException {
         if (initialized) {
             return;
@@ -81,7 +97,9 @@ final class OrphanReaper {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (IOException | NumberFormatException failure) {
-            LOG.debug("cannot determine whether orphaned processes are reaped: {}", failure.getMessage());
+            LOG.debug(
+                    "cannot determine whether orphaned processes are reaped: {}",
+                    failure.getMessage());
         }
         return false;
     }

@@ -24,7 +24,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Built-in agent for any {@link ForegroundProgram} program, including {@code aplomb:Process}. The program runs in its own session, survives the daemon and is found again after a daemon restart. A stop also kills its descendants, even those in other sessions ({@link MarkedProcesses}). */
+/**
+ * Built-in agent for any {@link ForegroundProgram} program, including {@code aplomb:Process}. The
+ * program runs in its own session, survives the daemon and is found again after a daemon restart. A
+ * stop also kills its descendants, even those in other sessions ({@link MarkedProcesses}).
+ */
 final class ProcessAgent implements Agent {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessAgent.class);
@@ -44,7 +48,9 @@ final class ProcessAgent implements Agent {
     private final ProcessExitWatcher exitWatcher;
     private final ForegroundProgram program;
 
-    /** The children that this process started, by resource. The next field holds their exit reasons. */
+    /**
+     * The children that this process started, by resource. The next field holds their exit reasons.
+     */
     private final Map<String, ChildProcess> children = new ConcurrentHashMap<>();
 
     private final Map<String, String> exitReasons = new ConcurrentHashMap<>();
@@ -147,7 +153,8 @@ final class ProcessAgent implements Agent {
     private static String text(Termination end) {
         return switch (end) {
             case Termination.Exited(int status) -> "the process exited with status " + status;
-            case Termination.Signalled(int signal) -> "the process was terminated by signal " + signal;
+            case Termination.Signalled(int signal) ->
+                    "the process was terminated by signal " + signal;
         };
     }
 
@@ -188,7 +195,10 @@ final class ProcessAgent implements Agent {
         }
     }
 
-    /** Waits until the program is healthy. Without a health check, it only has to survive a short settling time. */
+    /**
+     * Waits until the program is healthy. Without a health check, it only has to survive a short
+     * settling time.
+     */
     private AgentResult awaitHealth(
             AgentCall call, ProcessParameters wanted, Interruption interruption)
             throws IOException, ProcessParameters.InvalidParameterException, InterruptedException {
@@ -260,7 +270,10 @@ final class ProcessAgent implements Agent {
             long graceTimeoutMs = call.timeoutMs() - call.timeoutMs() / KILL_TIME_DIVISOR;
             if (Processes.signal(main.get().pid(), signal)) {
                 boolean ended = awaitExit(main.get(), graceTimeoutMs);
-                LOG.info("{}: {}", call.resource(), ended ? "ended" : "did not exit in time, killing it");
+                LOG.info(
+                        "{}: {}",
+                        call.resource(),
+                        ended ? "ended" : "did not exit in time, killing it");
             }
         }
         if (!killRemaining(call)) {
@@ -289,7 +302,8 @@ final class ProcessAgent implements Agent {
         ProcessRecord record = new ProcessRecord(paths, call.resource());
         StopStep.Target target =
                 record.running()
-                        .<StopStep.Target>map(main -> new StopStep.Session(main.pid(), main.startTicks()))
+                        .<StopStep.Target>map(
+                                main -> new StopStep.Session(main.pid(), main.startTicks()))
                         .orElseGet(() -> new StopStep.PidFile(record.file().toString()));
         long graceMs = call.timeoutMs() / KILL_TIME_DIVISOR;
         return Optional.of(

@@ -10,7 +10,15 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Watcher that reports process exits immediately (pidfd_open(2)) from a dedicated thread. <p>Background processes of an agent may be reparented to this process when the agent exits, so that they are reaped promptly. Until a process is reaped, agents that test it with {@code kill -0} consider it alive, and PID 1 of a container may be slow to reap. <p>Thread-safe. Only the watcher thread polls and closes descriptors. */
+/**
+ * Watcher that reports process exits immediately (pidfd_open(2)) from a dedicated thread.
+ *
+ * <p>Background processes of an agent may be reparented to this process when the agent exits, so
+ * that they are reaped promptly. Until a process is reaped, agents that test it with {@code kill
+ * -0} consider it alive, and PID 1 of a container may be slow to reap.
+ *
+ * <p>Thread-safe. Only the watcher thread polls and closes descriptors.
+ */
 final class ProcessExitWatcher implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessExitWatcher.class);
@@ -53,7 +61,10 @@ final class ProcessExitWatcher implements Closeable {
         return watch;
     }
 
-    /** Watches a process until it exits or {@link #unwatch} is called. @param process the descriptor, which this watcher closes @param onExit called once, on the watcher thread */
+    /**
+     * Watches a process until it exits or {@link #unwatch} is called. @param process the
+     * descriptor, which this watcher closes @param onExit called once, on the watcher thread
+     */
     void watch(String owner, ProcessDescriptor process, Runnable onExit) {
         synchronized (all) {
             all.add(new Watched(owner, process, onExit));
@@ -103,7 +114,11 @@ final class ProcessExitWatcher implements Closeable {
         try {
             dead.onExit.run();
         } catch (RuntimeException defect) {
-            LOG.error("cannot handle the exit of process {} of {}", dead.process.pid(), dead.owner, defect);
+            LOG.error(
+                    "cannot handle the exit of process {} of {}",
+                    dead.process.pid(),
+                    dead.owner,
+                    defect);
         }
     }
 

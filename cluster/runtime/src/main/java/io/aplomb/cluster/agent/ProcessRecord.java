@@ -9,7 +9,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 
-/** File that identifies a resource's process by two lines: its PID and its start time. It lets a restarted daemon find the process without confusing it with another that reuses the PID. */
+/**
+ * File that identifies a resource's process by two lines: its PID and its start time. It lets a
+ * restarted daemon find the process without confusing it with another that reuses the PID.
+ */
 final class ProcessRecord {
 
     private final Path file;

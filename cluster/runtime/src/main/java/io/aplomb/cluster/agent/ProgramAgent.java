@@ -20,7 +20,8 @@ final class ProgramAgent {
     private ProgramAgent() {}
 
     static Command command(Path program, Map<String, String> environment, String... arguments) {
-        return new Command(program.toString(), commandLine(program, arguments), environment, "/", null);
+        return new Command(
+                program.toString(), commandLine(program, arguments), environment, "/", null);
     }
 
     static List<String> commandLine(Path program, String... arguments) {

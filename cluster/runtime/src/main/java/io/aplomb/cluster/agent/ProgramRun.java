@@ -15,10 +15,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs a program and captures its output. The run ends when the program itself exits, even if its background processes keep the output open. If the run is aborted, the whole process group is killed. */
+/**
+ * Runs a program and captures its output. The run ends when the program itself exits, even if its
+ * background processes keep the output open. If the run is aborted, the whole process group is
+ * killed.
+ */
 final class ProgramRun {
 
-    /** Number of trailing bytes kept of each output stream. More output usually indicates a loop. */
+    /**
+     * Number of trailing bytes kept of each output stream. More output usually indicates a loop.
+     */
     static final int KEPT_BYTES = 64 * 1024;
 
     private static final int READ_BYTES = 16 * 1024;
@@ -82,7 +88,10 @@ final class ProgramRun {
         }
     }
 
-    /** Runs a program and waits for it to exit. @param keptBytes the number of trailing bytes to keep of each output stream @throws SystemCallException if the program cannot be started */
+    /**
+     * Runs a program and waits for it to exit. @param keptBytes the number of trailing bytes to
+     * keep of each output stream @throws SystemCallException if the program cannot be started
+     */
     static Completion run(Command command, Interruption interruption, int keptBytes)
             throws SystemCallException {
         try (Poller poller = Poller.open();
@@ -125,7 +134,10 @@ final class ProgramRun {
         }
     }
 
-    /** Runs a program as an agent. A failure to start it, or death by signal, is returned as a result too. */
+    /**
+     * Runs a program as an agent. A failure to start it, or death by signal, is returned as a
+     * result too.
+     */
     static AgentResult runAsAgent(Command command, Interruption interruption) {
         Completion ended;
         try {
@@ -159,7 +171,10 @@ final class ProgramRun {
         };
     }
 
-    /** Extracts the exit reason, which follows the last occurrence of the prefix (OCF API 1.1, as Pacemaker implements it). */
+    /**
+     * Extracts the exit reason, which follows the last occurrence of the prefix (OCF API 1.1, as
+     * Pacemaker implements it).
+     */
     static Optional<String> exitReason(String error) {
         int at = error.lastIndexOf(OcfEnvironment.EXIT_REASON_PREFIX);
         if (at < 0) {

@@ -3,7 +3,10 @@ package io.aplomb.cluster.agent;
 import java.util.Optional;
 import java.util.Set;
 
-/** Agents of class {@code service}: the systemd unit of that name if there is one, otherwise the init script. */
+/**
+ * Agents of class {@code service}: the systemd unit of that name if there is one, otherwise the
+ * init script.
+ */
 final class ServiceAgent implements Agent {
 
     private final SystemdAgent units;

@@ -4,7 +4,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Agents of class {@code stonith}. A start only registers the device with this node's fencer; it does not fence anything. */
+/**
+ * Agents of class {@code stonith}. A start only registers the device with this node's fencer; it
+ * does not fence anything.
+ */
 final class StonithAgent implements Agent {
 
     private final FenceRegistry devices;

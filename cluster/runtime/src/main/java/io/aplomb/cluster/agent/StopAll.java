@@ -12,7 +12,11 @@ import java.util.concurrent.ExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stops resources in dependency order: each stops once no remaining resource depends on it, and independent ones stop concurrently. A failed stop does not prevent the resource's dependencies from being stopped. */
+/**
+ * Stops resources in dependency order: each stops once no remaining resource depends on it, and
+ * independent ones stop concurrently. A failed stop does not prevent the resource's dependencies
+ * from being stopped.
+ */
 final class StopAll {
 
     private static final Logger LOG = LoggerFactory.getLogger(StopAll.class);

@@ -13,7 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Agents of class {@code systemd}, which manage units through systemctl(1). Start and stop wait for the systemd job. While the cluster manages a unit, an override file disables systemd's automatic restart, because recovery is the cluster's decision. */
+/**
+ * Agents of class {@code systemd}, which manage units through systemctl(1). Start and stop wait for
+ * the systemd job. While the cluster manages a unit, an override file disables systemd's automatic
+ * restart, because recovery is the cluster's decision.
+ */
 final class SystemdAgent implements Agent {
 
     /** Polling interval while a unit is changing state. */
@@ -60,12 +64,18 @@ final class SystemdAgent implements Agent {
             return pid.isEmpty() ? 0 : Integer.parseInt(pid);
         }
 
-        /** Returns the cgroup path relative to the mount point, or an empty string if the unit has no processes. */
+        /**
+         * Returns the cgroup path relative to the mount point, or an empty string if the unit has
+         * no processes.
+         */
         String controlGroup() {
             return properties.getOrDefault("ControlGroup", "");
         }
 
-        /** Returns whether the unit is changing state, or its main process has died and systemd has not noticed yet. */
+        /**
+         * Returns whether the unit is changing state, or its main process has died and systemd has
+         * not noticed yet.
+         */
         boolean isInTransition() {
             return switch (active()) {
                 case "activating" -> !sub().startsWith("auto-restart");
@@ -109,7 +119,10 @@ final class SystemdAgent implements Agent {
         }
     }
 
-    /** Returns the unit name: {@code nginx} becomes {@code nginx.service}, and a name with a unit suffix is unchanged. */
+    /**
+     * Returns the unit name: {@code nginx} becomes {@code nginx.service}, and a name with a unit
+     * suffix is unchanged.
+     */
     static String unit(String type) {
         return UNIT_SUFFIXES.stream().anyMatch(type::endsWith) ? type : type + ".service";
     }
@@ -162,7 +175,9 @@ final class SystemdAgent implements Agent {
         }
         AgentResult runs = monitor(call, interruption);
         return runs.rc() == Ocf.NOT_RUNNING
-                ? AgentResult.of(Ocf.GENERIC_ERROR, "the unit stopped immediately after starting; " + runs.exitReason())
+                ? AgentResult.of(
+                        Ocf.GENERIC_ERROR,
+                        "the unit stopped immediately after starting; " + runs.exitReason())
                 : runs;
     }
 
@@ -208,10 +223,13 @@ final class SystemdAgent implements Agent {
             throw new SystemctlException(
                     AgentResult.failed(
                             "cannot query systemd: "
-                                    + (errorLine.isEmpty() ? agentResult.exitReason() : errorLine)));
+                                    + (errorLine.isEmpty()
+                                            ? agentResult.exitReason()
+                                            : errorLine)));
         }
         Map<String, String> properties = new HashMap<>();
-        agentResult.output()
+        agentResult
+                .output()
                 .text()
                 .lines()
                 .forEach(

@@ -2,7 +2,10 @@ package io.aplomb.cluster.agent;
 
 import java.util.concurrent.TimeUnit;
 
-/** Timer that aborts a run on timeout, first asking it to terminate and then killing it. Closing it cancels the timer. */
+/**
+ * Timer that aborts a run on timeout, first asking it to terminate and then killing it. Closing it
+ * cancels the timer.
+ */
 final class TimeLimit implements AutoCloseable {
 
     private final Thread thread;

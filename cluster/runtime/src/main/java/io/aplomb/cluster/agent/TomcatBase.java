@@ -10,14 +10,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The directories of one Tomcat instance (CATALINA_BASE). They are initialized once from the configuration in CATALINA_HOME. After that the operator may change them; only the context descriptor of the resource's application is rewritten. */
+/**
+ * The directories of one Tomcat instance (CATALINA_BASE). They are initialized once from the
+ * configuration in CATALINA_HOME. After that the operator may change them; only the context
+ * descriptor of the resource's application is rewritten.
+ */
 final class TomcatBase {
 
-    private static final List<String> DIRECTORIES = List.of("conf", "logs", "temp", "webapps", "work");
+    private static final List<String> DIRECTORIES =
+            List.of("conf", "logs", "temp", "webapps", "work");
 
     private TomcatBase() {}
 
-    /** Creates the missing directories and files. @param user the user that needs write access, or empty for the daemon's user */
+    /**
+     * Creates the missing directories and files. @param user the user that needs write access, or
+     * empty for the daemon's user
+     */
     static void prepare(TomcatParameters wanted, String user) throws IOException {
         Path base = wanted.base();
         boolean isNew = !Files.exists(base.resolve("conf/server.xml"));
@@ -62,7 +70,8 @@ final class TomcatBase {
     }
 
     /** Writes the application's context descriptor, whose file name encodes the context path. */
-    private static void writeContextDescriptor(TomcatParameters wanted, Path war) throws IOException {
+    private static void writeContextDescriptor(TomcatParameters wanted, Path war)
+            throws IOException {
         String name = wanted.context().isEmpty() ? "ROOT" : wanted.context().replace('/', '#');
         Path directory = wanted.base().resolve("conf/Catalina/localhost");
         Path _ = Files.createDirectories(directory);
@@ -77,7 +86,8 @@ final class TomcatBase {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
     }
 
-    private static void changeOwner(Path base, Optional<UserDatabase.User> owner) throws IOException {
+    private static void changeOwner(Path base, Optional<UserDatabase.User> owner)
+            throws IOException {
         if (owner.isEmpty()) {
             return;
         }

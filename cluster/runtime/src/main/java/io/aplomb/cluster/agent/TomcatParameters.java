@@ -8,7 +8,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Parsed parameters of {@code aplomb:Tomcat}. Immutable. @param home CATALINA_HOME, which instances share @param base CATALINA_BASE, which belongs to this instance @param address the listen address @param war the application as an archive or a directory, or empty to deploy those in {@code base/webapps} @param context the context path of that application, or empty for the root context @param health the path of the health check @param javaOptions the JVM options */
+/**
+ * Parsed parameters of {@code aplomb:Tomcat}. Immutable. @param home CATALINA_HOME, which instances
+ * share @param base CATALINA_BASE, which belongs to this instance @param address the listen
+ * address @param war the application as an archive or a directory, or empty to deploy those in
+ * {@code base/webapps} @param context the context path of that application, or empty for the root
+ * context @param health the path of the health check @param javaOptions the JVM options
+ */
 record TomcatParameters(
         Path home,
         Path base,
@@ -35,7 +41,10 @@ record TomcatParameters(
     }
 
     static TomcatParameters of(AgentPaths paths, AgentCall call) throws InvalidParameterException {
-        Path home = path(call, "home").orElseThrow(() -> new InvalidParameterException("parameter home is missing"));
+        Path home =
+                path(call, "home")
+                        .orElseThrow(
+                                () -> new InvalidParameterException("parameter home is missing"));
         Path defaultBase =
                 paths.state().resolve("tomcat").resolve(call.resource().replace(':', '-'));
         Listener listener = new Listener(call.parameter("address", ALL_ADDRESSES), port(call));
@@ -54,10 +63,12 @@ record TomcatParameters(
                 options);
     }
 
-    private static Optional<Path> path(AgentCall call, String name) throws InvalidParameterException {
+    private static Optional<Path> path(AgentCall call, String name)
+            throws InvalidParameterException {
         Optional<Path> path = call.parameter(name).map(Path::of);
         if (path.isPresent() && !path.get().isAbsolute()) {
-            throw new InvalidParameterException(name + ": " + path.get() + " is not an absolute path");
+            throw new InvalidParameterException(
+                    name + ": " + path.get() + " is not an absolute path");
         }
         return path;
     }
@@ -66,7 +77,8 @@ record TomcatParameters(
         String text = call.parameter("port", "8080");
         int port = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
         if (port < 1 || port > HIGHEST_PORT) {
-            throw new InvalidParameterException("port: " + text + " is not a number from 1 to " + HIGHEST_PORT);
+            throw new InvalidParameterException(
+                    "port: " + text + " is not a number from 1 to " + HIGHEST_PORT);
         }
         return port;
     }
@@ -74,7 +86,8 @@ record TomcatParameters(
     private static String health(AgentCall call) throws InvalidParameterException {
         String path = call.parameter("health", "/");
         if (!path.startsWith("/") || path.chars().anyMatch(c -> c <= ' ')) {
-            throw new InvalidParameterException("health: " + path + " is not a path such as /health");
+            throw new InvalidParameterException(
+                    "health: " + path + " is not a path such as /health");
         }
         return path;
     }

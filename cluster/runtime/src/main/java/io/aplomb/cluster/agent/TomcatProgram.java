@@ -6,7 +6,10 @@ import java.net.Proxy;
 import java.net.URI;
 import java.net.URISyntaxException;
 
-/** Foreground program of {@code aplomb:Tomcat}: one Tomcat instance, with an HTTP request as its health check. */
+/**
+ * Foreground program of {@code aplomb:Tomcat}: one Tomcat instance, with an HTTP request as its
+ * health check.
+ */
 record TomcatProgram(AgentPaths paths) implements ForegroundProgram {
 
     /** Upper limit on the timeout of the health check. */
@@ -15,7 +18,8 @@ record TomcatProgram(AgentPaths paths) implements ForegroundProgram {
     private static final int BAD_REQUEST = 400;
 
     @Override
-    public ProcessParameters parameters(AgentCall call) throws ProcessParameters.InvalidParameterException {
+    public ProcessParameters parameters(AgentCall call)
+            throws ProcessParameters.InvalidParameterException {
         return TomcatParameters.of(paths, call).process(call);
     }
 
@@ -29,7 +33,9 @@ record TomcatProgram(AgentPaths paths) implements ForegroundProgram {
     public AgentResult health(AgentCall call, ProcessParameters wanted, Interruption interruption) {
         try {
             TomcatParameters tomcat = TomcatParameters.of(paths, call);
-            int status = requestHealthStatus(tomcat, (int) Math.min(HEALTH_TIMEOUT_MS, call.timeoutMs() / 2));
+            int status =
+                    requestHealthStatus(
+                            tomcat, (int) Math.min(HEALTH_TIMEOUT_MS, call.timeoutMs() / 2));
             return status < BAD_REQUEST
                     ? AgentResult.of(Ocf.SUCCESS)
                     : unhealthy(tomcat.health() + " returned status " + status);

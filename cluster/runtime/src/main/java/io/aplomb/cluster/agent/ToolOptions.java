@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Parsed options of a command line, indexed by long name. Accepts the forms {@code -n x}, {@code -nx}, {@code --name x} and {@code --name=x}. Immutable. */
+/**
+ * Parsed options of a command line, indexed by long name. Accepts the forms {@code -n x}, {@code
+ * -nx}, {@code --name x} and {@code --name=x}. Immutable.
+ */
 final class ToolOptions {
 
     private final Map<String, String> values;
@@ -15,7 +18,11 @@ final class ToolOptions {
         this.values = values;
     }
 
-    /** Definition of an option that a command supports. @param longName the long name without leading hyphens @param value whether the option takes a value @param optional whether that value may be omitted */
+    /**
+     * Definition of an option that a command supports. @param longName the long name without
+     * leading hyphens @param value whether the option takes a value @param optional whether that
+     * value may be omitted
+     */
     record OptionSpec(char letter, String longName, boolean value, boolean optional) {
 
         static OptionSpec flag(char letter, String longName) {
@@ -31,7 +38,10 @@ final class ToolOptions {
         }
     }
 
-    /** Parses arguments. Returns empty if an option is unknown, a required value is missing or an argument is not an option. */
+    /**
+     * Parses arguments. Returns empty if an option is unknown, a required value is missing or an
+     * argument is not an option.
+     */
     static Optional<ToolOptions> parse(List<String> arguments, List<OptionSpec> specs) {
         Map<String, String> values = new HashMap<>();
         int at = 0;
@@ -63,7 +73,8 @@ final class ToolOptions {
             String value = attached;
             if (value == null && option.value()) {
                 boolean follows =
-                        at < arguments.size() && !(option.optional() && arguments.get(at).startsWith("-"));
+                        at < arguments.size()
+                                && !(option.optional() && arguments.get(at).startsWith("-"));
                 if (!follows && !option.optional()) {
                     return Optional.empty();
                 }

@@ -9,7 +9,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Immutable command line split into options and operands, for commands with a fixed set of options. @param operands the arguments that are not options @param options the option values by name, including dashes; an empty string for an option without a value */
+/**
+ * Immutable command line split into options and operands, for commands with a fixed set of
+ * options. @param operands the arguments that are not options @param options the option values by
+ * name, including dashes; an empty string for an option without a value
+ */
 public record Arguments(List<String> operands, Map<String, String> options) {
     /** Makes unmodifiable copies. */
     public Arguments {
@@ -17,7 +21,12 @@ public record Arguments(List<String> operands, Map<String, String> options) {
         options = Collections.unmodifiableMap(new LinkedHashMap<>(options));
     }
 
-    /** Parses a command line. Options may appear anywhere, and {@code --name=value} is equivalent to {@code --name value}. @param flags the options that take no value, or an optional one after {@code =} @param valued the options that require a value @throws CommandFailure for any other option */
+    /**
+     * Parses a command line. Options may appear anywhere, and {@code --name=value} is equivalent to
+     * {@code --name value}. @param flags the options that take no value, or an optional one after
+     * {@code =} @param valued the options that require a value @throws CommandFailure for any other
+     * option
+     */
     public static Arguments of(List<String> line, Set<String> flags, Set<String> valued)
             throws CommandFailure {
         List<String> operands = new ArrayList<>();
@@ -56,7 +65,10 @@ public record Arguments(List<String> operands, Map<String, String> options) {
         return Optional.ofNullable(options.get(name));
     }
 
-    /** Returns the timeout of {@code --wait} in seconds: 0 if it has no value, or empty if the option is absent. */
+    /**
+     * Returns the timeout of {@code --wait} in seconds: 0 if it has no value, or empty if the
+     * option is absent.
+     */
     public OptionalLong waitSeconds() throws CommandFailure {
         String value = options.get("--wait");
         if (value == null) {

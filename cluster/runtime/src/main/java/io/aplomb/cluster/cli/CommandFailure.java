@@ -9,14 +9,20 @@ public final class CommandFailure extends Exception {
     private final List<String> lines;
     private final int code;
 
-    /** Creates a failure. @param code the exit code @param lines the lines to print to standard error */
+    /**
+     * Creates a failure. @param code the exit code @param lines the lines to print to standard
+     * error
+     */
     public CommandFailure(int code, List<String> lines) {
         super(String.join("\n", lines));
         this.lines = List.copyOf(lines);
         this.code = code;
     }
 
-    /** Returns a failure with exit code 1 in the style of pcs. Each reason gets the prefix {@code Error:} unless it is indented. */
+    /**
+     * Returns a failure with exit code 1 in the style of pcs. Each reason gets the prefix {@code
+     * Error:} unless it is indented.
+     */
     public static CommandFailure because(String... reasons) {
         return new CommandFailure(
                 1,

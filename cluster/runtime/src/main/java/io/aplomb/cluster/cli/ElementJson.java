@@ -5,7 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Converts an XML element to a JSON object with its attributes and, for each child name, an array of those children. {@code true}, {@code false} and non-negative integers are written without quotes. */
+/**
+ * Converts an XML element to a JSON object with its attributes and, for each child name, an array
+ * of those children. {@code true}, {@code false} and non-negative integers are written without
+ * quotes.
+ */
 public final class ElementJson {
     private ElementJson() {}
 

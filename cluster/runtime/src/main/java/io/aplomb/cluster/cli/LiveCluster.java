@@ -17,7 +17,10 @@ import java.util.function.Supplier;
 
 /** Command target backed by the running cluster, accessed through this machine's node. */
 public final class LiveCluster implements ClusterAccess {
-    /** Safety timeout that prevents a client from waiting forever. A node normally responds much sooner. */
+    /**
+     * Safety timeout that prevents a client from waiting forever. A node normally responds much
+     * sooner.
+     */
     private static final long TIMEOUT_S = 120;
 
     private final Supplier<Optional<ClusterNode>> node;
@@ -25,7 +28,10 @@ public final class LiveCluster implements ClusterAccess {
     private final InstantSource clock;
     private final Consumer<String> warnings;
 
-    /** Creates a target. @param node supplies this machine's node if it is running @param author the user who issues the commands, for the history @param warnings receives warnings for that user */
+    /**
+     * Creates a target. @param node supplies this machine's node if it is running @param author the
+     * user who issues the commands, for the history @param warnings receives warnings for that user
+     */
     public LiveCluster(
             Supplier<Optional<ClusterNode>> node,
             String author,
@@ -65,14 +71,17 @@ public final class LiveCluster implements ClusterAccess {
         } catch (CommandFailure _) {
             warnings.accept(
                     ("Warning: the cluster does not respond: this is the state known to"
- + " %s; other nodes may have")
+                                            + " %s; other nodes may have")
                                     .formatted(running.self())
                             + " changed it");
             return running.state();
         }
     }
 
-    /** Returns the current state, or this node's copy if there is no quorum. It does not warn, because status output already shows whether there is quorum. */
+    /**
+     * Returns the current state, or this node's copy if there is no quorum. It does not warn,
+     * because status output already shows whether there is quorum.
+     */
     public ClusterState state() throws CommandFailure, InterruptedException {
         ClusterNode running = node();
         try {

@@ -3,7 +3,10 @@ package io.aplomb.cluster.cli;
 /** A cluster command-line program. */
 @FunctionalInterface
 public interface Tool {
-    /** Runs the program. @return the exit code @throws CommandFailure with the output for standard error @throws InterruptedException if the client disconnects */
+    /**
+     * Runs the program. @return the exit code @throws CommandFailure with the output for standard
+     * error @throws InterruptedException if the client disconnects
+     */
     int run(ToolCall call) throws CommandFailure, InterruptedException;
 
     /** Runs a program, prints any failure and returns the exit code. */

@@ -1,4 +1,6 @@
-/** Shared types of the cluster command-line programs: the invocation, its target and its failures. */
+/**
+ * Shared types of the cluster command-line programs: the invocation, its target and its failures.
+ */
 @NullMarked
 package io.aplomb.cluster.cli;
 

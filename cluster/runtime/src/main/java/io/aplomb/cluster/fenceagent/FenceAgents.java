@@ -15,7 +15,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the fence agents installed on this machine according to the ClusterLabs FenceAgentAPI. Parameters are passed as {@code name=value} lines on standard input; the result consists of the exit status, standard output and standard error. <p>Thread-safe. Each run blocks the calling thread. */
+/**
+ * Runs the fence agents installed on this machine according to the ClusterLabs FenceAgentAPI.
+ * Parameters are passed as {@code name=value} lines on standard input; the result consists of the
+ * exit status, standard output and standard error.
+ *
+ * <p>Thread-safe. Each run blocks the calling thread.
+ */
 public final class FenceAgents {
 
     /** Exit status for a missing agent, as in a shell. */
@@ -27,7 +33,10 @@ public final class FenceAgents {
     private static final List<Path> DIRECTORIES =
             List.of(Path.of("/usr/sbin"), Path.of("/usr/local/sbin"), Path.of("/sbin"));
 
-    /** Environment of the agents. PCMK_service signals that the caller enforces the timeout, so the agents disable their own. */
+    /**
+     * Environment of the agents. PCMK_service signals that the caller enforces the timeout, so the
+     * agents disable their own.
+     */
     private static final Map<String, String> ENVIRONMENT =
             Map.of(
                     "PATH", "/usr/sbin:/usr/bin:/sbin:/bin",
@@ -69,7 +78,11 @@ public final class FenceAgents {
         return List.copyOf(names);
     }
 
-    /** Runs an agent and waits for it to exit. @param arguments the parameters, which must not contain line breaks @param timeoutMs the time after which the agent and its descendants are killed */
+    /**
+     * Runs an agent and waits for it to exit. @param arguments the parameters, which must not
+     * contain line breaks @param timeoutMs the time after which the agent and its descendants are
+     * killed
+     */
     public FenceAgentResult run(String agent, Map<String, String> arguments, long timeoutMs)
             throws InterruptedException {
         Optional<Path> program = find(agent);

@@ -29,7 +29,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fences nodes with the configured devices. One thread runs the decision logic ({@link FenceCore}), and each agent run has its own virtual thread. <p>Thread-safe. Only {@link #close} blocks. */
+/**
+ * Fences nodes with the configured devices. One thread runs the decision logic ({@link FenceCore}),
+ * and each agent run has its own virtual thread.
+ *
+ * <p>Thread-safe. Only {@link #close} blocks.
+ */
 public final class Fencer implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Fencer.class);
@@ -37,7 +42,10 @@ public final class Fencer implements Closeable {
     /** Timeout for a metadata query, which does not contact the device. */
     private static final long METADATA_TIMEOUT_MS = 30_000;
 
-    /** Shutdown timeout for work in progress. It exceeds the time that a killed process needs to exit. */
+    /**
+     * Shutdown timeout for work in progress. It exceeds the time that a killed process needs to
+     * exit.
+     */
     private static final long SHUTDOWN_TIMEOUT_MS = 5_000;
 
     private final String self;
@@ -46,8 +54,10 @@ public final class Fencer implements Closeable {
     private final RandomGenerator random;
     private final ScheduledExecutorService thread;
     private final AtomicLong numbers = new AtomicLong();
-    private final Map<String, CompletableFuture<FencingRecord>> fenceRequests = new ConcurrentHashMap<>();
-    private final Map<String, CompletableFuture<FenceAgentResult>> monitorRequests = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<FencingRecord>> fenceRequests =
+            new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<FenceAgentResult>> monitorRequests =
+            new ConcurrentHashMap<>();
     private final Set<Thread> running = ConcurrentHashMap.newKeySet();
     private volatile List<FenceRequest> pending = List.of();
 
@@ -71,18 +81,27 @@ public final class Fencer implements Closeable {
         input(new FenceInput.Configured(configuration));
     }
 
-    /** Fences a node. @param action off, reboot or on @param timeout the timeout for each action of a device that has none of its own @param delay the delay before the first device acts, in addition to the device's own; a negative value disables all delays @return a future that the fencer's thread completes with the outcome, never exceptionally */
+    /**
+     * Fences a node. @param action off, reboot or on @param timeout the timeout for each action of
+     * a device that has none of its own @param delay the delay before the first device acts, in
+     * addition to the device's own; a negative value disables all delays @return a future that the
+     * fencer's thread completes with the outcome, never exceptionally
+     */
     public CompletableFuture<FencingRecord> fence(
             String target, String action, Duration timeout, Duration delay) {
         String id = Long.toString(numbers.incrementAndGet());
-        FenceRequest request = new FenceRequest(id, target, action, timeout.toMillis(), delay.toMillis());
+        FenceRequest request =
+                new FenceRequest(id, target, action, timeout.toMillis(), delay.toMillis());
         CompletableFuture<FencingRecord> done = new CompletableFuture<>();
         fenceRequests.put(id, done);
         input(new FenceInput.FenceRequested(request, random.nextDouble()));
         return done;
     }
 
-    /** Records an operator's confirmation that a node is down, which completes the pending requests to fence it. */
+    /**
+     * Records an operator's confirmation that a node is down, which completes the pending requests
+     * to fence it.
+     */
     public void confirm(String target) {
         input(new FenceInput.Confirmed(target));
     }
@@ -92,17 +111,26 @@ public final class Fencer implements Closeable {
         return pending;
     }
 
-    /** Registers a device that was started on this node. These parameters take precedence over this node's copy of the configuration. @param agent the fence agent, such as {@code fence_ipmilan} */
+    /**
+     * Registers a device that was started on this node. These parameters take precedence over this
+     * node's copy of the configuration. @param agent the fence agent, such as {@code fence_ipmilan}
+     */
     public void register(String name, String agent, Map<String, String> parameters) {
         input(new FenceInput.Registered(new FenceDevice(name, agent, parameters, 0)));
     }
 
-    /** Unregisters a device that was stopped on this node. The node may still use it if the configuration allows that. */
+    /**
+     * Unregisters a device that was stopped on this node. The node may still use it if the
+     * configuration allows that.
+     */
     public void unregister(String name) {
         input(new FenceInput.Unregistered(name));
     }
 
-    /** Checks that a device works. @return a future that completes with the agent's result, never exceptionally, or is cancelled when the fencer closes */
+    /**
+     * Checks that a device works. @return a future that completes with the agent's result, never
+     * exceptionally, or is cancelled when the fencer closes
+     */
     public CompletableFuture<FenceAgentResult> monitor(String name, Duration timeout) {
         String id = Long.toString(numbers.incrementAndGet());
         CompletableFuture<FenceAgentResult> done = new CompletableFuture<>();
@@ -169,7 +197,8 @@ public final class Fencer implements Closeable {
     }
 
     private void startRun(FenceEffect.Run run) {
-        LOG.info("{}: running {} with {}", run.device(), run.arguments().get("action"), run.agent());
+        LOG.info(
+                "{}: running {} with {}", run.device(), run.arguments().get("action"), run.agent());
         Thread agent = Thread.ofVirtual().name(run.agent()).unstarted(() -> run(run));
         runs.put(run.run(), agent);
         running.add(agent);
@@ -192,7 +221,10 @@ public final class Fencer implements Closeable {
         }
     }
 
-    /** Runs an agent and converts any unexpected exception into a result, so that the requester always gets one. */
+    /**
+     * Runs an agent and converts any unexpected exception into a result, so that the requester
+     * always gets one.
+     */
     private FenceAgentResult runAgent(String agent, Map<String, String> arguments, long timeoutMs)
             throws InterruptedException {
         try {
@@ -205,7 +237,8 @@ public final class Fencer implements Closeable {
 
     private void describe(String agent) {
         try {
-            FenceAgentResult answer = runAgent(agent, Map.of("action", "metadata"), METADATA_TIMEOUT_MS);
+            FenceAgentResult answer =
+                    runAgent(agent, Map.of("action", "metadata"), METADATA_TIMEOUT_MS);
             Optional<FenceMetadata> metadata = Optional.empty();
             boolean absent = answer.status() == FenceAgents.NO_SUCH_PROGRAM;
             String reason = absent ? answer.reason() : answer.text();
@@ -236,7 +269,11 @@ public final class Fencer implements Closeable {
                         System.currentTimeMillis(),
                         finished.reason());
         if (record.succeeded()) {
-            LOG.info("{} of {} succeeded using {}", record.action(), record.target(), record.device());
+            LOG.info(
+                    "{} of {} succeeded using {}",
+                    record.action(),
+                    record.target(),
+                    record.device());
         } else {
             LOG.error("{} of {} failed: {}", record.action(), record.target(), record.detail());
         }

@@ -13,7 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 
-/** Adapter from the executor's {@link FenceRegistry} to the {@link Fencer}. Starting a device registers it and then monitors it. Thread-safe. */
+/**
+ * Adapter from the executor's {@link FenceRegistry} to the {@link Fencer}. Starting a device
+ * registers it and then monitors it. Thread-safe.
+ */
 public final class FencerRegistry implements FenceRegistry {
 
     private static final int SUCCESS = 0;
@@ -69,6 +72,8 @@ public final class FencerRegistry implements FenceRegistry {
         if (fenceResult.timedOut()) {
             return new AgentResult(FAILED, Status.TIMEOUT, fenceResult.text(), Output.NONE);
         }
-        return fenceResult.succeeded() ? AgentResult.of(SUCCESS) : AgentResult.of(FAILED, fenceResult.text());
+        return fenceResult.succeeded()
+                ? AgentResult.of(SUCCESS)
+                : AgentResult.of(FAILED, fenceResult.text());
     }
 }

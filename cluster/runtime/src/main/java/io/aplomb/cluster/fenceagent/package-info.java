@@ -1,4 +1,7 @@
-/** Fence devices: runs the agents that power off machines, as decided by {@code io.aplomb.cluster.fence}. */
+/**
+ * Fence devices: runs the agents that power off machines, as decided by {@code
+ * io.aplomb.cluster.fence}.
+ */
 @NullMarked
 package io.aplomb.cluster.fenceagent;
 

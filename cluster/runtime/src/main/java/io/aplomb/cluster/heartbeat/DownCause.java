@@ -4,7 +4,10 @@ package io.aplomb.cluster.heartbeat;
 public enum DownCause {
     /** Its process has exited: its connections were closed and a new one was refused. */
     PROCESS_DEATH,
-    /** No link works in both directions, because of a machine failure, a network failure or a hung process. */
+    /**
+     * No link works in both directions, because of a machine failure, a network failure or a hung
+     * process.
+     */
     SILENCE,
     /** It announced that it is leaving. */
     GOODBYE,

@@ -24,10 +24,16 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Event loop of the links. It feeds socket events and time into each peer's failure detector and applies the resulting effects. It blocks only in the selector. */
+/**
+ * Event loop of the links. It feeds socket events and time into each peer's failure detector and
+ * applies the resulting effects. It blocks only in the selector.
+ */
 final class FailureDetector implements LinkConnection.Owner {
 
-    /** Limit on unauthenticated connections, high enough for all links of a large cluster to connect at once. */
+    /**
+     * Limit on unauthenticated connections, high enough for all links of a large cluster to connect
+     * at once.
+     */
     private static final int MAX_UNAUTHENTICATED = 128;
 
     /** Send buffer size, which bounds the data that a heartbeat may queue behind. */
@@ -35,7 +41,10 @@ final class FailureDetector implements LinkConnection.Owner {
 
     private static final int RECEIVE_BUFFER_BYTES = 256 << 10;
 
-    /** Read passes before timeouts are evaluated, so that data that has already arrived is counted first. */
+    /**
+     * Read passes before timeouts are evaluated, so that data that has already arrived is counted
+     * first.
+     */
     private static final int READING_ROUNDS = 4;
 
     private static final String NO_REASON = "no reason given";
@@ -49,7 +58,8 @@ final class FailureDetector implements LinkConnection.Owner {
     private final Executor handshakes;
     private final Selector selector;
     private final LinkListenSockets listeners;
-    private final UnauthenticatedConnections unauthenticated = new UnauthenticatedConnections(MAX_UNAUTHENTICATED);
+    private final UnauthenticatedConnections unauthenticated =
+            new UnauthenticatedConnections(MAX_UNAUTHENTICATED);
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Queue<Runnable> pendingEffects = new ArrayDeque<>();
     private final Map<String, PeerState> peers = new HashMap<>();
@@ -105,7 +115,10 @@ final class FailureDetector implements LinkConnection.Owner {
         }
     }
 
-    /** Reads the clock. Time during which this thread was stalled does not count as silence of any peer. */
+    /**
+     * Reads the clock. Time during which this thread was stalled does not count as silence of any
+     * peer.
+     */
     private void updateClock(long expectedNs) {
         long before = nowNs;
         nowNs = clock.monotonicNs();
@@ -276,13 +289,17 @@ final class FailureDetector implements LinkConnection.Owner {
             case PeerEffect.Suspect() -> listener.peerSuspect(name);
             case PeerEffect.Cleared() -> listener.peerCleared(name);
             case PeerEffect.LinkUp(int link) -> listener.linkUp(name, link);
-            case PeerEffect.LinkDown(int link, LinkLoss reason) -> listener.linkDown(name, link, reason);
+            case PeerEffect.LinkDown(int link, LinkLoss reason) ->
+                    listener.linkDown(name, link, reason);
             case PeerEffect.Drop(int link) -> drop(peer, link);
             case PeerEffect.Ready() -> sendHeartbeats(peer);
         }
     }
 
-    /** Closes half-open connections, so that a hello sent before the node was lost is not mistaken for a later one. */
+    /**
+     * Closes half-open connections, so that a hello sent before the node was lost is not mistaken
+     * for a later one.
+     */
     private void closeUnopened(PeerState peer) {
         for (LinkConnection connection : peer.connections()) {
             if (connection.stage() == LinkConnection.Stage.GREETING) {
@@ -433,14 +450,19 @@ final class FailureDetector implements LinkConnection.Owner {
             onProbe(channel);
             LinkConnection connection = connection(channel, false);
             connection.setDeadline(nowNs + settings.handshake().toNanos());
-            unauthenticated.admit(connection).ifPresent(old -> refuse(old, "too many unauthenticated connections"));
+            unauthenticated
+                    .admit(connection)
+                    .ifPresent(old -> refuse(old, "too many unauthenticated connections"));
             connection.startTls(secured(connection, false));
         } catch (IOException reset) {
             channel.close();
         }
     }
 
-    /** Handles an incoming connection as a sign that the peer at its address is alive. If this node is the one to connect, it does so now. */
+    /**
+     * Handles an incoming connection as a sign that the peer at its address is alive. If this node
+     * is the one to connect, it does so now.
+     */
     private void onProbe(SocketChannel channel) throws IOException {
         var from = ((InetSocketAddress) channel.getRemoteAddress()).getAddress();
         for (PeerState peer : peers.values()) {
@@ -547,11 +569,14 @@ final class FailureDetector implements LinkConnection.Owner {
         sendHeartbeats(peer);
     }
 
-    private void onHeartbeat(PeerState peer, LinkConnection connection, LinkFrame.Heartbeat heartbeat)
+    private void onHeartbeat(
+            PeerState peer, LinkConnection connection, LinkFrame.Heartbeat heartbeat)
             throws LinkProtocolException {
         long confirmedNs = connection.heartbeats().received(heartbeat, nowNs);
         peer.confirmed(heartbeat.expected());
-        apply(peer, new PeerInput.HeartbeatReceived(connection.link(), heartbeat.ready(), confirmedNs));
+        apply(
+                peer,
+                new PeerInput.HeartbeatReceived(connection.link(), heartbeat.ready(), confirmedNs));
         if (peer.isNewTick(heartbeat.tick()) && peer.isUp() && heartbeat.payload().length > 0) {
             payload.incoming(peer.name(), heartbeat.payload());
         }
@@ -569,7 +594,8 @@ final class FailureDetector implements LinkConnection.Owner {
     }
 
     @Override
-    public void ended(LinkConnection connection, LinkConnection.CloseReason reason, IOException cause) {
+    public void ended(
+            LinkConnection connection, LinkConnection.CloseReason reason, IOException cause) {
         unauthenticated.remove(connection);
         PeerState peer = connection.peer();
         if (reason == LinkConnection.CloseReason.GARBLED) {

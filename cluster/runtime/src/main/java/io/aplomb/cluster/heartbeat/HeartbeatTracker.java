@@ -2,10 +2,16 @@ package io.aplomb.cluster.heartbeat;
 
 import java.util.concurrent.TimeUnit;
 
-/** Tracks the heartbeats of one connection: their sequence numbers and round-trip time. Does no I/O. Not thread-safe. */
+/**
+ * Tracks the heartbeats of one connection: their sequence numbers and round-trip time. Does no I/O.
+ * Not thread-safe.
+ */
 final class HeartbeatTracker {
 
-    /** Number of send times kept. A link is declared lost long before the peer could echo an older heartbeat. */
+    /**
+     * Number of send times kept. A link is declared lost long before the peer could echo an older
+     * heartbeat.
+     */
     private static final int HISTORY_SIZE = 256;
 
     /** A new round-trip sample has a weight of 1 divided by this number (RFC 6298, 2). */
@@ -36,16 +42,26 @@ final class HeartbeatTracker {
         sequence++;
         sentNs[slot(sequence)] = nowNs;
         long ageUs = Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMicros(nowNs - receivedNs));
-        return new LinkFrame.Heartbeat(ready, sequence, receivedSequence, (int) ageUs, tick, expected, payload);
+        return new LinkFrame.Heartbeat(
+                ready, sequence, receivedSequence, (int) ageUs, tick, expected, payload);
     }
 
-    /** Processes a received heartbeat. @return the send time of our latest heartbeat that the peer has received, or {@link Long#MIN_VALUE} if unknown @throws LinkProtocolException if it is out of sequence or echoes a heartbeat that was never sent */
+    /**
+     * Processes a received heartbeat. @return the send time of our latest heartbeat that the peer
+     * has received, or {@link Long#MIN_VALUE} if unknown @throws LinkProtocolException if it is out
+     * of sequence or echoes a heartbeat that was never sent
+     */
     long received(LinkFrame.Heartbeat heartbeat, long nowNs) throws LinkProtocolException {
         if (heartbeat.sequence() != receivedSequence + 1) {
-            throw new LinkProtocolException("heartbeat " + heartbeat.sequence() + " after " + receivedSequence);
+            throw new LinkProtocolException(
+                    "heartbeat " + heartbeat.sequence() + " after " + receivedSequence);
         }
         if (heartbeat.echo() < 0 || heartbeat.echo() > sequence || heartbeat.echoAgeUs() < 0) {
-            throw new LinkProtocolException("echo of heartbeat " + heartbeat.echo() + ", but the last one sent is " + sequence);
+            throw new LinkProtocolException(
+                    "echo of heartbeat "
+                            + heartbeat.echo()
+                            + ", but the last one sent is "
+                            + sequence);
         }
         if (nowNs - receivedNs > 2 * intervalNs) {
             late++;
@@ -75,7 +91,10 @@ final class HeartbeatTracker {
         return roundTripNs;
     }
 
-    /** Returns the number of heartbeats that arrived more than one interval late, because of retransmission or delay. */
+    /**
+     * Returns the number of heartbeats that arrived more than one interval late, because of
+     * retransmission or delay.
+     */
     long late() {
         return late;
     }

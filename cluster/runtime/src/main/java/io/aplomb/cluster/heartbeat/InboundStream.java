@@ -3,7 +3,10 @@ package io.aplomb.cluster.heartbeat;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 
-/** Reassembles the messages of one node from chunks, in order and exactly once. Does no I/O. Not thread-safe. */
+/**
+ * Reassembles the messages of one node from chunks, in order and exactly once. Does no I/O. Not
+ * thread-safe.
+ */
 final class InboundStream {
 
     private final int messageBytes;
@@ -19,7 +22,11 @@ final class InboundStream {
         return expected;
     }
 
-    /** Accepts a chunk. A duplicate that already arrived over another link is ignored. @return the message that the chunk completes, if any @throws LinkProtocolException if an earlier chunk is missing or the message is too long */
+    /**
+     * Accepts a chunk. A duplicate that already arrived over another link is ignored. @return the
+     * message that the chunk completes, if any @throws LinkProtocolException if an earlier chunk is
+     * missing or the message is too long
+     */
     Optional<byte[]> accept(LinkFrame.Chunk chunk) throws LinkProtocolException {
         if (chunk.number() < expected) {
             return Optional.empty();

@@ -40,7 +40,10 @@ final class LinkConnection {
 
     /** Callbacks for the events of a connection. */
     interface Owner {
-        /** Called when TCP has connected. Returns the TLS channel to start, or null to close the connection. */
+        /**
+         * Called when TCP has connected. Returns the TLS channel to start, or null to close the
+         * connection.
+         */
         @Nullable TlsChannel connected(LinkConnection connection);
 
         /** Returns whether the authenticated peer is accepted. */
@@ -80,8 +83,13 @@ final class LinkConnection {
     private @Nullable HeartbeatTracker heartbeats;
     private long deadlineNs;
 
-    /** Creates a connection. @param key a selection key without attachment, to which this connection attaches itself @param outgoing whether this is an outgoing connection that is still connecting @param scratch a buffer for outgoing frames, shared by all connections */
-    LinkConnection(Owner owner, SelectionKey key, boolean outgoing, ByteBuffer scratch, long createdNs) {
+    /**
+     * Creates a connection. @param key a selection key without attachment, to which this connection
+     * attaches itself @param outgoing whether this is an outgoing connection that is still
+     * connecting @param scratch a buffer for outgoing frames, shared by all connections
+     */
+    LinkConnection(
+            Owner owner, SelectionKey key, boolean outgoing, ByteBuffer scratch, long createdNs) {
         this.owner = owner;
         this.key = key;
         this.channel = (SocketChannel) key.channel();
@@ -205,7 +213,10 @@ final class LinkConnection {
         advance();
     }
 
-    /** Updates the stage and interest set after anything that may have completed the handshake or filled the send buffer. */
+    /**
+     * Updates the stage and interest set after anything that may have completed the handshake or
+     * filled the send buffer.
+     */
     private void advance() throws IOException {
         if (stage == Stage.HANDSHAKING && tls != null && tls.isHandshaken()) {
             if (!owner.identified(this, subject(tls))) {
@@ -320,7 +331,10 @@ final class LinkConnection {
         }
     }
 
-    /** Maps the reason for an established connection. A reset may look like a refusal, but the peer was listening. */
+    /**
+     * Maps the reason for an established connection. A reset may look like a refusal, but the peer
+     * was listening.
+     */
     private static CloseReason afterConnect(CloseReason reason) {
         return reason == CloseReason.REFUSED ? CloseReason.CLOSED : reason;
     }

@@ -3,7 +3,10 @@ package io.aplomb.cluster.heartbeat;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Binary codec for link frames: one type byte, a three-byte body length and the body. All numbers are big-endian. */
+/**
+ * Binary codec for link frames: one type byte, a three-byte body length and the body. All numbers
+ * are big-endian.
+ */
 final class LinkFrameCodec {
 
     /** Size of the largest frame, which is a full chunk. */
@@ -58,7 +61,10 @@ final class LinkFrameCodec {
         return to.putInt(type << TYPE_SHIFT | length);
     }
 
-    /** Consumes the next frame from the buffer. Returns null and consumes nothing if the frame is incomplete. @throws LinkProtocolException if the data is not a valid frame */
+    /**
+     * Consumes the next frame from the buffer. Returns null and consumes nothing if the frame is
+     * incomplete. @throws LinkProtocolException if the data is not a valid frame
+     */
     static @Nullable LinkFrame read(ByteBuffer from) throws LinkProtocolException {
         if (from.remaining() < HEAD_BYTES) {
             return null;
@@ -80,9 +86,11 @@ final class LinkFrameCodec {
                 switch (type) {
                     case HELLO -> length == HELLO_BYTES;
                     case HEARTBEAT ->
-                            length >= HEARTBEAT_BYTES && length <= HEARTBEAT_BYTES + HeartbeatPayload.MAX_BYTES;
+                            length >= HEARTBEAT_BYTES
+                                    && length <= HEARTBEAT_BYTES + HeartbeatPayload.MAX_BYTES;
                     case CHUNK ->
-                            length >= CHUNK_BYTES && length <= CHUNK_BYTES + LinkFrame.Chunk.MAX_BYTES;
+                            length >= CHUNK_BYTES
+                                    && length <= CHUNK_BYTES + LinkFrame.Chunk.MAX_BYTES;
                     case UNHEARD, GOODBYE -> length == 0;
                     default -> false;
                 };

@@ -10,7 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The listening sockets for connections from other nodes. An address that cannot be bound yet, for example because its interface comes up later, is retried every second. */
+/**
+ * The listening sockets for connections from other nodes. An address that cannot be bound yet, for
+ * example because its interface comes up later, is retried every second.
+ */
 final class LinkListenSockets {
 
     private static final int BACKLOG = 64;
@@ -76,7 +79,10 @@ final class LinkListenSockets {
         }
     }
 
-    /** Returns the bound addresses in configured order, with the actual port where port 0 was requested. */
+    /**
+     * Returns the bound addresses in configured order, with the actual port where port 0 was
+     * requested.
+     */
     List<InetSocketAddress> listening() {
         List<InetSocketAddress> bound = new ArrayList<>();
         for (InetSocketAddress address : wanted) {

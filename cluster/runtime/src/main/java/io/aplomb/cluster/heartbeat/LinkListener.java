@@ -1,12 +1,22 @@
 package io.aplomb.cluster.heartbeat;
 
-/** Listener for link events. All calls are made on the detector thread, in event order. They must return quickly: no heartbeat is sent during a call, and after a few hundred milliseconds the other nodes consider this one dead. An exception shuts down the links. */
+/**
+ * Listener for link events. All calls are made on the detector thread, in event order. They must
+ * return quickly: no heartbeat is sent during a call, and after a few hundred milliseconds the
+ * other nodes consider this one dead. An exception shuts down the links.
+ */
 public interface LinkListener {
 
-    /** Called when a node comes up, before any message from it. Messages can then flow in both directions. */
+    /**
+     * Called when a node comes up, before any message from it. Messages can then flow in both
+     * directions.
+     */
     void peerUp(String peer);
 
-    /** Called when a node goes down. Unacknowledged messages to it are discarded, and may or may not have been received. @param silentNs the time since anything was last received from it */
+    /**
+     * Called when a node goes down. Unacknowledged messages to it are discarded, and may or may not
+     * have been received. @param silentNs the time since anything was last received from it
+     */
     void peerDown(String peer, DownCause cause, long silentNs);
 
     /** Called when a node that is up has been silent for half the timeout. */
@@ -21,6 +31,9 @@ public interface LinkListener {
     /** Called when a link to a node fails. The node may still be up through other links. */
     default void linkDown(String peer, int link, LinkLoss reason) {}
 
-    /** Delivers a message from a node that is up, exactly once and in send order. The listener owns the array. */
+    /**
+     * Delivers a message from a node that is up, exactly once and in send order. The listener owns
+     * the array.
+     */
     void message(String peer, byte[] bytes);
 }

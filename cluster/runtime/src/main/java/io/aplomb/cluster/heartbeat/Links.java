@@ -23,7 +23,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 
-/** The links from this node to all others, which provide failure detection and messaging. There is one connection per node and network, secured by TLS 1.3 with cluster certificates on both sides. The node whose name sorts first initiates it. Heartbeats flow in both directions, and {@link PeerFailureDetector} interprets their absence. <p>One platform thread does all the work, with real-time priority where permitted, and calls the listener and the payload. <p>Thread-safe. Only {@link #start} and {@link #close} block. */
+/**
+ * The links from this node to all others, which provide failure detection and messaging. There is
+ * one connection per node and network, secured by TLS 1.3 with cluster certificates on both sides.
+ * The node whose name sorts first initiates it. Heartbeats flow in both directions, and {@link
+ * PeerFailureDetector} interprets their absence.
+ *
+ * <p>One platform thread does all the work, with real-time priority where permitted, and calls the
+ * listener and the payload.
+ *
+ * <p>Thread-safe. Only {@link #start} and {@link #close} block.
+ */
 public final class Links implements AutoCloseable {
 
     private static final int HANDSHAKE_THREADS = 2;
@@ -35,7 +45,8 @@ public final class Links implements AutoCloseable {
     private final Thread thread;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final AtomicLong requestIds = new AtomicLong();
-    private final Map<Long, CompletableFuture<LinksReport>> pendingReports = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<LinksReport>> pendingReports =
+            new ConcurrentHashMap<>();
     private final Map<String, PeerState> peers = new ConcurrentHashMap<>();
 
     /** Read by the handshake threads. */
@@ -68,7 +79,10 @@ public final class Links implements AutoCloseable {
         this.thread = Thread.ofPlatform().name("links").unstarted(this::run);
     }
 
-    /** Starts the links with no peers. Call {@link #setPeers} to add them. @throws IOException if no selector can be opened @throws GeneralSecurityException if the identity is unusable */
+    /**
+     * Starts the links with no peers. Call {@link #setPeers} to add them. @throws IOException if no
+     * selector can be opened @throws GeneralSecurityException if the identity is unusable
+     */
     public static Links start(
             ClusterIdentity identity,
             LinkSettings settings,
@@ -81,7 +95,11 @@ public final class Links implements AutoCloseable {
         return links;
     }
 
-    /** Sets the cluster members, including this node, whose entry gives the listen addresses and the source addresses of outgoing connections. Existing peers are kept, with updated addresses; peers that are not listed are removed. */
+    /**
+     * Sets the cluster members, including this node, whose entry gives the listen addresses and the
+     * source addresses of outgoing connections. Existing peers are kept, with updated addresses;
+     * peers that are not listed are removed.
+     */
     public void setPeers(Collection<Peer> of) {
         List<Peer> next = List.copyOf(of);
         Map<String, UUID> identities = new HashMap<>();
@@ -93,7 +111,8 @@ public final class Links implements AutoCloseable {
             detector.execute(() -> detector.update(next));
             for (Peer peer : next) {
                 if (!peer.name().equals(self) && !peers.containsKey(peer.name())) {
-                    PeerState added = new PeerState(peer, settings, self.compareTo(peer.name()) < 0);
+                    PeerState added =
+                            new PeerState(peer, settings, self.compareTo(peer.name()) < 0);
                     peers.put(peer.name(), added);
                     detector.execute(() -> detector.add(added));
                 }
@@ -101,7 +120,11 @@ public final class Links implements AutoCloseable {
         }
     }
 
-    /** Applies new timing settings, also to existing connections. The size limits must not change. To change a whole cluster safely, raise the silence timeout before the heartbeat interval, and lower the interval before the timeout. */
+    /**
+     * Applies new timing settings, also to existing connections. The size limits must not change.
+     * To change a whole cluster safely, raise the silence timeout before the heartbeat interval,
+     * and lower the interval before the timeout.
+     */
     public void update(LinkSettings next) {
         Check.argument(
                 next.messageBytes() == settings.messageBytes()
@@ -119,7 +142,12 @@ public final class Links implements AutoCloseable {
         detector.execute(() -> detector.update(next));
     }
 
-    /** Sends a message. Messages from one thread arrive in order and exactly once, unless the node goes down before acknowledging them. @param bytes the message, at most {@link LinkSettings#messageBytes} long, which must not be modified afterwards @return false if the message was dropped because the node is down or unknown, or its queue is full */
+    /**
+     * Sends a message. Messages from one thread arrive in order and exactly once, unless the node
+     * goes down before acknowledging them. @param bytes the message, at most {@link
+     * LinkSettings#messageBytes} long, which must not be modified afterwards @return false if the
+     * message was dropped because the node is down or unknown, or its queue is full
+     */
     public boolean send(String peer, byte[] bytes) {
         Check.argument(bytes.length <= settings.messageBytes(), "message too long");
         PeerState to = peers.get(peer);
@@ -141,7 +169,10 @@ public final class Links implements AutoCloseable {
         detector.execute(detector::heartbeatNow);
     }
 
-    /** Returns the status of the links. The future completes on the detector thread, or exceptionally if the links have shut down. */
+    /**
+     * Returns the status of the links. The future completes on the detector thread, or
+     * exceptionally if the links have shut down.
+     */
     public CompletableFuture<LinksReport> report() {
         CompletableFuture<LinksReport> result = new CompletableFuture<>();
         long number = requestIds.incrementAndGet();
@@ -157,7 +188,11 @@ public final class Links implements AutoCloseable {
         return result;
     }
 
-    /** Returns a future that completes when the links have shut down. It completes exceptionally after an error, for example in the listener. This node should then exit too, because the others consider it dead. */
+    /**
+     * Returns a future that completes when the links have shut down. It completes exceptionally
+     * after an error, for example in the listener. This node should then exit too, because the
+     * others consider it dead.
+     */
     public CompletableFuture<Void> ended() {
         return ended.copy();
     }
@@ -168,7 +203,11 @@ public final class Links implements AutoCloseable {
         close(true);
     }
 
-    /** Shuts down the links and waits for the thread to exit, unless called from that thread. @param goodbye whether to notify the other nodes that this one is leaving; otherwise they see the equivalent of a crash */
+    /**
+     * Shuts down the links and waits for the thread to exit, unless called from that thread. @param
+     * goodbye whether to notify the other nodes that this one is leaving; otherwise they see the
+     * equivalent of a crash
+     */
     public void close(boolean goodbye) {
         detector.execute(() -> detector.end(goodbye));
         if (!Thread.currentThread().equals(thread)) {

@@ -4,7 +4,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** Queue of the messages to one node, split into chunks that are kept until the peer acknowledges them. When the carrying connection changes, {@link #rewind} makes all unacknowledged chunks be sent again. Does no I/O. Not thread-safe. */
+/**
+ * Queue of the messages to one node, split into chunks that are kept until the peer acknowledges
+ * them. When the carrying connection changes, {@link #rewind} makes all unacknowledged chunks be
+ * sent again. Does no I/O. Not thread-safe.
+ */
 final class OutboundStream {
 
     /** Per-message overhead, so that short messages also count against the limit. */
@@ -49,7 +53,11 @@ final class OutboundStream {
         return !waiting.isEmpty();
     }
 
-    /** Discards the chunks before the given number, which the peer has acknowledged. @return the total weight of the messages that are now fully acknowledged @throws LinkProtocolException if those chunks were never sent */
+    /**
+     * Discards the chunks before the given number, which the peer has acknowledged. @return the
+     * total weight of the messages that are now fully acknowledged @throws LinkProtocolException if
+     * those chunks were never sent
+     */
     long confirmed(long expected) throws LinkProtocolException {
         if (expected > sentUpTo) {
             throw new LinkProtocolException("acknowledgement of chunks that were not sent");

@@ -12,9 +12,9 @@ import java.util.List;
  * <h2>Links</h2>
  *
  * A link is up from the exchange of hello frames until one of three things happens: nothing is
- * received for the silence timeout; the peer acknowledges none of our heartbeats for the timeout plus
- * two intervals (a one-way network failure); or the connection is closed. Both ends reach the same
- * verdict, because an end that times out a link notifies the other before closing it.
+ * received for the silence timeout; the peer acknowledges none of our heartbeats for the timeout
+ * plus two intervals (a one-way network failure); or the connection is closed. Both ends reach the
+ * same verdict, because an end that times out a link notifies the other before closing it.
  *
  * <h2>Nodes</h2>
  *
@@ -36,13 +36,14 @@ import java.util.List;
  *
  * A message stream lasts from up to down. To agree on where it starts, each end counts how often it
  * has declared the other down, and sends that session number in its hello. A different number means
- * that the peer has reset its stream, so this end must do the same. A hello with a lower number than
- * the known one is stale ({@link #isStale}).
+ * that the peer has reset its stream, so this end must do the same. A hello with a lower number
+ * than the known one is stale ({@link #isStale}).
  *
  * <h2>Damping</h2>
  *
  * A flapping node counts as up only after it has been responsive for a while, and the delay grows
- * with each loss. Both ends must be ready, so that neither sends messages that the other would reject.
+ * with each loss. Both ends must be ready, so that neither sends messages that the other would
+ * reject.
  */
 final class PeerFailureDetector {
 
@@ -66,7 +67,10 @@ final class PeerFailureDetector {
     /** Number of losses remembered. More would not lengthen the damping. */
     private static final int MAX_LOSSES = 16;
 
-    /** Number of previous peer incarnations remembered, because their hellos may still be in transit. */
+    /**
+     * Number of previous peer incarnations remembered, because their hellos may still be in
+     * transit.
+     */
     private static final int MAX_REPLACED = 16;
 
     private LinkSettings settings;
@@ -109,7 +113,9 @@ final class PeerFailureDetector {
         return suspect;
     }
 
-    /** Returns whether heartbeats should announce that this end is ready to consider the peer up. */
+    /**
+     * Returns whether heartbeats should announce that this end is ready to consider the peer up.
+     */
     boolean isReady() {
         return ready;
     }
@@ -123,7 +129,10 @@ final class PeerFailureDetector {
         return session;
     }
 
-    /** Returns whether a hello was overtaken by a newer one on another connection. The peer has since closed its connection, so it must not start a new session. */
+    /**
+     * Returns whether a hello was overtaken by a newer one on another connection. The peer has
+     * since closed its connection, so it must not start a new session.
+     */
     boolean isStale(long incarnation, long ofSession) {
         return replaced.contains(incarnation)
                 || (incarnation == otherIncarnation && ofSession < otherSession);
@@ -195,7 +204,9 @@ final class PeerFailureDetector {
         }
     }
 
-    /** Drops the connections of the previous session, except the one that announced the new session. */
+    /**
+     * Drops the connections of the previous session, except the one that announced the new session.
+     */
     private void dropOthers(int except, List<PeerEffect> effects) {
         for (int link = 0; link < links.size(); link++) {
             if (link != except) {
@@ -326,7 +337,10 @@ final class PeerFailureDetector {
         }
     }
 
-    /** Declares the peer down and starts a new session, because the peer may not know of this decision. */
+    /**
+     * Declares the peer down and starts a new session, because the peer may not know of this
+     * decision.
+     */
     private void giveUp(DownCause cause, long nowNs, List<PeerEffect> effects) {
         session++;
         down(cause, nowNs, effects);
@@ -364,7 +378,10 @@ final class PeerFailureDetector {
                                 LinkSettings.MAX_DAMPING.toNanos());
     }
 
-    /** Returns when the next {@link PeerInput.Tick} is needed if no other input arrives, or {@link Long#MAX_VALUE} if never. */
+    /**
+     * Returns when the next {@link PeerInput.Tick} is needed if no other input arrives, or {@link
+     * Long#MAX_VALUE} if never.
+     */
     long deadlineNs() {
         long next = Long.MAX_VALUE;
         for (Link link : links) {
@@ -377,7 +394,8 @@ final class PeerFailureDetector {
                                         Math.min(
                                                 link.receivedNs + settings.silenceNs(),
                                                 link.confirmedNs + acknowledgementTimeoutNs()));
-                        case CLOSED, REFUSED -> Math.min(next, link.receivedNs + settings.silenceNs());
+                        case CLOSED, REFUSED ->
+                                Math.min(next, link.receivedNs + settings.silenceNs());
                     };
         }
         if (up && !suspect) {
@@ -389,7 +407,10 @@ final class PeerFailureDetector {
         return next;
     }
 
-    /** Returns the acknowledgement timeout. It is two intervals longer, because a heartbeat is acknowledged by a heartbeat. */
+    /**
+     * Returns the acknowledgement timeout. It is two intervals longer, because a heartbeat is
+     * acknowledged by a heartbeat.
+     */
     private long acknowledgementTimeoutNs() {
         return settings.silenceNs() + 2 * settings.heartbeatNs();
     }

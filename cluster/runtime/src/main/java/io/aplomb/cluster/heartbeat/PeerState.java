@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Runtime state for one other node: its failure detector, its message streams and one connection per network. Confined to the detector thread, except where noted. */
+/**
+ * Runtime state for one other node: its failure detector, its message streams and one connection
+ * per network. Confined to the detector thread, except where noted.
+ */
 final class PeerState {
 
     /** Connection state of one link. */
@@ -20,10 +23,16 @@ final class PeerState {
         private long losses;
     }
 
-    /** Initial delay after a failed attempt. A dying process may keep its port open for a short while. */
+    /**
+     * Initial delay after a failed attempt. A dying process may keep its port open for a short
+     * while.
+     */
     private static final long INITIAL_BACKOFF_NS = 10_000_000;
 
-    /** Upper limit of the exponential backoff. A node that starts up sends a probe connection, so it does not have to wait this long. */
+    /**
+     * Upper limit of the exponential backoff. A node that starts up sends a probe connection, so it
+     * does not have to wait this long.
+     */
     private static final long MAX_BACKOFF_NS = 500_000_000;
 
     private static final int MAX_DOUBLINGS = 6;
@@ -50,7 +59,10 @@ final class PeerState {
     private final AtomicLong dropped = new AtomicLong();
     private volatile boolean up;
 
-    /** Creates the state for a peer. @param initiates whether this node, and not the peer, initiates the connections */
+    /**
+     * Creates the state for a peer. @param initiates whether this node, and not the peer, initiates
+     * the connections
+     */
     PeerState(Peer peer, LinkSettings settings, boolean initiates) {
         this.peer = peer;
         this.initiates = initiates;
@@ -121,7 +133,10 @@ final class PeerState {
         return slot.connection == null && nowNs - slot.nextAttemptNs >= 0;
     }
 
-    /** Returns when the next connection attempt is due, or {@link Long#MAX_VALUE} if none is pending. */
+    /**
+     * Returns when the next connection attempt is due, or {@link Long#MAX_VALUE} if none is
+     * pending.
+     */
     long nextAttemptNs() {
         long next = Long.MAX_VALUE;
         for (int link = 0; link < peer.addresses().size(); link++) {
@@ -138,7 +153,9 @@ final class PeerState {
         slots.get(link).connection = connection;
     }
 
-    /** Records a failed attempt or a completed probe, and schedules the next attempt with backoff. */
+    /**
+     * Records a failed attempt or a completed probe, and schedules the next attempt with backoff.
+     */
     void attemptFailed(int link, long nowNs) {
         Slot slot = slots.get(link);
         slot.connection = null;
@@ -159,7 +176,10 @@ final class PeerState {
         }
     }
 
-    /** Records a connection that has completed its hello exchange. Returns the connection that it replaces, or null. */
+    /**
+     * Records a connection that has completed its hello exchange. Returns the connection that it
+     * replaces, or null.
+     */
     @Nullable LinkConnection opened(int link, LinkConnection connection) {
         Slot slot = slots.get(link);
         LinkConnection before = slot.connection;
@@ -185,7 +205,10 @@ final class PeerState {
         return ++tick;
     }
 
-    /** Returns whether a heartbeat belongs to a newer round than all earlier ones, and records it if so. */
+    /**
+     * Returns whether a heartbeat belongs to a newer round than all earlier ones, and records it if
+     * so.
+     */
     boolean isNewTick(long number) {
         if (number <= receivedTick) {
             return false;
@@ -224,7 +247,10 @@ final class PeerState {
         dropped.addAndGet(outbound.clear());
     }
 
-    /** Reserves queue space for a message, or counts it as dropped and returns false. May be called from any thread. */
+    /**
+     * Reserves queue space for a message, or counts it as dropped and returns false. May be called
+     * from any thread.
+     */
     boolean reserve(byte[] message, int maxBytes) {
         int bytes = OutboundStream.weight(message);
         if (up) {
@@ -258,7 +284,10 @@ final class PeerState {
         received++;
     }
 
-    /** Sends chunks for as long as the kernel accepts them immediately. @return whether more could be sent now */
+    /**
+     * Sends chunks for as long as the kernel accepts them immediately. @return whether more could
+     * be sent now
+     */
     boolean pump() {
         boolean carried = carrier != null && carrier.stage() == LinkConnection.Stage.OPEN;
         if (!up || (carried && !outbound.isWaiting())) {
@@ -282,7 +311,10 @@ final class PeerState {
         return link.isWritable() && outbound.isWaiting();
     }
 
-    /** Selects the first working link for messages. When it changes, all unacknowledged chunks are resent. */
+    /**
+     * Selects the first working link for messages. When it changes, all unacknowledged chunks are
+     * resent.
+     */
     private @Nullable LinkConnection chooseCarrier() {
         LinkConnection chosen = null;
         for (int link = 0; link < slots.size() && chosen == null; link++) {

@@ -11,10 +11,17 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
-/** TLS over a non-blocking channel. Expensive handshake tasks run on other threads; everything else is confined to the owner's thread. The owner calls {@link #read} when input is available, {@link #flush} when the channel is writable and {@link #resume} when a task has finished. */
+/**
+ * TLS over a non-blocking channel. Expensive handshake tasks run on other threads; everything else
+ * is confined to the owner's thread. The owner calls {@link #read} when input is available, {@link
+ * #flush} when the channel is writable and {@link #resume} when a task has finished.
+ */
 final class TlsChannel {
 
-    /** Size of the output buffer in TLS records, which leaves room for several heartbeats behind one chunk. */
+    /**
+     * Size of the output buffer in TLS records, which leaves room for several heartbeats behind one
+     * chunk.
+     */
     private static final int RECORDS_OUT = 4;
 
     /** Maximum number of reads per call, so that a busy connection cannot starve the others. */
@@ -34,7 +41,10 @@ final class TlsChannel {
     private boolean taskRunning;
     private boolean handshaken;
 
-    /** Creates a channel. @param tasks the executor for handshake tasks @param taskDone called on the task's thread; it must arrange for the owner's thread to call {@link #resume} */
+    /**
+     * Creates a channel. @param tasks the executor for handshake tasks @param taskDone called on
+     * the task's thread; it must arrange for the owner's thread to call {@link #resume}
+     */
     <C extends ReadableByteChannel & WritableByteChannel> TlsChannel(
             C channel, SSLEngine engine, Executor tasks, Runnable taskDone) {
         this.in = channel;
@@ -125,7 +135,10 @@ final class TlsChannel {
         }
     }
 
-    /** Sends close_notify, or the alert of a failed handshake, if that is possible without blocking (RFC 8446, 6.1). @return whether the socket accepted it */
+    /**
+     * Sends close_notify, or the alert of a failed handshake, if that is possible without blocking
+     * (RFC 8446, 6.1). @return whether the socket accepted it
+     */
     boolean sendClose() {
         try {
             engine.closeOutbound();

@@ -12,7 +12,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
-/** Warms up TLS with an in-memory handshake of the node with itself. The first handshake in a JVM loads hundreds of classes, which must not happen on a latency-critical thread. */
+/**
+ * Warms up TLS with an in-memory handshake of the node with itself. The first handshake in a JVM
+ * loads hundreds of classes, which must not happen on a latency-critical thread.
+ */
 final class TlsWarmup {
 
     /** Limit that detects a handshake that never finishes. A normal one takes far fewer steps. */
@@ -31,7 +34,10 @@ final class TlsWarmup {
         toClient = ByteBuffer.allocate(size);
     }
 
-    /** Runs the handshake. @throws GeneralSecurityException if the node does not trust its own certificate, because it has expired or was not issued by its CA */
+    /**
+     * Runs the handshake. @throws GeneralSecurityException if the node does not trust its own
+     * certificate, because it has expired or was not issued by its CA
+     */
     static void run(ClusterIdentity identity) throws GeneralSecurityException {
         SSLContext context =
                 ClusterTls.context(identity, identity.subject()::equals, InstantSource.system());
@@ -40,8 +46,7 @@ final class TlsWarmup {
             warmup.handshake();
             NodeSubject _ =
                     NodeSubject.of(
-                            (X509Certificate)
-                                    warmup.server.getSession().getPeerCertificates()[0]);
+                            (X509Certificate) warmup.server.getSession().getPeerCertificates()[0]);
         } catch (SSLException refused) {
             throw new GeneralSecurityException(
                     "this node's certificate is unusable: " + refused.getMessage(), refused);

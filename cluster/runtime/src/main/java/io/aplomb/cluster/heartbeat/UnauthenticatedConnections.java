@@ -5,7 +5,10 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.Optional;
 
-/** Accepted connections whose peer has not authenticated yet, limited in number and in time. When the limit is reached, the oldest is evicted, because a legitimate peer needs only milliseconds. */
+/**
+ * Accepted connections whose peer has not authenticated yet, limited in number and in time. When
+ * the limit is reached, the oldest is evicted, because a legitimate peer needs only milliseconds.
+ */
 final class UnauthenticatedConnections {
 
     private final int capacity;
@@ -41,13 +44,18 @@ final class UnauthenticatedConnections {
         return Optional.empty();
     }
 
-    /** Returns the deadline of the oldest connection, or {@link Long#MAX_VALUE} if there is none. */
+    /**
+     * Returns the deadline of the oldest connection, or {@link Long#MAX_VALUE} if there is none.
+     */
     long deadlineNs() {
         LinkConnection oldest = waiting.peek();
         return oldest == null ? Long.MAX_VALUE : oldest.deadlineNs();
     }
 
-    /** Closes the connections that have authenticated as the given peer but have not completed the hello exchange. */
+    /**
+     * Closes the connections that have authenticated as the given peer but have not completed the
+     * hello exchange.
+     */
     void closeOf(PeerState peer) {
         waiting.removeIf(
                 connection -> {

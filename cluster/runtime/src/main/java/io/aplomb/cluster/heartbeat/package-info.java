@@ -1,4 +1,8 @@
-/** Links between cluster nodes, which provide failure detection and messaging. {@link io.aplomb.cluster.heartbeat.PeerWatch} makes the decisions, and the other classes feed it events. See docs/internals/cluster-links.md. */
+/**
+ * Links between cluster nodes, which provide failure detection and messaging. {@link
+ * io.aplomb.cluster.heartbeat.PeerWatch} makes the decisions, and the other classes feed it events.
+ * See docs/internals/cluster-links.md.
+ */
 @NullMarked
 package io.aplomb.cluster.heartbeat;
 

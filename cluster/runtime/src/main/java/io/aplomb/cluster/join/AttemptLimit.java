@@ -4,7 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
-/** Rate limiter against token guessing. It counts the failures of the last minute, per address and in total. Not thread-safe. */
+/**
+ * Rate limiter against token guessing. It counts the failures of the last minute, per address and
+ * in total. Not thread-safe.
+ */
 final class AttemptLimit {
 
     private static final int MAX_FAILURES_PER_ADDRESS = 5;

@@ -9,13 +9,21 @@ import java.net.InetAddress;
 import java.time.Duration;
 import javax.net.ssl.SSLSocket;
 
-/** Connection between two mutually authenticated machines. It carries one request at a time. Not thread-safe. */
+/**
+ * Connection between two mutually authenticated machines. It carries one request at a time. Not
+ * thread-safe.
+ */
 public final class EnrolChannel implements Closeable {
 
-    /** Message size limit before authentication, which is enough for the numbers of a token proof. */
+    /**
+     * Message size limit before authentication, which is enough for the numbers of a token proof.
+     */
     static final int PROOF_BYTES = 8 << 10;
 
-    /** Message size limit after authentication, which is enough for a membership or the output of a command. */
+    /**
+     * Message size limit after authentication, which is enough for a membership or the output of a
+     * command.
+     */
     static final int MESSAGE_BYTES = 16 << 20;
 
     private final SSLSocket socket;
@@ -39,14 +47,20 @@ public final class EnrolChannel implements Closeable {
         return socket.getLocalAddress();
     }
 
-    /** Sends a request and waits for the reply. @param timeout the timeout for the reply @throws IOException on timeout or connection failure, after which the channel is unusable */
+    /**
+     * Sends a request and waits for the reply. @param timeout the timeout for the reply @throws
+     * IOException on timeout or connection failure, after which the channel is unusable
+     */
     public EnrolReply call(EnrolRequest request, Duration timeout) throws IOException {
         socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
         send(EnrolCodec.encode(request));
         return EnrolCodec.reply(receive(MESSAGE_BYTES));
     }
 
-    /** Serves requests until the peer closes the connection. @param idle the maximum time between two requests */
+    /**
+     * Serves requests until the peer closes the connection. @param idle the maximum time between
+     * two requests
+     */
     void serve(EnrolHandler handler, Duration idle) throws IOException {
         socket.setSoTimeout(Math.toIntExact(idle.toMillis()));
         while (true) {

@@ -13,7 +13,12 @@ import java.util.Optional;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLSocket;
 
-/** Client for another machine's {@link EnrolServer}. {@code pcs host auth} authenticates once with a token; later connections rely on the stored certificate fingerprints. <p>Thread-safe. Calls block. */
+/**
+ * Client for another machine's {@link EnrolServer}. {@code pcs host auth} authenticates once with a
+ * token; later connections rely on the stored certificate fingerprints.
+ *
+ * <p>Thread-safe. Calls block.
+ */
 public final class EnrolClient {
 
     /** The default port, the same as that of pcsd. */
@@ -27,14 +32,19 @@ public final class EnrolClient {
     private final HostIdentity identity;
     private final KnownHosts hosts;
 
-    /** Creates a client. @param self this machine's name @param state this machine's state directory */
+    /**
+     * Creates a client. @param self this machine's name @param state this machine's state directory
+     */
     public EnrolClient(String self, Path state) throws IOException {
         this.self = self;
         this.identity = HostIdentity.of(state);
         this.hosts = new KnownHosts(state);
     }
 
-    /** Connects to a known host. @throws EnrolException with UNKNOWN if either machine does not know the other, or OTHER_MACHINE if the peer presents a different certificate */
+    /**
+     * Connects to a known host. @throws EnrolException with UNKNOWN if either machine does not know
+     * the other, or OTHER_MACHINE if the peer presents a different certificate
+     */
     public EnrolChannel connect(String host, InetSocketAddress at) throws IOException {
         Optional<String> known = hosts.fingerprint(host);
         if (known.isEmpty()) {
@@ -48,7 +58,7 @@ public final class EnrolClient {
                                 Reason.OTHER_MACHINE,
                                 host
                                         + " presents a different certificate than before; if it was"
- + " reinstalled, run pcs host deauth "
+                                        + " reinstalled, run pcs host deauth "
                                         + host
                                         + ", then pcs host auth "
                                         + host);
@@ -57,7 +67,10 @@ public final class EnrolClient {
                 });
     }
 
-    /** Authenticates this machine and another to each other with a shared token. A known host may be authenticated again. @throws EnrolException with WRONG_TOKEN or TOO_MANY_ATTEMPTS */
+    /**
+     * Authenticates this machine and another to each other with a shared token. A known host may be
+     * authenticated again. @throws EnrolException with WRONG_TOKEN or TOO_MANY_ATTEMPTS
+     */
     public EnrolChannel authenticate(String host, InetSocketAddress at, String token)
             throws IOException {
         if (token.isEmpty()) {
@@ -72,7 +85,12 @@ public final class EnrolClient {
                 });
     }
 
-    /** Asks a member to admit this machine to its cluster, and then serves the member's requests. @param member an authenticated channel to the member @param handler handles the member's requests @return {@link EnrolReply.Refused} with the reason, or {@link EnrolReply.Done} once the member has no more requests */
+    /**
+     * Asks a member to admit this machine to its cluster, and then serves the member's
+     * requests. @param member an authenticated channel to the member @param handler handles the
+     * member's requests @return {@link EnrolReply.Refused} with the reason, or {@link
+     * EnrolReply.Done} once the member has no more requests
+     */
     public EnrolReply join(EnrolChannel member, EnrolRequest.Join request, EnrolHandler handler)
             throws IOException {
         EnrolReply reply = member.call(request, IDLE);
@@ -164,10 +182,9 @@ public final class EnrolClient {
                             "the token was rejected by "
                                     + host
                                     + ": it is wrong, already used or expired; create one on that host with"
- + " aplomb cluster token");
+                                    + " aplomb cluster token");
             case TOO_MANY_ATTEMPTS ->
-                    new EnrolException(
-                            reason, host + ": too many failed attempts; wait a minute");
+                    new EnrolException(reason, host + ": too many failed attempts; wait a minute");
             case OTHER_MACHINE, PROTOCOL ->
                     new EnrolException(reason, host + " does not use Aplomb's protocol");
         };

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Binary codec for requests and replies. A message is a type byte followed by its fields in order; variable-length fields have a length prefix. */
+/**
+ * Binary codec for requests and replies. A message is a type byte followed by its fields in order;
+ * variable-length fields have a length prefix.
+ */
 final class EnrolCodec {
 
     private static final int MAX_LIST_SIZE = 10_000;

@@ -2,7 +2,9 @@ package io.aplomb.cluster.join;
 
 import java.io.IOException;
 
-/** Thrown when authentication between two machines fails. The message is suitable for the operator. */
+/**
+ * Thrown when authentication between two machines fails. The message is suitable for the operator.
+ */
 public final class EnrolException extends IOException {
     private static final long serialVersionUID = 1;
 

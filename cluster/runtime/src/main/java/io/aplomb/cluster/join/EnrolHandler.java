@@ -2,12 +2,23 @@ package io.aplomb.cluster.join;
 
 import java.io.IOException;
 
-/** Handler for requests from authenticated machines. Each connection calls it on its own virtual thread, so methods may block. */
+/**
+ * Handler for requests from authenticated machines. Each connection calls it on its own virtual
+ * thread, so methods may block.
+ */
 public interface EnrolHandler {
 
-    /** Handles a request. @param host the name of the requesting machine @return the reply, which is {@link EnrolReply.Refused} if the request cannot be fulfilled */
+    /**
+     * Handles a request. @param host the name of the requesting machine @return the reply, which is
+     * {@link EnrolReply.Refused} if the request cannot be fulfilled
+     */
     EnrolReply handle(EnrolRequest request, String host);
 
-    /** Admits a machine whose join request was answered with {@link EnrolReply.Done}: requests its key and sends it what it needs to become a node. The channel is closed afterwards. @param machine the channel to the joining machine, which now serves requests @throws IOException if the machine stops responding */
+    /**
+     * Admits a machine whose join request was answered with {@link EnrolReply.Done}: requests its
+     * key and sends it what it needs to become a node. The channel is closed afterwards. @param
+     * machine the channel to the joining machine, which now serves requests @throws IOException if
+     * the machine stops responding
+     */
     default void admit(EnrolRequest.Join join, EnrolChannel machine) throws IOException {}
 }

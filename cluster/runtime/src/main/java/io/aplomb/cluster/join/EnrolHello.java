@@ -41,17 +41,21 @@ record EnrolHello(String host, Optional<String> token) {
                 in -> {
                     if (in.readUnsignedByte() != VERSION) {
                         throw new EnrolException(
-                                EnrolException.Reason.PROTOCOL, "the peer runs an incompatible version of Aplomb");
+                                EnrolException.Reason.PROTOCOL,
+                                "the peer runs an incompatible version of Aplomb");
                     }
                     String host = EnrolCodec.text(in);
                     boolean withToken = in.readBoolean();
                     String token = EnrolCodec.text(in);
-                    return new EnrolHello(
-                            host, withToken ? Optional.of(token) : Optional.empty());
+                    return new EnrolHello(host, withToken ? Optional.of(token) : Optional.empty());
                 });
     }
 
-    /** The server's reply. @param refusal the reason for rejection, or empty if accepted @param host the server's name @param confirmation the server's confirmation of the proof, or empty before the proof */
+    /**
+     * The server's reply. @param refusal the reason for rejection, or empty if accepted @param host
+     * the server's name @param confirmation the server's confirmation of the proof, or empty before
+     * the proof
+     */
     record Verdict(Optional<EnrolException.Reason> refusal, String host, byte[] confirmation) {
 
         byte[] encoded() {

@@ -10,10 +10,19 @@ public sealed interface EnrolRequest {
     /** Queries the machine's status. The reply is {@link EnrolReply.Status}. */
     record Status() implements EnrolRequest {}
 
-    /** Generates a key pair for the named node. The reply is {@link EnrolReply.Key}. The private key never leaves the machine, which keeps it for the certificate that {@link Prepare} delivers. */
+    /**
+     * Generates a key pair for the named node. The reply is {@link EnrolReply.Key}. The private key
+     * never leaves the machine, which keeps it for the certificate that {@link Prepare} delivers.
+     */
     record NewKey(String node) implements EnrolRequest {}
 
-    /** Configures the machine as a node. The reply is {@link EnrolReply.Done}. @param certificate the node's certificate for the key that it generated, in DER @param authority the cluster's CA certificate, in DER @param authorityKey the CA with its private key ({@code ClusterAuthority.encoded}), for a node that may admit others @param membership the encoded cluster membership */
+    /**
+     * Configures the machine as a node. The reply is {@link EnrolReply.Done}. @param certificate
+     * the node's certificate for the key that it generated, in DER @param authority the cluster's
+     * CA certificate, in DER @param authorityKey the CA with its private key ({@code
+     * ClusterAuthority.encoded}), for a node that may admit others @param membership the encoded
+     * cluster membership
+     */
     record Prepare(
             byte[] certificate, byte[] authority, Optional<byte[]> authorityKey, byte[] membership)
             implements EnrolRequest {}
@@ -30,7 +39,10 @@ public sealed interface EnrolRequest {
     /** Removes the cluster configuration and all state from the machine. */
     record Destroy() implements EnrolRequest {}
 
-    /** Passes on the sender's known hosts, as fingerprints by name. The receiver keeps its existing entries unchanged. */
+    /**
+     * Passes on the sender's known hosts, as fingerprints by name. The receiver keeps its existing
+     * entries unchanged.
+     */
     record Introduce(Map<String, String> hosts) implements EnrolRequest {
         /** Makes an immutable copy. */
         public Introduce {
@@ -46,7 +58,12 @@ public sealed interface EnrolRequest {
         }
     }
 
-    /** Asks to join the receiver's cluster. After the reply {@link EnrolReply.Done}, client and server swap roles. @param node the requested node name @param addresses one address per network @param linkPort the port for heartbeat links @param storePort the port for the replicated store */
+    /**
+     * Asks to join the receiver's cluster. After the reply {@link EnrolReply.Done}, client and
+     * server swap roles. @param node the requested node name @param addresses one address per
+     * network @param linkPort the port for heartbeat links @param storePort the port for the
+     * replicated store
+     */
     record Join(String node, List<String> addresses, int linkPort, int storePort)
             implements EnrolRequest {
         /** Makes an immutable copy. */

@@ -29,7 +29,13 @@ import javax.net.ssl.SSLSocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Server for machines that want to configure this one as a node or to join its cluster. It serves only clients that have a known certificate or prove possession of a token. Each connection runs on its own virtual thread. <p>Thread-safe. */
+/**
+ * Server for machines that want to configure this one as a node or to join its cluster. It serves
+ * only clients that have a known certificate or prove possession of a token. Each connection runs
+ * on its own virtual thread.
+ *
+ * <p>Thread-safe.
+ */
 public final class EnrolServer implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EnrolServer.class);
@@ -55,7 +61,10 @@ public final class EnrolServer implements Closeable {
     private final AttemptLimit limit = new AttemptLimit();
     private final Semaphore permits = new Semaphore(MAX_CONNECTIONS);
 
-    /** The underlying TCP sockets. A thread blocked in TLS cannot prevent another from closing these. */
+    /**
+     * The underlying TCP sockets. A thread blocked in TLS cannot prevent another from closing
+     * these.
+     */
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
     private final ScheduledExecutorService deadlines =
@@ -73,7 +82,11 @@ public final class EnrolServer implements Closeable {
         this.listening = new ServerSocket();
     }
 
-    /** Starts a server. @param self this machine's name @param at the listen address; port 0 selects a free port @throws IOException if the address cannot be bound or the state directory is unusable */
+    /**
+     * Starts a server. @param self this machine's name @param at the listen address; port 0 selects
+     * a free port @throws IOException if the address cannot be bound or the state directory is
+     * unusable
+     */
     public static EnrolServer start(
             String self, Path state, InetSocketAddress at, EnrolTokens tokens, EnrolHandler handler)
             throws IOException {
@@ -120,7 +133,8 @@ public final class EnrolServer implements Closeable {
     private void handleConnection(Socket socket) {
         open.add(socket);
         ScheduledFuture<?> deadline =
-                deadlines.schedule(() -> closeQuietly(socket), HANDSHAKE_TIMEOUT_S, TimeUnit.SECONDS);
+                deadlines.schedule(
+                        () -> closeQuietly(socket), HANDSHAKE_TIMEOUT_S, TimeUnit.SECONDS);
         try (SSLSocket secured = (SSLSocket) tls.createSocket(socket, null, true)) {
             socket.setTcpNoDelay(true);
             secured.setSSLParameters(ClusterTls.parameters(secured.getSSLParameters()));
@@ -143,7 +157,8 @@ public final class EnrolServer implements Closeable {
         }
     }
 
-    private boolean authenticate(EnrolChannel channel) throws IOException, GeneralSecurityException {
+    private boolean authenticate(EnrolChannel channel)
+            throws IOException, GeneralSecurityException {
         EnrolHello hello = EnrolHello.decoded(channel.receive(EnrolChannel.PROOF_BYTES));
         if (!NodeSubject.isName(hello.host())) {
             throw new EnrolException(Reason.PROTOCOL, "the peer sent an invalid host name");
@@ -162,7 +177,8 @@ public final class EnrolServer implements Closeable {
         return sendVerdict(channel, known ? Optional.empty() : Optional.of(Reason.UNKNOWN));
     }
 
-    private Optional<Reason> authenticateByToken(EnrolChannel channel, String host, String tokenName)
+    private Optional<Reason> authenticateByToken(
+            EnrolChannel channel, String host, String tokenName)
             throws IOException, GeneralSecurityException {
         // Count the attempt as failed up front, so that concurrent attempts cannot bypass the
         // limit.
@@ -196,7 +212,10 @@ public final class EnrolServer implements Closeable {
         return Optional.empty();
     }
 
-    /** Consumes a token. If two machines prove the same one-time token concurrently, only one succeeds. */
+    /**
+     * Consumes a token. If two machines prove the same one-time token concurrently, only one
+     * succeeds.
+     */
     private synchronized boolean claim(String token, String name) throws IOException {
         if (!tokens.accepted(name).equals(Optional.of(token))) {
             return false;

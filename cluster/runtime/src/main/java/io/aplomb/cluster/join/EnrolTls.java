@@ -11,7 +11,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
-/** TLS setup for machines that may not know each other yet. Both present self-signed certificates, and trust is decided after the handshake, by fingerprint or by token. */
+/**
+ * TLS setup for machines that may not know each other yet. Both present self-signed certificates,
+ * and trust is decided after the handshake, by fingerprint or by token.
+ */
 final class EnrolTls {
 
     private static final String LABEL = "EXPORTER-aplomb-enrol";
@@ -24,13 +27,18 @@ final class EnrolTls {
                 ClusterTls.keyManager(host.key(), host.certificate()), new InsecureTrustManager());
     }
 
-    /** Returns the fingerprint of the peer, which has proved possession of the key in the handshake. */
+    /**
+     * Returns the fingerprint of the peer, which has proved possession of the key in the handshake.
+     */
     static String fingerprint(SSLSocket socket) throws SSLException {
         return HostIdentity.fingerprint(
                 (X509Certificate) socket.getSession().getPeerCertificates()[0]);
     }
 
-    /** Returns exported keying material, which is identical at both ends and unique to the connection (RFC 8446, 7.5). */
+    /**
+     * Returns exported keying material, which is identical at both ends and unique to the
+     * connection (RFC 8446, 7.5).
+     */
     static byte[] exported(SSLSocket socket) throws SSLException {
         return ((ExtendedSSLSession) socket.getSession())
                 .exportKeyingMaterialData(

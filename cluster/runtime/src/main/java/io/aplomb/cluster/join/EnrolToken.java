@@ -4,7 +4,11 @@ import java.security.SecureRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Generates the short-lived secrets with which two machines authenticate each other. A generated token has the form {@code apl-NAME-SECRET}. The name is public and identifies the token; the secret has 130 bits. A token chosen by an operator has no name. */
+/**
+ * Generates the short-lived secrets with which two machines authenticate each other. A generated
+ * token has the form {@code apl-NAME-SECRET}. The name is public and identifies the token; the
+ * secret has 130 bits. A token chosen by an operator has no name.
+ */
 final class EnrolToken {
 
     // no look-alike characters

@@ -15,7 +15,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Store of a machine's authentication tokens. Thread-safe within a process; the files are read on every call. <p>Incoming: the tokens in {@code STATE/enrol.token} are accepted once each, until they expire. {@code $APLOMB_TOKEN} and {@code /etc/aplomb/token} are accepted from any number of machines, so that a provisioning system can authenticate machines to each other. <p>Outgoing, in order of precedence: the token on the command line, {@code $APLOMB_TOKEN}, the line for the host or for {@code *} in {@code STATE/tokens}, and {@code /etc/aplomb/token}. */
+/**
+ * Store of a machine's authentication tokens. Thread-safe within a process; the files are read on
+ * every call.
+ *
+ * <p>Incoming: the tokens in {@code STATE/enrol.token} are accepted once each, until they expire.
+ * {@code $APLOMB_TOKEN} and {@code /etc/aplomb/token} are accepted from any number of machines, so
+ * that a provisioning system can authenticate machines to each other.
+ *
+ * <p>Outgoing, in order of precedence: the token on the command line, {@code $APLOMB_TOKEN}, the
+ * line for the host or for {@code *} in {@code STATE/tokens}, and {@code /etc/aplomb/token}.
+ */
 public final class EnrolTokens {
 
     /** File in which a provisioning system places a token shared by all its machines. */
@@ -31,7 +41,10 @@ public final class EnrolTokens {
     private final Map<String, String> environment;
     private final InstantSource clock;
 
-    /** Creates a store. @param state this machine's state directory @param provisioned {@link #PROVISIONED}, except in tests @param environment the environment of this process */
+    /**
+     * Creates a store. @param state this machine's state directory @param provisioned {@link
+     * #PROVISIONED}, except in tests @param environment the environment of this process
+     */
     public EnrolTokens(
             Path state, Path provisioned, Map<String, String> environment, InstantSource clock) {
         this.state = state;
@@ -52,15 +65,17 @@ public final class EnrolTokens {
         String token = EnrolToken.generate();
         List<OneTime> all = new ArrayList<>(oneTime());
         if (all.size() >= MAX_TOKENS) {
-            throw new IOException(
-                    all.size() + " unused tokens already exist: " + oneTimeFile());
+            throw new IOException(all.size() + " unused tokens already exist: " + oneTimeFile());
         }
         all.add(new OneTime(token, clock.instant().plus(lifetime)));
         write(all);
         return token;
     }
 
-    /** Returns the currently valid token with the given name. An empty name selects a token that an operator chose. */
+    /**
+     * Returns the currently valid token with the given name. An empty name selects a token that an
+     * operator chose.
+     */
     synchronized Optional<String> accepted(String name) throws IOException {
         List<String> candidates = new ArrayList<>();
         oneTime().forEach(one -> candidates.add(one.token()));
@@ -78,7 +93,10 @@ public final class EnrolTokens {
         }
     }
 
-    /** Returns the token to present to a host, or empty if there is none. @param explicit the token from the command line */
+    /**
+     * Returns the token to present to a host, or empty if there is none. @param explicit the token
+     * from the command line
+     */
     public synchronized Optional<String> outgoing(Optional<String> explicit, String host)
             throws IOException {
         if (explicit.isPresent()) {

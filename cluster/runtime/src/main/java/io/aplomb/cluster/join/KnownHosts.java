@@ -13,7 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The machines that this one trusts, stored in {@code STATE/known-hosts} as one name and fingerprint per line. Thread-safe within a process; the file is read on every call. */
+/**
+ * The machines that this one trusts, stored in {@code STATE/known-hosts} as one name and
+ * fingerprint per line. Thread-safe within a process; the file is read on every call.
+ */
 public final class KnownHosts {
 
     private static final String FILE = "known-hosts";

@@ -15,7 +15,23 @@ import org.bouncycastle.crypto.agreement.jpake.JPAKEPrimeOrderGroups;
 import org.bouncycastle.crypto.agreement.jpake.JPAKERound1Payload;
 import org.bouncycastle.crypto.agreement.jpake.JPAKERound2Payload;
 
-/** Mutual proof that both ends of a connection know the same token, without revealing it. It does no I/O. Each end uses one instance per connection. <h2>Why a hash of token and nonce is not enough</h2> Operators choose short tokens, so a man in the middle could run an offline dictionary attack on the hash. With J-PAKE (RFC 8236), an attacker gets one guess per connection and learns nothing else. <h2>Channel binding</h2> Each end uses the J-PAKE key to authenticate ({@link #confirmation}) a value exported from its TLS connection (RFC 8446, 7.5). An attacker that terminates TLS in the middle has two connections with different values, so neither end accepts the other's confirmation. The client confirms first, so a fake server has used its one guess before it sees anything. */
+/**
+ * Mutual proof that both ends of a connection know the same token, without revealing it. It does no
+ * I/O. Each end uses one instance per connection.
+ *
+ * <h2>Why a hash of token and nonce is not enough</h2>
+ *
+ * Operators choose short tokens, so a man in the middle could run an offline dictionary attack on
+ * the hash. With J-PAKE (RFC 8236), an attacker gets one guess per connection and learns nothing
+ * else.
+ *
+ * <h2>Channel binding</h2>
+ *
+ * Each end uses the J-PAKE key to authenticate ({@link #confirmation}) a value exported from its
+ * TLS connection (RFC 8446, 7.5). An attacker that terminates TLS in the middle has two connections
+ * with different values, so neither end accepts the other's confirmation. The client confirms
+ * first, so a fake server has used its one guess before it sees anything.
+ */
 final class TokenProof {
 
     /** The end of the connection. */
@@ -42,7 +58,10 @@ final class TokenProof {
     private final byte[] channel;
     private final JPAKEParticipant participant;
 
-    /** Creates one end of a proof. @param token the shared token, which must not be empty @param channel the keying material exported from the TLS connection */
+    /**
+     * Creates one end of a proof. @param token the shared token, which must not be empty @param
+     * channel the keying material exported from the TLS connection
+     */
     TokenProof(Role role, String token, byte[] channel) {
         this.role = role;
         this.channel = channel.clone();
@@ -108,7 +127,9 @@ final class TokenProof {
         return confirmation(key, role);
     }
 
-    /** Returns whether the peer's confirmation shows that it has the same key, token and connection. */
+    /**
+     * Returns whether the peer's confirmation shows that it has the same key, token and connection.
+     */
     boolean isConfirmed(SecretKeySpec key, byte[] received) throws GeneralSecurityException {
         return MessageDigest.isEqual(confirmation(key, role.other()), received);
     }

@@ -20,12 +20,24 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves agents' requests from this node's copy of the cluster state. Updates are committed before the call returns. Setting an attribute to its current value commits nothing, because monitors set their promotion score on every run. <p>A dampened change waits that long for further changes, and the last one wins. Until then, only this node sees it. <p>Thread-safe. */
+/**
+ * Serves agents' requests from this node's copy of the cluster state. Updates are committed before
+ * the call returns. Setting an attribute to its current value commits nothing, because monitors set
+ * their promotion score on every run.
+ *
+ * <p>A dampened change waits that long for further changes, and the last one wins. Until then, only
+ * this node sees it.
+ *
+ * <p>Thread-safe.
+ */
 public final class AgentRequestHandler implements AgentServices {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentRequestHandler.class);
 
-    /** Commit timeout, after which the waiting agent gets an error, for example when there is no quorum. */
+    /**
+     * Commit timeout, after which the waiting agent gets an error, for example when there is no
+     * quorum.
+     */
     private static final long COMMIT_TIMEOUT_S = 5;
 
     /** Number of attempts, because the configuration may change between reading and writing it. */
@@ -66,7 +78,8 @@ public final class AgentRequestHandler implements AgentServices {
 
     @Override
     public Optional<String> attribute(String nodeName, String name, Store store) {
-        DampenedChange change = store == Store.TRANSIENT ? dampened.get(new Key(nodeName, name)) : null;
+        DampenedChange change =
+                store == Store.TRANSIENT ? dampened.get(new Key(nodeName, name)) : null;
         return change != null
                 ? Optional.ofNullable(change.value())
                 : committed(node.state(), nodeName, name, store);
@@ -83,7 +96,8 @@ public final class AgentRequestHandler implements AgentServices {
                     configured(state, nodeName)
                             .flatMap(one -> pair(one.children("instance_attributes"), name));
             case UTILIZATION ->
-                    configured(state, nodeName).flatMap(one -> pair(one.children("utilization"), name));
+                    configured(state, nodeName)
+                            .flatMap(one -> pair(one.children("utilization"), name));
         };
     }
 
@@ -109,7 +123,11 @@ public final class AgentRequestHandler implements AgentServices {
 
     @Override
     public void attribute(
-            String nodeName, String name, @Nullable String value, Store store, @Nullable String dampening)
+            String nodeName,
+            String name,
+            @Nullable String value,
+            Store store,
+            @Nullable String dampening)
             throws RequestFailedException {
         if (configured(node.state(), nodeName).isEmpty()) {
             throw new RequestFailedException("there is no node " + nodeName);
@@ -125,7 +143,8 @@ public final class AgentRequestHandler implements AgentServices {
                 }
             }
             case PERMANENT -> setPermanent(nodeName, "instance_attributes", "nodes-", name, value);
-            case UTILIZATION -> setPermanent(nodeName, "utilization", "nodes-utilization-", name, value);
+            case UTILIZATION ->
+                    setPermanent(nodeName, "utilization", "nodes-utilization-", name, value);
         }
     }
 
@@ -147,11 +166,17 @@ public final class AgentRequestHandler implements AgentServices {
     }
 
     private void flush(Key key) {
-        for (DampenedChange change = dampened.get(key); change != null; change = dampened.get(key)) {
+        for (DampenedChange change = dampened.get(key);
+                change != null;
+                change = dampened.get(key)) {
             try {
                 setTransient(key.node(), key.name(), change.value());
             } catch (RequestFailedException refused) {
-                LOG.warn("cannot set attribute {} of {}: {}", key.name(), key.node(), refused.getMessage());
+                LOG.warn(
+                        "cannot set attribute {} of {}: {}",
+                        key.name(),
+                        key.node(),
+                        refused.getMessage());
             }
             if (dampened.remove(key, change)) {
                 return;
@@ -159,7 +184,8 @@ public final class AgentRequestHandler implements AgentServices {
         }
     }
 
-    private void setTransient(String nodeName, String name, @Nullable String value) throws RequestFailedException {
+    private void setTransient(String nodeName, String name, @Nullable String value)
+            throws RequestFailedException {
         Optional<String> now = committed(node.state(), nodeName, name, Store.TRANSIENT);
         if (!now.equals(Optional.ofNullable(value))) {
             submit(new Command.SetAttribute(nodeName, name, value));
@@ -194,7 +220,8 @@ public final class AgentRequestHandler implements AgentServices {
     }
 
     @Override
-    public void option(@Nullable String set, String name, @Nullable String value) throws RequestFailedException {
+    public void option(@Nullable String set, String name, @Nullable String value)
+            throws RequestFailedException {
         changeConfiguration(
                 "option " + name,
                 configuration ->
@@ -218,7 +245,10 @@ public final class AgentRequestHandler implements AgentServices {
         return Element.of(name, Map.of("id", id));
     }
 
-    /** Sets or deletes a name-value pair in the set that already contains it, or else in the set with the given ID. */
+    /**
+     * Sets or deletes a name-value pair in the set that already contains it, or else in the set
+     * with the given ID.
+     */
     private static Element withPair(
             Element parent, String kind, String set, String name, @Nullable String value) {
         String in =
@@ -242,7 +272,8 @@ public final class AgentRequestHandler implements AgentServices {
                                         pair -> pair.with("value", value)));
     }
 
-    private void changeConfiguration(String description, UnaryOperator<Element> change) throws RequestFailedException {
+    private void changeConfiguration(String description, UnaryOperator<Element> change)
+            throws RequestFailedException {
         String reason = "";
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
             ClusterState state = node.state();
@@ -281,7 +312,8 @@ public final class AgentRequestHandler implements AgentServices {
             Throwable cause = failure.getCause() == null ? failure : failure.getCause();
             throw new RequestFailedException(String.valueOf(cause.getMessage()));
         } catch (TimeoutException timeout) {
-            throw new RequestFailedException("the cluster did not commit the change within " + COMMIT_TIMEOUT_S + " s");
+            throw new RequestFailedException(
+                    "the cluster did not commit the change within " + COMMIT_TIMEOUT_S + " s");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new RequestFailedException("interrupted");
@@ -311,7 +343,10 @@ public final class AgentRequestHandler implements AgentServices {
         return locations;
     }
 
-    /** Returns whether an ID names the resource or one of its clone instances, which have a numeric suffix. */
+    /**
+     * Returns whether an ID names the resource or one of its clone instances, which have a numeric
+     * suffix.
+     */
     private static boolean isOf(String id, String resource) {
         return id.equals(resource) || id.startsWith(resource + ":");
     }

@@ -20,7 +20,10 @@ import org.slf4j.LoggerFactory;
 /** Emits timeline events for what this node observes, executes and commits. Thread-safe. */
 final class ClusterEventEmitter {
 
-    /** Events older than this are not emitted, because they come from a node replaying the log to catch up. */
+    /**
+     * Events older than this are not emitted, because they come from a node replaying the log to
+     * catch up.
+     */
     private static final long MAX_AGE_MS = 5_000;
 
     /** Maximum text length. The summary of a decision grows with the size of the cluster. */
@@ -36,7 +39,10 @@ final class ClusterEventEmitter {
         this.sink = sink;
     }
 
-    /** Reports that a peer is down. A peer that leaves gracefully is reported through the replicated state instead. */
+    /**
+     * Reports that a peer is down. A peer that leaves gracefully is reported through the replicated
+     * state instead.
+     */
     void peerDown(String peer, DownCause cause, long silentNs) {
         String detail =
                 switch (cause) {
@@ -55,7 +61,10 @@ final class ClusterEventEmitter {
         sink.emit(works ? EventKind.LINK_BACK : EventKind.LINK_LOST, peer, "link " + link);
     }
 
-    /** Reports an event that was committed or that the controller observed. Operations are reported by the node that executes them. @param nowMs milliseconds since the epoch */
+    /**
+     * Reports an event that was committed or that the controller observed. Operations are reported
+     * by the node that executes them. @param nowMs milliseconds since the epoch
+     */
     void event(ClusterEvent event, long nowMs) {
         EventKind kind =
                 switch (event.kind()) {
@@ -90,7 +99,10 @@ final class ClusterEventEmitter {
         };
     }
 
-    /** Reports the start of a resource operation on this node. Monitors change nothing and are not reported. */
+    /**
+     * Reports the start of a resource operation on this node. Monitors change nothing and are not
+     * reported.
+     */
     void operationStarted(OperationRequest request) {
         if (!request.operation().equals("monitor")) {
             sink.emit(EventKind.OPERATION_BEGUN, request.resource(), request.operation());
@@ -106,7 +118,8 @@ final class ClusterEventEmitter {
             return;
         }
         if (!result.succeeded()) {
-            String reason = result.exitReason().isEmpty() ? "rc " + result.rc() : result.exitReason();
+            String reason =
+                    result.exitReason().isEmpty() ? "rc " + result.rc() : result.exitReason();
             sink.emit(
                     EventKind.RESOURCE_FAILED,
                     request.resource(),
@@ -114,8 +127,13 @@ final class ClusterEventEmitter {
                     measurements);
         } else if (!isMonitor) {
             boolean address =
-                    request.operation().equals("start") && ADDRESSES.contains(request.agent().type());
-            sink.emit(EventKind.OPERATION_DONE, request.resource(), request.operation(), measurements);
+                    request.operation().equals("start")
+                            && ADDRESSES.contains(request.agent().type());
+            sink.emit(
+                    EventKind.OPERATION_DONE,
+                    request.resource(),
+                    request.operation(),
+                    measurements);
             if (address) {
                 String ip = request.parameters().getOrDefault("ip", "");
                 sink.emit(EventKind.ADDRESS_HELD, request.resource(), ip);
@@ -133,7 +151,8 @@ final class ClusterEventEmitter {
         try {
             for (LeaseWatchdogLog.Entry entry : reportLog.drain()) {
                 if (entry.report() instanceof WatchdogReport.Stopped stopped) {
-                    watchdogStopped(Duration.ofMillis(System.currentTimeMillis() - entry.atMs()), stopped);
+                    watchdogStopped(
+                            Duration.ofMillis(System.currentTimeMillis() - entry.atMs()), stopped);
                 }
             }
         } catch (IOException unreadable) {

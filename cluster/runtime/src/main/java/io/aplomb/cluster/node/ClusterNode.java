@@ -9,7 +9,13 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** This machine's node of a running cluster, as used by the command implementations. <p>Thread-safe. Only {@link #stop} blocks. Futures complete on the node's threads, so callbacks must not block. They fail with an {@link UnavailableException} if the cluster cannot respond, within a few seconds unless the method states otherwise. */
+/**
+ * This machine's node of a running cluster, as used by the command implementations.
+ *
+ * <p>Thread-safe. Only {@link #stop} blocks. Futures complete on the node's threads, so callbacks
+ * must not block. They fail with an {@link UnavailableException} if the cluster cannot respond,
+ * within a few seconds unless the method states otherwise.
+ */
 public interface ClusterNode {
 
     /** Returns the name of this node. */
@@ -21,28 +27,48 @@ public interface ClusterNode {
     /** Returns a state that includes every command accepted on any node before this call. */
     CompletableFuture<ClusterState> currentState();
 
-    /** Submits a command to the cluster. The future completes once the command is applied on this node. <p>If it completes exceptionally, the command may still have been committed. */
+    /**
+     * Submits a command to the cluster. The future completes once the command is applied on this
+     * node.
+     *
+     * <p>If it completes exceptionally, the command may still have been committed.
+     */
     CompletableFuture<Reply> submit(Command command);
 
-    /** Changes the cluster membership, updating the store's Raft group and the replicated membership in an order that preserves quorum. The change is refused if a step would lose quorum or if the membership no longer equals {@code known}. */
+    /**
+     * Changes the cluster membership, updating the store's Raft group and the replicated membership
+     * in an order that preserves quorum. The change is refused if a step would lose quorum or if
+     * the membership no longer equals {@code known}.
+     */
     CompletableFuture<Reply> changeMembership(Membership known, Membership wanted);
 
     /** Returns the current status of this node and of its links. */
     NodeView view();
 
-    /** Waits until the leader has nothing left to do and no operation is pending, starting from a state that includes everything accepted before this call. Completes with {@code true} then, or with {@code false} on timeout. */
+    /**
+     * Waits until the leader has nothing left to do and no operation is pending, starting from a
+     * state that includes everything accepted before this call. Completes with {@code true} then,
+     * or with {@code false} on timeout.
+     */
     CompletableFuture<Boolean> awaitIdle(Duration timeout);
 
     /** Runs one agent operation on this node for debugging, without involving the cluster. */
     CompletableFuture<AgentDebugResult> debug(AgentDebugRequest call);
 
-    /** Fences a node and records the result in the cluster state. @param action {@code off}, {@code reboot} or {@code on} */
+    /**
+     * Fences a node and records the result in the cluster state. @param action {@code off}, {@code
+     * reboot} or {@code on}
+     */
     CompletableFuture<FencingRecord> fence(String target, String action, Duration timeout);
 
     /** Delivers all future events to a listener, in order, until the subscription is closed. */
     Subscription subscribe(Consumer<NodeEvent> listener);
 
-    /** Leaves the cluster. Requests a shutdown, so that resources move to other nodes first, and then stops the node. Blocks. @param timeout the time after which the node stops regardless, stopping its remaining resources locally @return whether the node left gracefully */
+    /**
+     * Leaves the cluster. Requests a shutdown, so that resources move to other nodes first, and
+     * then stops the node. Blocks. @param timeout the time after which the node stops regardless,
+     * stopping its remaining resources locally @return whether the node left gracefully
+     */
     boolean stop(Duration timeout);
 
     /** Handle for an event subscription. */
@@ -52,7 +78,9 @@ public interface ClusterNode {
         void close();
     }
 
-    /** Thrown when the cluster cannot respond because it has no quorum or no leader, or on timeout. */
+    /**
+     * Thrown when the cluster cannot respond because it has no quorum or no leader, or on timeout.
+     */
     final class UnavailableException extends RuntimeException {
         private static final long serialVersionUID = 1;
 

@@ -13,7 +13,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread that drives a node's {@link Controller}: it delivers inputs in order with the current time and applies the effects. */
+/**
+ * The thread that drives a node's {@link Controller}: it delivers inputs in order with the current
+ * time and applies the effects.
+ */
 final class ControlLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
     private static final long BUSY_TICK_MS = 10;
@@ -28,7 +31,12 @@ final class ControlLoop implements AutoCloseable {
     private final Thread thread;
     private volatile boolean ended;
 
-    /** Creates a loop. @param polledInputs polls for inputs that are not pushed; they are delivered first in each iteration, because queued inputs are older @param effects applies the controller's effects, and must not block @param onFatalError receives any error that terminates the thread, which would otherwise leave a node that looks alive but does nothing */
+    /**
+     * Creates a loop. @param polledInputs polls for inputs that are not pushed; they are delivered
+     * first in each iteration, because queued inputs are older @param effects applies the
+     * controller's effects, and must not block @param onFatalError receives any error that
+     * terminates the thread, which would otherwise leave a node that looks alive but does nothing
+     */
     ControlLoop(
             String name,
             Controller controller,

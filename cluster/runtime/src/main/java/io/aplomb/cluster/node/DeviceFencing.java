@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/** Fencing through the configured devices, using the fence agents installed on this machine. Thread-safe. */
+/**
+ * Fencing through the configured devices, using the fence agents installed on this machine.
+ * Thread-safe.
+ */
 public final class DeviceFencing implements NodeFencing {
 
     private final String self;

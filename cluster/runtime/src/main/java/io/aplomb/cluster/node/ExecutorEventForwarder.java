@@ -9,9 +9,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Forwards executor events: results go to the controller and the timeline, and held resources go to the lease watchdog. */
+/**
+ * Forwards executor events: results go to the controller and the timeline, and held resources go to
+ * the lease watchdog.
+ */
 final class ExecutorEventForwarder implements ExecutorListener {
-    /** Registration timeout. It allows for a hung watchdog, which is replaced after five seconds. */
+    /**
+     * Registration timeout. It allows for a hung watchdog, which is replaced after five seconds.
+     */
     private static final long WATCHDOG_TIMEOUT_S = 15;
 
     private final ControlLoop loop;
@@ -30,17 +35,23 @@ final class ExecutorEventForwarder implements ExecutorListener {
         loop.submit(new Input.Finished(result));
     }
 
-    /** Registers the resource with the watchdog. A resource that the watchdog could not stop must not be started. */
+    /**
+     * Registers the resource with the watchdog. A resource that the watchdog could not stop must
+     * not be started.
+     */
     @Override
     public void held(LeasedResource leased) {
         try {
             watchdog.register(leased).get(WATCHDOG_TIMEOUT_S, TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while registering with the lease watchdog");
+            throw new IllegalStateException(
+                    "interrupted while registering with the lease watchdog");
         } catch (ExecutionException | TimeoutException failure) {
             throw new IllegalStateException(
-                    "the lease watchdog did not acknowledge " + leased.id() + ", so it could not be stopped in an emergency");
+                    "the lease watchdog did not acknowledge "
+                            + leased.id()
+                            + ", so it could not be stopped in an emergency");
         }
     }
 

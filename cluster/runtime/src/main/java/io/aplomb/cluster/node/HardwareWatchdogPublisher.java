@@ -24,12 +24,17 @@ final class HardwareWatchdogPublisher {
         fed = now;
     }
 
-    /** Submits an update if the replicated attribute differs, as it does after a new session has reset it. Call this periodically from one thread. */
+    /**
+     * Submits an update if the replicated attribute differs, as it does after a new session has
+     * reset it. Call this periodically from one thread.
+     */
     void poll() {
         ClusterState state = node.state();
         boolean now = fed;
         boolean recentlySent = now == published && System.nanoTime() - publishedNs < RESEND_NS;
-        if (recentlySent || !state.isUp(node.self()) || Watchdogs.isFed(state, node.self()) == now) {
+        if (recentlySent
+                || !state.isUp(node.self())
+                || Watchdogs.isFed(state, node.self()) == now) {
             return;
         }
         published = now;

@@ -9,7 +9,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits until the cluster has nothing left to do. It uses only the replicated state, so it works on any node. */
+/**
+ * Waits until the cluster has nothing left to do. It uses only the replicated state, so it works on
+ * any node.
+ */
 final class IdleWaiter {
     private static final long POLL_INTERVAL_MS = 30;
     private static final long READ_TIMEOUT_S = 10;
@@ -34,7 +37,10 @@ final class IdleWaiter {
         return true;
     }
 
-    /** Returns the current state, retrying while there is no leader, as in a cluster that has just started. */
+    /**
+     * Returns the current state, retrying while there is no leader, as in a cluster that has just
+     * started.
+     */
     private ClusterState awaitCurrentState(long endNs)
             throws InterruptedException, ExecutionException, TimeoutException {
         while (true) {

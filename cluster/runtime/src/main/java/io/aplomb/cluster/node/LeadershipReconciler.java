@@ -7,11 +7,19 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reconciles the controller's view of the leader with the store's actual status. Notifications alone are not enough: the loss of a leader produces none, and they can race with polling. Any mismatch is corrected at the next poll. */
+/**
+ * Reconciles the controller's view of the leader with the store's actual status. Notifications
+ * alone are not enough: the loss of a leader produces none, and they can race with polling. Any
+ * mismatch is corrected at the next poll.
+ */
 final class LeadershipReconciler {
     private LeadershipReconciler() {}
 
-    /** Returns the input that corrects the controller's view, if one is needed. @param believed the leader according to the controller @param leadsTerm the term in which the controller is the leader, or a negative value if it is not */
+    /**
+     * Returns the input that corrects the controller's view, if one is needed. @param believed the
+     * leader according to the controller @param leadsTerm the term in which the controller is the
+     * leader, or a negative value if it is not
+     */
     static Optional<Input> correction(
             StoreStatus status, @Nullable String believed, long leadsTerm) {
         if (status.role() == StoreStatus.Role.LEADER) {

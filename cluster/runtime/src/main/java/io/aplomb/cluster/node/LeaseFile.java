@@ -10,7 +10,14 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Persists the maximum duration of the lease grants that this node has issued, in the file {@code lease} in the state directory. The file exists only while the duration exceeds the default. A restarted process does not know which grants its predecessor issued, but learns from the file how long they can last. <p>Not thread-safe. */
+/**
+ * Persists the maximum duration of the lease grants that this node has issued, in the file {@code
+ * lease} in the state directory. The file exists only while the duration exceeds the default. A
+ * restarted process does not know which grants its predecessor issued, but learns from the file how
+ * long they can last.
+ *
+ * <p>Not thread-safe.
+ */
 final class LeaseFile {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseFile.class);
     private static final int DEFAULT_MS = LeaseSettings.DEFAULT.leaseMs();
@@ -23,7 +30,10 @@ final class LeaseFile {
     private int usedMs;
     private long sinceNs;
 
-    /** Reads the file. @param state the node's state directory @param nowNs the start time of the process */
+    /**
+     * Reads the file. @param state the node's state directory @param nowNs the start time of the
+     * process
+     */
     LeaseFile(Path state, long nowNs) {
         this.file = state.resolve("lease");
         this.persistedMs = read(file);
@@ -37,7 +47,10 @@ final class LeaseFile {
                     ? Math.max(DEFAULT_MS, Integer.parseInt(Files.readString(file).strip()))
                     : DEFAULT_MS;
         } catch (IOException | NumberFormatException damaged) {
-            LOG.warn("{} is unreadable, assuming the maximum lease duration: {}", file, damaged.toString());
+            LOG.warn(
+                    "{} is unreadable, assuming the maximum lease duration: {}",
+                    file,
+                    damaged.toString());
             return LeaseSettings.MAX_LEASE_MS;
         }
     }
@@ -47,14 +60,18 @@ final class LeaseFile {
         return persistedMs;
     }
 
-    /** Sets the duration of future grants. @return the duration that may be used, which is shorter than requested if the file cannot be written */
+    /**
+     * Sets the duration of future grants. @return the duration that may be used, which is shorter
+     * than requested if the file cannot be written
+     */
     int use(int wantedMs, long nowNs) {
         if (wantedMs > persistedMs) {
             try {
                 write(wantedMs);
                 persistedMs = wantedMs;
             } catch (IOException refused) {
-                LOG.error("the lease duration stays at {} ms: {}", persistedMs, refused.getMessage());
+                LOG.error(
+                        "the lease duration stays at {} ms: {}", persistedMs, refused.getMessage());
             }
         }
         int allowedMs = Math.min(wantedMs, persistedMs);

@@ -55,7 +55,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running node, which wires together the store, the links, the lease watchdog, the executor and the {@link Controller} that directs them. <p>The controller thread starts all actions and never waits for them. Their results come back as inputs. */
+/**
+ * A running node, which wires together the store, the links, the lease watchdog, the executor and
+ * the {@link Controller} that directs them.
+ *
+ * <p>The controller thread starts all actions and never waits for them. Their results come back as
+ * inputs.
+ */
 final class LiveNode implements ClusterNode {
     private static final Logger LOG = LoggerFactory.getLogger(LiveNode.class);
     private static final int MAX_CONCURRENT_OPERATIONS = 16;
@@ -101,7 +107,10 @@ final class LiveNode implements ClusterNode {
     /** Held while the store is replaced or closed, so that a stopped node cannot open a new one. */
     private final Object replacing = new Object();
 
-    /** The membership according to this machine's disk. If its generation is newer than the committed one, it is committed next. */
+    /**
+     * The membership according to this machine's disk. If its generation is newer than the
+     * committed one, it is committed next.
+     */
     private volatile Membership localMembership;
 
     /** The membership last written to disk. Confined to the store's thread. */
@@ -147,7 +156,12 @@ final class LiveNode implements ClusterNode {
         try (StartupComponents parts = new StartupComponents()) {
             LeaseWatchdogLog reportLog = files.watchdogLog();
             emitter.replayWatchdogLog(reportLog);
-            this.leaseWatchdog = parts.add(LeaseWatchdog.start(LeaseWatchdogSettings.DEFAULT, reportLog, this::onWatchdogReport));
+            this.leaseWatchdog =
+                    parts.add(
+                            LeaseWatchdog.start(
+                                    LeaseWatchdogSettings.DEFAULT,
+                                    reportLog,
+                                    this::onWatchdogReport));
             this.leases =
                     new NodeLease(
                             self,
@@ -165,16 +179,21 @@ final class LiveNode implements ClusterNode {
                                     new ExecutorEventForwarder(loop, leaseWatchdog, emitter),
                                     MAX_CONCURRENT_OPERATIONS,
                                     1));
-            this.stopping = new ResourceShutdown(executor, () -> loop.submit(new Input.AllStopped()));
+            this.stopping =
+                    new ResourceShutdown(executor, () -> loop.submit(new Input.AllStopped()));
             loop.submit(new Input.Restored(stateMachine.state()));
             if (files.takeRecovered()) {
                 // The operator who started this generation has confirmed that the others are down.
                 membership.members().forEach(each -> loop.submit(new Input.Confirmed(each.name())));
             }
-            this.links = parts.add(Links.start(identity, settings.links(), new LinkEventHandler(), leases));
+            this.links =
+                    parts.add(
+                            Links.start(
+                                    identity, settings.links(), new LinkEventHandler(), leases));
             links.setPeers(MembershipConversions.peers(membership));
             this.tuning = new SafetyTuning(settings.links(), links, leaseWatchdog);
-            this.store = parts.add(localStore.open(membership, stateMachine, new StoreEventHandler()));
+            this.store =
+                    parts.add(localStore.open(membership, stateMachine, new StoreEventHandler()));
             this.alerts = parts.add(new AlertService(self, this::submit));
             this.spool = AgentSpool.open(paths, new AgentRequestHandler(this), settings.program());
             parts.complete();
@@ -190,7 +209,11 @@ final class LiveNode implements ClusterNode {
         }
     }
 
-    /** Halts the process after the failure of a component without which this node would keep its resources but not manage them. Other nodes then consider it dead, and the watchdog stops its resources. */
+    /**
+     * Halts the process after the failure of a component without which this node would keep its
+     * resources but not manage them. Other nodes then consider it dead, and the watchdog stops its
+     * resources.
+     */
     private static void haltOnError(Throwable error) {
         LOG.error("this node is halting because of an internal error", error);
         Runtime.getRuntime().halt(EX_SOFTWARE);
@@ -202,19 +225,25 @@ final class LiveNode implements ClusterNode {
         }
     }
 
-    /** Starts the node of a state directory. @param superseded receives the new generation if the other nodes have continued without this one @throws IOException if no cluster was set up or joined, or a component cannot be started */
+    /**
+     * Starts the node of a state directory. @param superseded receives the new generation if the
+     * other nodes have continued without this one @throws IOException if no cluster was set up or
+     * joined, or a component cannot be started
+     */
     static LiveNode start(Path state, NodeSettings settings, Consumer<Long> superseded)
             throws IOException {
         NodeFiles files = new NodeFiles(state);
         if (files.membership().isEmpty()) {
             throw new IOException(
                     "this machine is not in a cluster: set one up with 'aplomb cluster"
- + " setup NAME NODE...'");
+                            + " setup NAME NODE...'");
         }
         ClusterIdentity identity =
                 ClusterIdentity.load(state)
                         .orElseThrow(
-                                () -> new IOException(state + ": the node's certificate is missing"));
+                                () ->
+                                        new IOException(
+                                                state + ": the node's certificate is missing"));
         Membership membership = LocalStore.membership(files, identity.name()).orElseThrow();
         try {
             return new LiveNode(state, membership, identity, settings, superseded);
@@ -231,7 +260,10 @@ final class LiveNode implements ClusterNode {
         return new LocalStore(files, membership.id(), me, renewal, settings, this::isTrusted);
     }
 
-    /** Trusts every certificate holder except former members, so that members not yet known here are accepted. */
+    /**
+     * Trusts every certificate holder except former members, so that members not yet known here are
+     * accepted.
+     */
     private boolean isTrusted(NodeSubject subject) {
         return !stateMachine.state().departed().contains(subject.id().toString());
     }
@@ -242,7 +274,10 @@ final class LiveNode implements ClusterNode {
         Thread.ofVirtual().start(() -> superseded.accept(generation));
     }
 
-    /** Makes this node the only voter, because the other node of a two-node cluster is certainly down. */
+    /**
+     * Makes this node the only voter, because the other node of a two-node cluster is certainly
+     * down.
+     */
     private void continueAlone(String reason) {
         synchronized (replacing) {
             if (!closed) {
@@ -263,7 +298,10 @@ final class LiveNode implements ClusterNode {
         }
     }
 
-    /** Commits the new generation on becoming leader. The other nodes have no vote until they return. */
+    /**
+     * Commits the new generation on becoming leader. The other nodes have no vote until they
+     * return.
+     */
     private void commitGeneration() {
         if (stateMachine.state().membership().generation() < localMembership.generation()) {
             submitLater(new Command.ChangeMembership(null, localMembership));
@@ -306,7 +344,8 @@ final class LiveNode implements ClusterNode {
             }
         }
         return NodeFutures.mapFailure(
-                stateMachine.bootstrapped()
+                stateMachine
+                        .bootstrapped()
                         // on timeout, let the store report why it has no leader
                         .completeOnTimeout(null, BOOTSTRAP_TIMEOUT_S, TimeUnit.SECONDS)
                         .thenCompose(
@@ -327,7 +366,8 @@ final class LiveNode implements ClusterNode {
 
     @Override
     public NodeView view() {
-        return NodeViews.of(self, controller, stateMachine, leases, links, store, events, unavailableReason());
+        return NodeViews.of(
+                self, controller, stateMachine, leases, links, store, events, unavailableReason());
     }
 
     private String unavailableReason() {
@@ -375,7 +415,10 @@ final class LiveNode implements ClusterNode {
         return events.subscribe(listener);
     }
 
-    /** Runs to completion even if the caller is interrupted, because a partial stop would leave resources unsupervised. */
+    /**
+     * Runs to completion even if the caller is interrupted, because a partial stop would leave
+     * resources unsupervised.
+     */
     @Override
     public boolean stop(Duration timeout) {
         return NodeFutures.onThread(() -> leave(timeout)).join(); // not interruptible
@@ -444,7 +487,10 @@ final class LiveNode implements ClusterNode {
         }
     }
 
-    /** Applies a new configuration locally. Errors must not propagate, because they would stop the store on all nodes at once. */
+    /**
+     * Applies a new configuration locally. Errors must not propagate, because they would stop the
+     * store on all nodes at once.
+     */
     private void adopt(ClusterState now) {
         try {
             links.setPeers(MembershipConversions.peers(now.membership()));
@@ -468,7 +514,10 @@ final class LiveNode implements ClusterNode {
         }
     }
 
-    /** Returns whether a membership concerns this incarnation of the node. The log is replayed from its start, and entries from before the node joined or rejoined are obsolete. */
+    /**
+     * Returns whether a membership concerns this incarnation of the node. The log is replayed from
+     * its start, and entries from before the node joined or rejoined are obsolete.
+     */
     private boolean isOfThisNode(Membership now) {
         return now.generation() >= localMembership.generation()
                 && now.find(self)
@@ -621,7 +670,8 @@ final class LiveNode implements ClusterNode {
         for (OperationRequest request : executor.recurring()) {
             if (request.resource().equals(resource)) {
                 boolean _ =
-                        executor.cancel(request.resource(), request.operation(), request.intervalMs());
+                        executor.cancel(
+                                request.resource(), request.operation(), request.intervalMs());
             }
         }
     }
@@ -647,21 +697,29 @@ final class LiveNode implements ClusterNode {
 
     private void onWatchdogReport(WatchdogReport watchdogReport) {
         switch (watchdogReport) {
-            case WatchdogReport.Ready ready -> LOG.info("the lease watchdog is process {}", ready.pid());
+            case WatchdogReport.Ready ready ->
+                    LOG.info("the lease watchdog is process {}", ready.pid());
             case WatchdogReport.Acknowledged _ -> {
                 // handled by LeaseWatchdog itself
             }
             case WatchdogReport.Lapsed lapsed -> {
-                LOG.warn("the lease has expired (detected {} ms late): {}", lapsed.lateMs(), lapsed.policy());
+                LOG.warn(
+                        "the lease has expired (detected {} ms late): {}",
+                        lapsed.lateMs(),
+                        lapsed.policy());
                 loop.submit(new Input.Tick());
             }
             case WatchdogReport.Stopped stopped -> {
                 emitter.watchdogStopped(stopped);
                 LOG.warn("the lease watchdog stopped {}: {}", stopped.id(), stopped.rc());
             }
-            case WatchdogReport.Demoted demoted -> LOG.warn("the lease watchdog demoted {}", demoted.id());
+            case WatchdogReport.Demoted demoted ->
+                    LOG.warn("the lease watchdog demoted {}", demoted.id());
             case WatchdogReport.AllStopped all ->
-                    LOG.warn("the lease watchdog finished in {} ms, {} failed", all.ms(), all.failed());
+                    LOG.warn(
+                            "the lease watchdog finished in {} ms, {} failed",
+                            all.ms(),
+                            all.failed());
             case WatchdogReport.SelfFencing self ->
                     LOG.error("resetting this machine: {}", self.method());
             case WatchdogReport.HardwareWatchdog fed -> hardwareWatchdog.fed(fed.fed());

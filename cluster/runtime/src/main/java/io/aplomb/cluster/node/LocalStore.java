@@ -18,13 +18,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Manages this node's on-disk store: initializes it once, opens it on later starts, and rebuilds it when the node continues alone. Not thread-safe. */
+/**
+ * Manages this node's on-disk store: initializes it once, opens it on later starts, and rebuilds it
+ * when the node continues alone. Not thread-safe.
+ */
 final class LocalStore {
     private final NodeFiles files;
     private final StoreSettings settings;
     private final String identity;
 
-    /** Creates an instance. @param me this node's membership entry @param trusted decides which holders of a cluster certificate may connect */
+    /**
+     * Creates an instance. @param me this node's membership entry @param trusted decides which
+     * holders of a cluster certificate may connect
+     */
     LocalStore(
             NodeFiles files,
             String cluster,
@@ -59,7 +65,10 @@ final class LocalStore {
                 Map.of());
     }
 
-    /** Returns the membership according to the disk. If the process crashed between rebuilding the store and recording that it is alone, the outdated membership file is corrected. */
+    /**
+     * Returns the membership according to the disk. If the process crashed between rebuilding the
+     * store and recording that it is alone, the outdated membership file is corrected.
+     */
     static Optional<Membership> membership(NodeFiles files, String self) throws IOException {
         Optional<Membership> known = files.membership();
         long generation = Store.identity(files.store()).map(StoreIdentity::generation).orElse(0L);
@@ -71,7 +80,10 @@ final class LocalStore {
         return Optional.of(alone);
     }
 
-    /** Opens the store, initializing it on first use. Fails if a store that was initialized is missing, because a node that has lost its log could undo committed entries with its vote. */
+    /**
+     * Opens the store, initializing it on first use. Fails if a store that was initialized is
+     * missing, because a node that has lost its log could undo committed entries with its vote.
+     */
     Store open(Membership membership, ReplicatedClusterState stateMachine, StoreListener listener)
             throws IOException {
         Store store;
@@ -80,21 +92,29 @@ final class LocalStore {
         } else if (files.initializedIdentity().equals(Optional.of(identity))) {
             throw new IOException(
                     ("%s is missing, so this node has lost committed data and must not"
- + " vote. Remove it and add it again from another node: aplomb cluster"
- + " node remove %s, then node add %s. If there is no other node: aplomb"
- + " cluster destroy, then setup")
+                                    + " vote. Remove it and add it again from another node: aplomb cluster"
+                                    + " node remove %s, then node add %s. If there is no other node: aplomb"
+                                    + " cluster destroy, then setup")
                             .formatted(
                                     files.store(), settings.self().name(), settings.self().name()));
         } else if (identity.indexOf('/') >= 0) {
             store = Store.join(settings, membership.generation(), stateMachine, listener);
         } else {
-            store = Store.bootstrap(settings, MembershipConversions.store(membership), stateMachine, listener);
+            store =
+                    Store.bootstrap(
+                            settings,
+                            MembershipConversions.store(membership),
+                            stateMachine,
+                            listener);
         }
         files.markInitialized(identity);
         return store;
     }
 
-    /** Makes this node the only voter, keeping all its data. The store must be closed. @param known the membership to use if nothing has been committed yet */
+    /**
+     * Makes this node the only voter, keeping all its data. The store must be closed. @param known
+     * the membership to use if nothing has been committed yet
+     */
     Membership continueAlone(Membership known) throws IOException {
         ReplicatedClusterState all = new ReplicatedClusterState(known, _ -> {});
         long generation = Store.rebuild(settings, all).generation();

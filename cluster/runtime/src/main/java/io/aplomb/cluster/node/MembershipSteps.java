@@ -12,7 +12,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Changes the cluster membership one node at a time, so that every majority before a step overlaps every majority after it. A new member is committed first and then added to the store. A departing member is removed from the store first. */
+/**
+ * Changes the cluster membership one node at a time, so that every majority before a step overlaps
+ * every majority after it. A new member is committed first and then added to the store. A departing
+ * member is removed from the store first.
+ */
 final class MembershipSteps {
     /** Timeout of one step, long enough for a new node to catch up. */
     private static final long STEP_TIMEOUT_S = 100;
@@ -25,7 +29,10 @@ final class MembershipSteps {
         this.store = store;
     }
 
-    /** Changes the membership to the target. Refused if it differs from {@code known} or is changed concurrently. */
+    /**
+     * Changes the membership to the target. Refused if it differs from {@code known} or is changed
+     * concurrently.
+     */
     Reply changeTo(Membership known, Membership target)
             throws InterruptedException, ExecutionException, TimeoutException {
         // Validate with a no-op change first, because the store removes a member before the
@@ -36,7 +43,8 @@ final class MembershipSteps {
             boolean stays = target.find(member.name()).filter(it -> same(it, member)).isPresent();
             if (!stays && reply instanceof Reply.Accepted) {
                 Membership next = without(now, member);
-                store.setMembers(MembershipConversions.store(next)).get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
+                store.setMembers(MembershipConversions.store(next))
+                        .get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
                 reply = commit(now, next);
                 now = next;
             }
@@ -47,15 +55,18 @@ final class MembershipSteps {
                 Membership next = with(now, member);
                 reply = commit(now, next);
                 if (reply instanceof Reply.Accepted) {
-                    store.setMembers(MembershipConversions.store(next)).get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
+                    store.setMembers(MembershipConversions.store(next))
+                            .get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
                 }
                 now = next;
             }
         }
         if (reply instanceof Reply.Refused) {
             // Undo any partial change, so that the store matches the committed membership.
-            Membership committed = node.currentState().get(STEP_TIMEOUT_S, TimeUnit.SECONDS).membership();
-            store.setMembers(MembershipConversions.store(committed)).get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
+            Membership committed =
+                    node.currentState().get(STEP_TIMEOUT_S, TimeUnit.SECONDS).membership();
+            store.setMembers(MembershipConversions.store(committed))
+                    .get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
         }
         return reply;
     }
@@ -67,7 +78,8 @@ final class MembershipSteps {
 
     private Reply commit(Membership known, Membership next)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return node.submit(new Command.ChangeMembership(known, next)).get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
+        return node.submit(new Command.ChangeMembership(known, next))
+                .get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     private static Membership without(Membership membership, Member removed) {

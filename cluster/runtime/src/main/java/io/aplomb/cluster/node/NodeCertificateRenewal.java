@@ -14,7 +14,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Renews a node's certificate for the same key after half of its lifetime, using the cluster CA key on this machine. Thread-safe. */
+/**
+ * Renews a node's certificate for the same key after half of its lifetime, using the cluster CA key
+ * on this machine. Thread-safe.
+ */
 final class NodeCertificateRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCertificateRenewal.class);
 
@@ -38,7 +41,11 @@ final class NodeCertificateRenewal {
         return identity.certificate();
     }
 
-    /** Renews the certificate if that is due. A failure is logged, and the next call tries again. @param me this node with its current addresses @return whether the certificate was renewed */
+    /**
+     * Renews the certificate if that is due. A failure is logged, and the next call tries
+     * again. @param me this node with its current addresses @return whether the certificate was
+     * renewed
+     */
     synchronized boolean renewIfDue(Member me) {
         if (!identity.isRenewalDue(clock.instant())) {
             return false;
@@ -59,7 +66,9 @@ final class NodeCertificateRenewal {
                                     clock.instant()));
             next.save(state);
             identity = next;
-            LOG.info("the certificate was renewed and is valid until {}", certificate().getNotAfter());
+            LOG.info(
+                    "the certificate was renewed and is valid until {}",
+                    certificate().getNotAfter());
             return true;
         } catch (IOException | GeneralSecurityException refused) {
             LOG.error(

@@ -10,7 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The files in a node's state directory, apart from its identity ({@code pki/}) and the store ({@code store/}). {@code membership} holds the last known membership. {@code begun} holds the identity with which the store was initialized. {@code recovered} exists from a recovery until the next start. {@code guard} records what the lease watchdog did after the daemon died. Updates are atomic, even across a power failure. */
+/**
+ * The files in a node's state directory, apart from its identity ({@code pki/}) and the store
+ * ({@code store/}). {@code membership} holds the last known membership. {@code begun} holds the
+ * identity with which the store was initialized. {@code recovered} exists from a recovery until the
+ * next start. {@code guard} records what the lease watchdog did after the daemon died. Updates are
+ * atomic, even across a power failure.
+ */
 public final class NodeFiles {
     private static final String RECOVERED = "recovered";
 
@@ -66,19 +72,26 @@ public final class NodeFiles {
         return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
     }
 
-    /** Records that the store was initialized, which must never happen again with the same identity. */
+    /**
+     * Records that the store was initialized, which must never happen again with the same identity.
+     */
     void markInitialized(String identity) throws IOException {
         if (!initializedIdentity().equals(Optional.of(identity))) {
             SecretFile.write(initializedFile(), (identity + "\n").getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    /** Allows the store to be initialized again, because the other nodes no longer count this node's vote. */
+    /**
+     * Allows the store to be initialized again, because the other nodes no longer count this node's
+     * vote.
+     */
     void clearInitialized() throws IOException {
         SecretFile.delete(initializedFile());
     }
 
-    /** Records, for the next start only, that an operator has made this node start a new generation. */
+    /**
+     * Records, for the next start only, that an operator has made this node start a new generation.
+     */
     void markRecovered() throws IOException {
         SecretFile.write(state.resolve(RECOVERED), new byte[0]);
     }
@@ -90,7 +103,10 @@ public final class NodeFiles {
         return recovered;
     }
 
-    /** Deletes the membership, so that this node is no longer in a cluster. Its identity must be deleted separately. */
+    /**
+     * Deletes the membership, so that this node is no longer in a cluster. Its identity must be
+     * deleted separately.
+     */
     public void deleteMembership() throws IOException {
         SecretFile.delete(membershipFile());
     }

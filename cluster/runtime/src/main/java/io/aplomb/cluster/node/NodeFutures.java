@@ -6,11 +6,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** Creates the futures that a node returns, which always fail with an {@link UnavailableException}. */
+/**
+ * Creates the futures that a node returns, which always fail with an {@link UnavailableException}.
+ */
 final class NodeFutures {
     private NodeFutures() {}
 
-    /** Runs a task on its own virtual thread and converts any exception to an {@link UnavailableException}. */
+    /**
+     * Runs a task on its own virtual thread and converts any exception to an {@link
+     * UnavailableException}.
+     */
     static <T> CompletableFuture<T> onThread(Callable<T> work) {
         CompletableFuture<T> result = new CompletableFuture<>();
         Thread.ofVirtual()

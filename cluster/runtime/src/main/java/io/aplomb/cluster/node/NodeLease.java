@@ -8,7 +8,12 @@ import io.aplomb.cluster.heartbeat.HeartbeatPayload;
 import io.aplomb.cluster.watchdog.LeaseWatchdog;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Maintains this node's lease. Requests and grants travel in heartbeat payloads, and every change is passed to the lease watchdog. <p>Thread-safe. The lock is held only briefly. */
+/**
+ * Maintains this node's lease. Requests and grants travel in heartbeat payloads, and every change
+ * is passed to the lease watchdog.
+ *
+ * <p>Thread-safe. The lock is held only briefly.
+ */
 final class NodeLease implements HeartbeatPayload {
     private final ReentrantLock lock = new ReentrantLock();
     private final Leases leases;
@@ -19,7 +24,10 @@ final class NodeLease implements HeartbeatPayload {
     private boolean held;
     private volatile long untilNs;
 
-    /** Creates an instance. @param file the persisted maximum grant duration @param wake called when the lease is acquired; must not block */
+    /**
+     * Creates an instance. @param file the persisted maximum grant duration @param wake called when
+     * the lease is acquired; must not block
+     */
     NodeLease(String self, LeaseFile file, LeaseWatchdog watchdog, Runnable wake) {
         this.file = file;
         int longest = file.longestMs();

@@ -11,7 +11,10 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Restores the vote of nodes that the cluster continued without, once they are back with reinitialized data. Thread-safe. Handles one node at a time. */
+/**
+ * Restores the vote of nodes that the cluster continued without, once they are back with
+ * reinitialized data. Thread-safe. Handles one node at a time.
+ */
 final class NodeRejoins {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRejoins.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
@@ -24,7 +27,10 @@ final class NodeRejoins {
         this.node = node;
     }
 
-    /** Returns the membership for a node that continues alone. The other nodes stay members but lose their vote. */
+    /**
+     * Returns the membership for a node that continues alone. The other nodes stay members but lose
+     * their vote.
+     */
     static Membership alone(Membership before, String self, long generation) {
         List<Member> members = new ArrayList<>();
         for (Member member : before.members()) {
@@ -34,14 +40,19 @@ final class NodeRejoins {
         return new Membership(before.cluster(), before.id(), generation, members);
     }
 
-    /** Checks whether a node has returned and, if so, makes it a voter again. Call this on the leader only. @param isBack whether a node is reachable and has reinitialized for the current generation */
+    /**
+     * Checks whether a node has returned and, if so, makes it a voter again. Call this on the
+     * leader only. @param isBack whether a node is reachable and has reinitialized for the current
+     * generation
+     */
     void poll(ClusterState state, Predicate<String> isBack) {
         Membership now = state.membership();
         if (now.generation() < 2 || now.voters() > 1 || System.nanoTime() - notBeforeNs < 0) {
             return;
         }
         for (Member member : now.members()) {
-            Member returning = member.withDataGeneration(now.generation()).withKind(Member.Kind.VOTER);
+            Member returning =
+                    member.withDataGeneration(now.generation()).withKind(Member.Kind.VOTER);
             boolean leftBehind =
                     member.kind() == Member.Kind.LISTENER
                             && !member.identity().equals(returning.identity())
@@ -62,7 +73,11 @@ final class NodeRejoins {
                                 new Membership(now.cluster(), now.id(), now.generation(), members))
                         .whenComplete(
                                 (reply, failure) -> {
-                                    LOG.info("{} has returned: {} {}", returning.name(), reply, failure);
+                                    LOG.info(
+                                            "{} has returned: {} {}",
+                                            returning.name(),
+                                            reply,
+                                            failure);
                                     notBeforeNs = System.nanoTime() + RETRY_DELAY.toNanos();
                                     inProgress.set(false);
                                 });

@@ -7,7 +7,11 @@ import io.aplomb.cluster.store.StoreTimings;
 import java.nio.file.Path;
 import java.util.function.Function;
 
-/** Immutable node settings. Cluster properties may override some of them ({@link SafetyTuning}). @param fencing creates the fencing for the named node @param program the main executable, which agents may call under its other names @param eventSink receives timeline events */
+/**
+ * Immutable node settings. Cluster properties may override some of them ({@link
+ * SafetyTuning}). @param fencing creates the fencing for the named node @param program the main
+ * executable, which agents may call under its other names @param eventSink receives timeline events
+ */
 public record NodeSettings(
         LinkSettings links,
         StoreTimings store,
@@ -15,7 +19,10 @@ public record NodeSettings(
         Path program,
         EventSink eventSink) {
 
-    /** Returns the defaults: failover in well under half a second, and fencing with the configured devices. */
+    /**
+     * Returns the defaults: failover in well under half a second, and fencing with the configured
+     * devices.
+     */
     public static NodeSettings defaults(Path program) {
         return new NodeSettings(
                 LinkSettings.defaults(),

@@ -91,7 +91,10 @@ final class NodeViews {
     }
 
     private static Optional<String> noQuorumReason(
-            ClusterState state, StoreStatus status, List<MemberView> members, String failureReason) {
+            ClusterState state,
+            StoreStatus status,
+            List<MemberView> members,
+            String failureReason) {
         if (!failureReason.isEmpty()) {
             return Optional.of(failureReason);
         }

@@ -10,12 +10,22 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Recovery from the permanent loss of a majority. One surviving node starts a new group of voters with all the data it has. Other survivors stay members without a vote; they reinitialize and regain it when they contact this node ({@link NodeRejoins}). All other nodes are removed from the cluster. */
+/**
+ * Recovery from the permanent loss of a majority. One surviving node starts a new group of voters
+ * with all the data it has. Other survivors stay members without a vote; they reinitialize and
+ * regain it when they contact this node ({@link NodeRejoins}). All other nodes are removed from the
+ * cluster.
+ */
 final class QuorumRecovery {
     private QuorumRecovery() {}
 
-    /** Performs the recovery. @param survivors the new membership, which includes this machine's node @throws IOException if a majority still exists, if this node is not a survivor or cannot be the leader, or if its data is damaged */
-    static void recover(Path state, NodeSettings settings, Membership survivors) throws IOException {
+    /**
+     * Performs the recovery. @param survivors the new membership, which includes this machine's
+     * node @throws IOException if a majority still exists, if this node is not a survivor or cannot
+     * be the leader, or if its data is damaged
+     */
+    static void recover(Path state, NodeSettings settings, Membership survivors)
+            throws IOException {
         NodeFiles files = new NodeFiles(state);
         Membership known =
                 files.membership()
@@ -23,7 +33,9 @@ final class QuorumRecovery {
         ClusterIdentity identity =
                 ClusterIdentity.load(state)
                         .orElseThrow(
-                                () -> new IOException(state + ": the node's certificate is missing"));
+                                () ->
+                                        new IOException(
+                                                state + ": the node's certificate is missing"));
         Member me = self(identity.name(), survivors);
         long survivingVoters =
                 known.members().stream()
@@ -41,7 +53,8 @@ final class QuorumRecovery {
                                         state,
                                         known.id(),
                                         me,
-                                        new NodeCertificateRenewal(state, identity, InstantSource.system()),
+                                        new NodeCertificateRenewal(
+                                                state, identity, InstantSource.system()),
                                         settings,
                                         _ -> true),
                                 new ReplicatedClusterState(known, _ -> {}))
@@ -61,8 +74,9 @@ final class QuorumRecovery {
                                                         .formatted(name)));
         if (!me.runsResources()) {
             throw new IOException(
-                    name + " is a witness and cannot be the leader: run the recovery on another"
- + " surviving node");
+                    name
+                            + " is a witness and cannot be the leader: run the recovery on another"
+                            + " surviving node");
         }
         return me;
     }

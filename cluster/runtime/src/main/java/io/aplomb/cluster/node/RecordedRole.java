@@ -16,7 +16,9 @@ enum RecordedRole {
         return this != STOPPED;
     }
 
-    /** Returns the role after the latest operation. @param history an {@code lrm_resource} element */
+    /**
+     * Returns the role after the latest operation. @param history an {@code lrm_resource} element
+     */
     static RecordedRole of(Element history) {
         List<Element> operations =
                 history.children("lrm_rsc_op").stream()
@@ -45,7 +47,9 @@ enum RecordedRole {
             case "promote" -> succeeded ? PROMOTED : before;
             case "stop", "migrate_to" -> succeeded ? STOPPED : before;
             case "monitor" ->
-                    succeeded ? STARTED : rc.equals(Integer.toString(PROMOTED_RC)) ? PROMOTED : before;
+                    succeeded
+                            ? STARTED
+                            : rc.equals(Integer.toString(PROMOTED_RC)) ? PROMOTED : before;
             default -> before;
         };
     }

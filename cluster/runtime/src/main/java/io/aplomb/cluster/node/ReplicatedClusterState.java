@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This node's copy of the replicated cluster state. The store applies commands to it one at a time, and any thread may read it. */
+/**
+ * This node's copy of the replicated cluster state. The store applies commands to it one at a time,
+ * and any thread may read it.
+ */
 final class ReplicatedClusterState implements ReplicatedStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedClusterState.class);
 
@@ -24,7 +27,10 @@ final class ReplicatedClusterState implements ReplicatedStateMachine {
     private final CompletableFuture<Void> bootstrapped = new CompletableFuture<>();
     private volatile ClusterState state;
 
-    /** Creates the initial state. @param listener notified of every change, in order, on the store's thread; must not block */
+    /**
+     * Creates the initial state. @param listener notified of every change, in order, on the store's
+     * thread; must not block
+     */
     ReplicatedClusterState(Membership membership, Consumer<Input> listener) {
         this.listener = listener;
         this.state = ClusterState.initial(membership);
@@ -34,7 +40,10 @@ final class ReplicatedClusterState implements ReplicatedStateMachine {
         return state;
     }
 
-    /** Returns a future that completes when this node learns that the cluster has had its first leader. Commands committed before that have no effect ({@link Command.BecomeLeader}). */
+    /**
+     * Returns a future that completes when this node learns that the cluster has had its first
+     * leader. Commands committed before that have no effect ({@link Command.BecomeLeader}).
+     */
     CompletableFuture<Void> bootstrapped() {
         return bootstrapped.copy();
     }
@@ -51,18 +60,16 @@ final class ReplicatedClusterState implements ReplicatedStateMachine {
             decoded = CommandCodec.decodeEntry(bytes);
         } catch (IllegalArgumentException unknown) {
             // Written by a newer version. Refuse it instead of guessing its meaning.
-            LOG.error(
-                    "unknown log entry: {}",
-                    unknown.getMessage());
-            Reply refused =
-                    new Reply.Refused("unknown log entry: " + unknown.getMessage());
+            LOG.error("unknown log entry: {}", unknown.getMessage());
+            Reply refused = new Reply.Refused("unknown log entry: " + unknown.getMessage());
             return new Applied(CommandCodec.encode(refused));
         }
         StateMachine.Applied applied = StateMachine.apply(state, decoded.command(), decoded.atMs());
         setState(applied.state());
         index.set(entry);
         listener.accept(
-                new Input.Applied(decoded.command(), applied.reply(), applied.state(), decoded.atMs()));
+                new Input.Applied(
+                        decoded.command(), applied.reply(), applied.state(), decoded.atMs()));
         return new Applied(CommandCodec.encode(applied.reply()));
     }
 

@@ -11,17 +11,29 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Detects nodes that send heartbeats but do not replicate the log, for example because of a full disk. Such a node would keep its resources without receiving requests or reporting failures, so the leader treats it as lost. If all stores fail at once, there is no leader and all resources keep running. <p>Not thread-safe. */
+/**
+ * Detects nodes that send heartbeats but do not replicate the log, for example because of a full
+ * disk. Such a node would keep its resources without receiving requests or reporting failures, so
+ * the leader treats it as lost. If all stores fail at once, there is no leader and all resources
+ * keep running.
+ *
+ * <p>Not thread-safe.
+ */
 final class ReplicationMonitor {
     /** Replication timeout, longer than any delay that a merely busy machine causes. */
     static final long TIMEOUT_MS = 15_000;
 
     private final Set<String> lagging = new HashSet<>();
 
-    /** The time since which each node's links have been up. A node starts its store after its links. */
+    /**
+     * The time since which each node's links have been up. A node starts its store after its links.
+     */
     private final Map<String, Long> linkedSinceNs = new HashMap<>();
 
-    /** Returns the inputs for the leader's controller. @param isLinked whether the links to a node are up @param nowNs the current monotonic time */
+    /**
+     * Returns the inputs for the leader's controller. @param isLinked whether the links to a node
+     * are up @param nowNs the current monotonic time
+     */
     List<Input> poll(StoreStatus status, Predicate<String> isLinked, long nowNs) {
         List<Input> inputs = new ArrayList<>();
         for (StoreStatus.Peer peer : status.peers()) {

@@ -41,7 +41,9 @@ final class ResourceShutdown {
                 // Wait for operations that were starting a resource when the stop began.
                 TimeUnit.MILLISECONDS.sleep(failed.isEmpty() ? SETTLE_MS : RETRY_DELAY_MS);
                 if (!failed.isEmpty()) {
-                    LOG.error("not stopped yet: {}; this node will not rejoin until they are", failed);
+                    LOG.error(
+                            "not stopped yet: {}; this node will not rejoin until they are",
+                            failed);
                 }
             }
         } catch (InterruptedException interrupted) {

@@ -13,7 +13,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Applies the cluster's safety properties to the lease watchdog and the links of a running node. Thread-safe. <p>Nodes learn of a change at different times, and a node that already uses a longer heartbeat interval must not time out on one that still uses a shorter timeout. A change therefore takes two steps: first the shorter of the two intervals and the longer of the two timeouts, then the new values once the other nodes have had time to learn of them. A node that learns too late is considered lost, which moves its resources but does not affect safety. */
+/**
+ * Applies the cluster's safety properties to the lease watchdog and the links of a running node.
+ * Thread-safe.
+ *
+ * <p>Nodes learn of a change at different times, and a node that already uses a longer heartbeat
+ * interval must not time out on one that still uses a shorter timeout. A change therefore takes two
+ * steps: first the shorter of the two intervals and the longer of the two timeouts, then the new
+ * values once the other nodes have had time to learn of them. A node that learns too late is
+ * considered lost, which moves its resources but does not affect safety.
+ */
 final class SafetyTuning {
     /** Time allowed for a change to reach all healthy nodes. */
     private static final long PROPAGATION_NS = 3_000_000_000L;
@@ -102,17 +111,27 @@ final class SafetyTuning {
                 of.watchdogDevice().isEmpty()
                         ? Optional.empty()
                         : Optional.of(
-                                new HardwareWatchdogSettings(Path.of(of.watchdogDevice()), of.watchdogS()));
+                                new HardwareWatchdogSettings(
+                                        Path.of(of.watchdogDevice()), of.watchdogS()));
         return new LeaseWatchdogSettings(
-                gracefulStopMs(of.marginMs()), of.stopMarginMs(), selfFenceMethods(of.selfFencing()), watchdog);
+                gracefulStopMs(of.marginMs()),
+                of.stopMarginMs(),
+                selfFenceMethods(of.selfFencing()),
+                watchdog);
     }
 
-    /** Returns the time for a graceful stop: the margin that other nodes wait, minus the time needed for killing. Returns 0 if the margin is too short to try. */
+    /**
+     * Returns the time for a graceful stop: the margin that other nodes wait, minus the time needed
+     * for killing. Returns 0 if the margin is too short to try.
+     */
     private static long gracefulStopMs(long marginMs) {
         return marginMs < SHORT_MARGIN_MS ? 0 : marginMs - KILL_MS;
     }
 
-    /** Returns the self-fencing methods. SysRq comes first because it needs neither disk nor memory; the others are for kernels without it. */
+    /**
+     * Returns the self-fencing methods. SysRq comes first because it needs neither disk nor memory;
+     * the others are for kernels without it.
+     */
     private static List<SelfFence> selfFenceMethods(SafetySettings.SelfFencing mode) {
         return switch (mode) {
             case NONE -> List.of();

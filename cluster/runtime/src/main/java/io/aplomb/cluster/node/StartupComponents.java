@@ -5,7 +5,11 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The components of a node that is starting. If startup fails, closing this object closes them in reverse order; otherwise leftover links would make the node look alive to its peers. Not thread-safe. */
+/**
+ * The components of a node that is starting. If startup fails, closing this object closes them in
+ * reverse order; otherwise leftover links would make the node look alive to its peers. Not
+ * thread-safe.
+ */
 final class StartupComponents implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StartupComponents.class);
 

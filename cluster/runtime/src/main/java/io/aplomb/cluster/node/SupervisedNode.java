@@ -19,7 +19,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node that automatically reinitializes and rejoins when the other nodes have continued without it. Thread-safe. */
+/**
+ * A node that automatically reinitializes and rejoins when the other nodes have continued without
+ * it. Thread-safe.
+ */
 final class SupervisedNode implements ClusterNode {
     private static final Logger LOG = LoggerFactory.getLogger(SupervisedNode.class);
 
@@ -37,7 +40,10 @@ final class SupervisedNode implements ClusterNode {
         this.node = LiveNode.start(state, settings, this::reinitialize);
     }
 
-    /** Reinitializes the node, retrying indefinitely, because it is of no use to the cluster until that succeeds. */
+    /**
+     * Reinitializes the node, retrying indefinitely, because it is of no use to the cluster until
+     * that succeeds.
+     */
     private void reinitialize(long generation) {
         boolean wiped = false;
         try {
@@ -95,12 +101,18 @@ final class SupervisedNode implements ClusterNode {
         }
     }
 
-    /** Returns the membership for the new generation, in which this node has no vote until the others readmit it. */
+    /**
+     * Returns the membership for the new generation, in which this node has no vote until the
+     * others readmit it.
+     */
     private static Membership after(Membership old, String self, long generation) {
         List<Member> members = new ArrayList<>();
         for (Member member : old.members()) {
             boolean me = member.name().equals(self);
-            members.add(me ? member.withDataGeneration(generation).withKind(Member.Kind.LISTENER) : member);
+            members.add(
+                    me
+                            ? member.withDataGeneration(generation).withKind(Member.Kind.LISTENER)
+                            : member);
         }
         return new Membership(old.cluster(), old.id(), generation, members);
     }

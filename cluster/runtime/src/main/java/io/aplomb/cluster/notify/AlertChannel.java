@@ -3,14 +3,23 @@ package io.aplomb.cluster.notify;
 import io.aplomb.cluster.alert.AlertMessage;
 import io.aplomb.cluster.alert.Recipient;
 
-/** Transport that delivers alerts to a recipient. Implementations are thread-safe and block until the delivery succeeds or times out. */
+/**
+ * Transport that delivers alerts to a recipient. Implementations are thread-safe and block until
+ * the delivery succeeds or times out.
+ */
 interface AlertChannel {
 
-    /** Delivers one message. @throws UndeliveredException if the delivery is known to have failed @throws InterruptedException if the node shuts down during the delivery */
+    /**
+     * Delivers one message. @throws UndeliveredException if the delivery is known to have
+     * failed @throws InterruptedException if the node shuts down during the delivery
+     */
     void deliver(Recipient recipient, AlertMessage message, AlertSender sender)
             throws UndeliveredException, InterruptedException;
 
-    /** Returns the default number of retries, which the recipient's {@code retries} option overrides. */
+    /**
+     * Returns the default number of retries, which the recipient's {@code retries} option
+     * overrides.
+     */
     int retries();
 
     /** Thrown when a message could not be delivered. */
@@ -19,7 +28,10 @@ interface AlertChannel {
 
         private final boolean permanent;
 
-        /** Creates an exception. @param permanent whether the failure is permanent, so that a retry is pointless */
+        /**
+         * Creates an exception. @param permanent whether the failure is permanent, so that a retry
+         * is pointless
+         */
         UndeliveredException(String reason, boolean permanent) {
             super(reason);
             this.permanent = permanent;

@@ -5,11 +5,16 @@ import io.aplomb.cluster.alert.Recipient;
 import io.aplomb.cluster.alert.AlertFormatter;
 import java.time.ZoneId;
 
-/** Identity of the cluster node that sends an alert. @param cluster the cluster name @param clusterId the unique cluster ID @param node the name of the sending node @param zone the time zone for times in messages */
+/**
+ * Identity of the cluster node that sends an alert. @param cluster the cluster name @param
+ * clusterId the unique cluster ID @param node the name of the sending node @param zone the time
+ * zone for times in messages
+ */
 record AlertSender(String cluster, String clusterId, String node, ZoneId zone) {
 
     private AlertFormatter formatter(Recipient recipient) {
-        return new AlertFormatter(AlertFormatter.language(recipient.option("lang").orElse("en")), zone);
+        return new AlertFormatter(
+                AlertFormatter.language(recipient.option("lang").orElse("en")), zone);
     }
 
     /** Returns a one-line summary in the recipient's language. */

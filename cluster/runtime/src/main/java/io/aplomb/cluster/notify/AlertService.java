@@ -27,7 +27,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Delivers cluster alerts to their recipients while this node is the leader. Delivery progress is replicated, so the next leader resumes where this one stopped. <p>{@link #update} must be called from one thread at a time, and never waits for a recipient. */
+/**
+ * Delivers cluster alerts to their recipients while this node is the leader. Delivery progress is
+ * replicated, so the next leader resumes where this one stopped.
+ *
+ * <p>{@link #update} must be called from one thread at a time, and never waits for a recipient.
+ */
 public final class AlertService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AlertService.class);
 
@@ -55,7 +60,9 @@ public final class AlertService implements AutoCloseable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread thread;
 
-    /** Arguments of the last update. Only the caller of {@link #update} accesses these two fields. */
+    /**
+     * Arguments of the last update. Only the caller of {@link #update} accesses these two fields.
+     */
     private @Nullable AlertLog lastLog;
 
     private boolean seenLeading;
@@ -92,7 +99,10 @@ public final class AlertService implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("alerts-" + self).start(this::run);
     }
 
-    /** Supplies the current state and whether this node is responsible for sending its alerts. Cheap if nothing has changed. */
+    /**
+     * Supplies the current state and whether this node is responsible for sending its alerts. Cheap
+     * if nothing has changed.
+     */
     public void update(ClusterState current, boolean leading) {
         AlertLog alertLog = current.alertLog();
         if (alertLog == lastLog && leading == seenLeading) {
@@ -147,8 +157,10 @@ public final class AlertService implements AutoCloseable {
                         snapshot.configuration(),
                         RuleInput.at(OffsetDateTime.now(ZoneId.systemDefault())));
         AlertSender sender =
-                new AlertSender(name(snapshot), snapshot.membership().id(), self, ZoneId.systemDefault());
-        for (Delivery delivery : dispatcher.next(snapshot.alertLog(), recipients, System.nanoTime())) {
+                new AlertSender(
+                        name(snapshot), snapshot.membership().id(), self, ZoneId.systemDefault());
+        for (Delivery delivery :
+                dispatcher.next(snapshot.alertLog(), recipients, System.nanoTime())) {
             var _ = deliveries.submit(() -> deliver(delivery, sender));
         }
         commitProgress(snapshot.alertLog());
@@ -176,7 +188,8 @@ public final class AlertService implements AutoCloseable {
                                                     nextCommitNs =
                                                             failure == null
                                                                     ? System.nanoTime()
-                                                                    : System.nanoTime() + COMMIT_RETRY_NS;
+                                                                    : System.nanoTime()
+                                                                            + COMMIT_RETRY_NS;
                                                 }));
     }
 
@@ -189,7 +202,10 @@ public final class AlertService implements AutoCloseable {
         } catch (InterruptedException ended) {
             done = false;
         } catch (RuntimeException defect) {
-            LOG.error("internal error while sending an alert to {}", delivery.recipient().key(), defect);
+            LOG.error(
+                    "internal error while sending an alert to {}",
+                    delivery.recipient().key(),
+                    defect);
         }
         boolean delivered = done;
         events.add(
@@ -206,7 +222,8 @@ public final class AlertService implements AutoCloseable {
     private boolean deliver(Recipient recipient, AlertMessage message, AlertSender sender)
             throws InterruptedException {
         AlertChannel channel = recipient.transport().map(channels::get).orElse(scripts);
-        if (recipient.transport().isPresent() && !channels.containsKey(recipient.transport().get())) {
+        if (recipient.transport().isPresent()
+                && !channels.containsKey(recipient.transport().get())) {
             LOG.warn("alert {}: unknown transport {}", recipient.key(), recipient.path());
             return true;
         }
@@ -246,7 +263,10 @@ public final class AlertService implements AutoCloseable {
         }
     }
 
-    /** Stops the service. Deliveries in progress get a short time to finish; those waiting for a retry are abandoned. */
+    /**
+     * Stops the service. Deliveries in progress get a short time to finish; those waiting for a
+     * retry are abandoned.
+     */
     @Override
     public void close() {
         isLeader = false;

@@ -14,7 +14,11 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends alerts through the cluster's channels on behalf of components that run without a cluster. <p>Thread-safe. Calls block until the delivery succeeds or the retries are exhausted. */
+/**
+ * Sends alerts through the cluster's channels on behalf of components that run without a cluster.
+ *
+ * <p>Thread-safe. Calls block until the delivery succeeds or the retries are exhausted.
+ */
 public final class DirectAlerts implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectAlerts.class);
@@ -24,12 +28,18 @@ public final class DirectAlerts implements AutoCloseable {
     private final SnmpAlertChannel traps = new SnmpAlertChannel();
     private final AlertSender sender;
 
-    /** Creates a sender. @param platform the name of the monitored system @param node the name of the sending node */
+    /**
+     * Creates a sender. @param platform the name of the monitored system @param node the name of
+     * the sending node
+     */
     public DirectAlerts(String platform, String node) {
         this.sender = new AlertSender(platform, platform, node, ZoneId.systemDefault());
     }
 
-    /** Validates the options of an alert. Returns an error message, or an empty string if they are valid. */
+    /**
+     * Validates the options of an alert. Returns an error message, or an empty string if they are
+     * valid.
+     */
     public static String validate(String transport, Map<String, String> options) {
         return options.keySet().stream()
                 .filter(option -> !AlertTransports.supports(transport, option))
@@ -38,11 +48,17 @@ public final class DirectAlerts implements AutoCloseable {
                         option ->
                                 "unknown option %s=; the options are %s"
                                         .formatted(
-                                                option, String.join(" ", AlertTransports.options(transport))))
+                                                option,
+                                                String.join(
+                                                        " ", AlertTransports.options(transport))))
                 .orElse("");
     }
 
-    /** Sends an alert as an HTTP request or an SNMP trap. @param transport {@link AlertTransports#WEBHOOK} or {@link AlertTransports#SNMP} @throws IOException if the delivery fails */
+    /**
+     * Sends an alert as an HTTP request or an SNMP trap. @param transport {@link
+     * AlertTransports#WEBHOOK} or {@link AlertTransports#SNMP} @throws IOException if the delivery
+     * fails
+     */
     public void send(String transport, String to, Map<String, String> options, AlertMessage message)
             throws IOException, InterruptedException {
         Recipient recipient = Recipient.direct(transport, to, options, TIMEOUT_MS);

@@ -1,10 +1,16 @@
 package io.aplomb.cluster.notify;
 
-/** Address of a recipient's server, written as {@code HOST}, {@code HOST:PORT} or {@code [IPV6]:PORT}. */
+/**
+ * Address of a recipient's server, written as {@code HOST}, {@code HOST:PORT} or {@code
+ * [IPV6]:PORT}.
+ */
 record HostPort(String host, int port) {
     private static final int MAX_PORT = 65_535;
 
-    /** Parses an address. @param defaultPort the port to use if the text has none @throws AlertChannel.UndeliveredException if the port is invalid */
+    /**
+     * Parses an address. @param defaultPort the port to use if the text has none @throws
+     * AlertChannel.UndeliveredException if the port is invalid
+     */
     static HostPort parse(String text, int defaultPort) throws AlertChannel.UndeliveredException {
         int colon = text.lastIndexOf(':');
         int close = text.lastIndexOf(']');

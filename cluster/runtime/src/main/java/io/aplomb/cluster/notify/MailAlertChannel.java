@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** Alert channel {@code aplomb:mail}. The recipient is a comma-separated list of email addresses. */
+/**
+ * Alert channel {@code aplomb:mail}. The recipient is a comma-separated list of email addresses.
+ */
 final class MailAlertChannel implements AlertChannel {
     private static final int RETRIES = 3;
     private static final int SMTP = 25;
@@ -69,7 +71,8 @@ final class MailAlertChannel implements AlertChannel {
                     case "no" -> Encryption.NONE;
                     case "starttls" -> Encryption.STARTTLS;
                     case "yes" -> Encryption.TLS;
-                    default -> throw new UndeliveredException("tls must be no, starttls or yes", true);
+                    default ->
+                            throw new UndeliveredException("tls must be no, starttls or yes", true);
                 };
         int defaultPort =
                 switch (encryption) {

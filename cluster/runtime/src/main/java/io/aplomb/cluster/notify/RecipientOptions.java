@@ -7,11 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Accessors for the options of alert recipients. Secrets are kept in files, because every user may read the configuration. */
+/**
+ * Accessors for the options of alert recipients. Secrets are kept in files, because every user may
+ * read the configuration.
+ */
 final class RecipientOptions {
     private RecipientOptions() {}
 
-    /** Returns the first line of the file that an option names, or empty if the option is not set. @throws AlertChannel.UndeliveredException if the file cannot be read on this node */
+    /**
+     * Returns the first line of the file that an option names, or empty if the option is not
+     * set. @throws AlertChannel.UndeliveredException if the file cannot be read on this node
+     */
     static Optional<String> secret(Recipient recipient, String option)
             throws AlertChannel.UndeliveredException {
         Optional<String> file = recipient.option(option);
@@ -34,7 +40,8 @@ final class RecipientOptions {
         try {
             return text.isEmpty() ? defaultValue : Integer.parseUnsignedInt(text);
         } catch (NumberFormatException invalid) {
-            throw new AlertChannel.UndeliveredException(option + "=" + text + " is not a number", true);
+            throw new AlertChannel.UndeliveredException(
+                    option + "=" + text + " is not a number", true);
         }
     }
 }

@@ -19,7 +19,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Alert channel that runs scripts as Pacemaker does: all data is in the environment, with no arguments and an empty standard input. A script that times out is killed together with its descendants. */
+/**
+ * Alert channel that runs scripts as Pacemaker does: all data is in the environment, with no
+ * arguments and an empty standard input. A script that times out is killed together with its
+ * descendants.
+ */
 final class ScriptAlertChannel implements AlertChannel {
     private static final Logger LOG = LoggerFactory.getLogger(ScriptAlertChannel.class);
 
@@ -36,7 +40,10 @@ final class ScriptAlertChannel implements AlertChannel {
 
     private final List<String> switchUserCommand;
 
-    /** Creates a channel that runs scripts as Pacemaker's user if it exists, and otherwise as the current user. */
+    /**
+     * Creates a channel that runs scripts as Pacemaker's user if it exists, and otherwise as the
+     * current user.
+     */
     ScriptAlertChannel() {
         this(UserDatabase.user(PACEMAKER_USER));
     }
@@ -93,7 +100,8 @@ final class ScriptAlertChannel implements AlertChannel {
             throws UndeliveredException, InterruptedException {
         CompletableFuture<String> output = new CompletableFuture<>();
         Thread _ =
-                Thread.ofVirtual().start(() -> output.complete(readOutput(process.getInputStream())));
+                Thread.ofVirtual()
+                        .start(() -> output.complete(readOutput(process.getInputStream())));
         try {
             if (!process.waitFor(recipient.timeoutMs(), TimeUnit.MILLISECONDS)) {
                 throw new UndeliveredException(
@@ -107,7 +115,9 @@ final class ScriptAlertChannel implements AlertChannel {
             if (process.exitValue() != 0) {
                 throw new UndeliveredException(
                         "exit status %d%s"
-                                .formatted(process.exitValue(), outputText.isEmpty() ? "" : ": " + outputText),
+                                .formatted(
+                                        process.exitValue(),
+                                        outputText.isEmpty() ? "" : ": " + outputText),
                         true);
             }
             if (!outputText.isEmpty()) {

@@ -28,7 +28,13 @@ import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.smi.VariableBinding;
 import org.snmp4j.transport.DefaultUdpTransportMapping;
 
-/** Alert channel {@code aplomb:snmp}. The recipient is {@code HOST[:PORT]}. Each message becomes a trap of Pacemaker's MIB, with the variables in the same order as in Pacemaker's {@code alert_snmp.sh}. <p>Source: PACEMAKER-MIB; RFC 3416 section 4.2.6; RFC 2579 (DateAndTime). */
+/**
+ * Alert channel {@code aplomb:snmp}. The recipient is {@code HOST[:PORT]}. Each message becomes a
+ * trap of Pacemaker's MIB, with the variables in the same order as in Pacemaker's {@code
+ * alert_snmp.sh}.
+ *
+ * <p>Source: PACEMAKER-MIB; RFC 3416 section 4.2.6; RFC 2579 (DateAndTime).
+ */
 final class SnmpAlertChannel implements AlertChannel {
     private static final int RETRIES = 2;
     private static final int TRAP_PORT = 162;
@@ -95,7 +101,9 @@ final class SnmpAlertChannel implements AlertChannel {
         snmp.send(trap, target);
     }
 
-    /** Returns whether to send an inform, which the receiver acknowledges (RFC 3416, section 4.2.7). */
+    /**
+     * Returns whether to send an inform, which the receiver acknowledges (RFC 3416, section 4.2.7).
+     */
     private static boolean inform(Recipient recipient) throws UndeliveredException {
         String wanted = recipient.option("inform").orElse("no");
         if (!wanted.equals("yes") && !wanted.equals("no")) {
@@ -179,7 +187,10 @@ final class SnmpAlertChannel implements AlertChannel {
                         new Integer32(value == null ? NO_NUMBER : Integer.parseInt(value))));
     }
 
-    /** Encodes a DateAndTime (RFC 2579): the year in two bytes, the month down to tenths of a second, and the offset from UTC. */
+    /**
+     * Encodes a DateAndTime (RFC 2579): the year in two bytes, the month down to tenths of a
+     * second, and the offset from UTC.
+     */
     static byte[] dateAndTime(ZonedDateTime time) {
         int offsetMinutes = time.getOffset().getTotalSeconds() / 60;
         return new byte[] {

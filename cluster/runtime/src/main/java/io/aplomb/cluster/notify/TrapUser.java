@@ -31,7 +31,11 @@ import org.snmp4j.smi.OctetString;
 import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.transport.DefaultUdpTransportMapping;
 
-/** SNMPv3 user (RFC 3414) as which this node sends traps. The sender of a trap is the authoritative engine for its time, so each node has its own engine ID, derived from its name. @param engine the engine ID: {@code 80007fd304} followed by the bytes of the node name (RFC 3411, format 4) */
+/**
+ * SNMPv3 user (RFC 3414) as which this node sends traps. The sender of a trap is the authoritative
+ * engine for its time, so each node has its own engine ID, derived from its name. @param engine the
+ * engine ID: {@code 80007fd304} followed by the bytes of the node name (RFC 3411, format 4)
+ */
 record TrapUser(
         OctetString engine,
         OctetString name,
@@ -45,7 +49,10 @@ record TrapUser(
 
     private static final int MAX_NAME = 27;
 
-    /** Epoch for the engine boot count. The seconds since then increase with every start and fit in an int for sixty years. */
+    /**
+     * Epoch for the engine boot count. The seconds since then increase with every start and fit in
+     * an int for sixty years.
+     */
     private static final long FIRST_START_S = 1_700_000_000;
 
     static TrapUser of(Recipient recipient, AlertSender sender) throws UndeliveredException {

@@ -14,13 +14,21 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Loads the CA certificates against which a receiver's certificate is verified from a file, replacing the JVM's default trust store. */
+/**
+ * Loads the CA certificates against which a receiver's certificate is verified from a file,
+ * replacing the JVM's default trust store.
+ */
 final class TrustFile {
     private static final String OPTION = "ca-file";
 
     private TrustFile() {}
 
-    /** Returns a context that trusts the PEM certificates in the file named by the option {@code ca-file}. The file is read on every call, because certificates get replaced. @throws AlertChannel.UndeliveredException if the file cannot be read on this node or contains no certificate */
+    /**
+     * Returns a context that trusts the PEM certificates in the file named by the option {@code
+     * ca-file}. The file is read on every call, because certificates get replaced. @throws
+     * AlertChannel.UndeliveredException if the file cannot be read on this node or contains no
+     * certificate
+     */
     static Optional<SSLContext> of(Recipient recipient) throws AlertChannel.UndeliveredException {
         Optional<String> file = recipient.option(OPTION);
         if (file.isEmpty()) {

@@ -26,7 +26,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 
-/** Alert channel {@code aplomb:webhook}. The recipient is a URL to which a JSON object is posted. */
+/**
+ * Alert channel {@code aplomb:webhook}. The recipient is a URL to which a JSON object is posted.
+ */
 final class WebhookAlertChannel implements AlertChannel, AutoCloseable {
     private static final int RETRIES = 3;
     private static final String HMAC = "HmacSHA256";
@@ -78,7 +80,8 @@ final class WebhookAlertChannel implements AlertChannel, AutoCloseable {
         }
         int status = response.statusCode();
         if (status / 100 != 2) {
-            boolean permanent = status / 100 != 5 && status != REQUEST_TIMEOUT && status != TOO_MANY;
+            boolean permanent =
+                    status / 100 != 5 && status != REQUEST_TIMEOUT && status != TOO_MANY;
             throw new UndeliveredException("the server returned status " + status, permanent);
         }
     }
@@ -97,7 +100,8 @@ final class WebhookAlertChannel implements AlertChannel, AutoCloseable {
                 .forEach(
                         (name, value) -> {
                             if (name.startsWith(AlertTransports.HEADER)) {
-                                request.header(name.substring(AlertTransports.HEADER.length()), value);
+                                request.header(
+                                        name.substring(AlertTransports.HEADER.length()), value);
                             }
                         });
         Optional<String> token = RecipientOptions.secret(recipient, "token-file");
@@ -108,7 +112,10 @@ final class WebhookAlertChannel implements AlertChannel, AutoCloseable {
         return request.POST(HttpRequest.BodyPublishers.ofByteArray(body)).build();
     }
 
-    /** Returns the HMAC (RFC 2104) with which the receiver verifies the origin and integrity of the body. */
+    /**
+     * Returns the HMAC (RFC 2104) with which the receiver verifies the origin and integrity of the
+     * body.
+     */
     static String signature(String secret, byte[] body) {
         try {
             Mac mac = Mac.getInstance(HMAC);

@@ -14,7 +14,10 @@ import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
-/** Certificate signing requests (PKCS #10, RFC 2986). A request proves possession of the private key, so a node's private key never leaves its machine. */
+/**
+ * Certificate signing requests (PKCS #10, RFC 2986). A request proves possession of the private
+ * key, so a node's private key never leaves its machine.
+ */
 public final class CertificateRequest {
 
     private CertificateRequest() {}
@@ -33,7 +36,10 @@ public final class CertificateRequest {
         }
     }
 
-    /** Verifies a request and returns its public key. @throws GeneralSecurityException if the request is malformed, uses an unsupported algorithm or is not signed by that key */
+    /**
+     * Verifies a request and returns its public key. @throws GeneralSecurityException if the
+     * request is malformed, uses an unsupported algorithm or is not signed by that key
+     */
     public static PublicKey verified(byte[] request) throws GeneralSecurityException {
         try {
             JcaPKCS10CertificationRequest read = new JcaPKCS10CertificationRequest(request);

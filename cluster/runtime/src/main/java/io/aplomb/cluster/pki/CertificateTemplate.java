@@ -29,7 +29,11 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Builder for the cluster's X.509 certificates (RFC 5280). All are valid from 1970, so that a machine with a dead clock battery can still connect; only the expiry date provides any protection. */
+/**
+ * Builder for the cluster's X.509 certificates (RFC 5280). All are valid from 1970, so that a
+ * machine with a dead clock battery can still connect; only the expiry date provides any
+ * protection.
+ */
 final class CertificateTemplate {
 
     private static final int SERIAL_BITS = 127;
@@ -45,7 +49,9 @@ final class CertificateTemplate {
         this.notAfter = notAfter;
     }
 
-    /** Returns a self-signed CA certificate that may sign node certificates but no intermediate CAs. */
+    /**
+     * Returns a self-signed CA certificate that may sign node certificates but no intermediate CAs.
+     */
     X509Certificate authority(PrivateKey signingKey) throws CertificateException {
         return signed(
                 subject,
@@ -127,7 +133,8 @@ final class CertificateTemplate {
 
     /** Adds the extensions for one kind of certificate. */
     private interface Extensions {
-        X509v3CertificateBuilder add(X509v3CertificateBuilder to, JcaX509ExtensionUtils extensionUtils)
+        X509v3CertificateBuilder add(
+                X509v3CertificateBuilder to, JcaX509ExtensionUtils extensionUtils)
                 throws IOException, CertificateException;
     }
 }

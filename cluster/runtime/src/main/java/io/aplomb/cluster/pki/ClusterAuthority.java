@@ -20,13 +20,23 @@ import java.util.Optional;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 
-/** The private certificate authority of one cluster. Every node that may admit others has its key. The holder of the key can make any machine a member, which root on any member can do anyway. Immutable. @param certificate the self-signed certificate that all nodes trust @param key the key that signs node certificates */
+/**
+ * The private certificate authority of one cluster. Every node that may admit others has its key.
+ * The holder of the key can make any machine a member, which root on any member can do anyway.
+ * Immutable. @param certificate the self-signed certificate that all nodes trust @param key the key
+ * that signs node certificates
+ */
 public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
 
-    /** Longer than the life of the machines, because the cluster stops working when its CA expires. */
+    /**
+     * Longer than the life of the machines, because the cluster stops working when its CA expires.
+     */
     private static final Duration AUTHORITY_LIFE = Duration.ofDays(40 * 365);
 
-    /** Lifetime of a node certificate, which is renewed after half of it ({@link ClusterIdentity#isRenewalDue}). */
+    /**
+     * Lifetime of a node certificate, which is renewed after half of it ({@link
+     * ClusterIdentity#isRenewalDue}).
+     */
     static final Duration NODE_LIFE = Duration.ofDays(2 * 365);
 
     private static final String FILE = "pki/ca-key.pem";
@@ -46,7 +56,11 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
                 pair.getPrivate());
     }
 
-    /** Issues a node certificate. @param key the node's public key, whose possession it has proved ({@link CertificateRequest}) @param addresses IP addresses to add as alternative names; may be empty, because nodes are recognized by their identity */
+    /**
+     * Issues a node certificate. @param key the node's public key, whose possession it has proved
+     * ({@link CertificateRequest}) @param addresses IP addresses to add as alternative names; may
+     * be empty, because nodes are recognized by their identity
+     */
     public X509Certificate issue(
             NodeSubject node, PublicKey key, List<InetAddress> addresses, Instant now)
             throws CertificateException {
@@ -65,7 +79,10 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
                 certificate);
     }
 
-    /** Loads the CA from a state directory, or returns empty if there is none. @throws IOException if the file is unreadable or damaged */
+    /**
+     * Loads the CA from a state directory, or returns empty if there is none. @throws IOException
+     * if the file is unreadable or damaged
+     */
     public static Optional<ClusterAuthority> load(Path state) throws IOException {
         Path file = state.resolve(FILE);
         if (!Files.exists(file)) {

@@ -13,7 +13,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A node's identity within its cluster. Immutable. @param subject the subject of the certificate @param key the node's private key @param certificate the certificate for that key @param authority the CA certificate, which is the node's only trust anchor */
+/**
+ * A node's identity within its cluster. Immutable. @param subject the subject of the
+ * certificate @param key the node's private key @param certificate the certificate for that
+ * key @param authority the CA certificate, which is the node's only trust anchor
+ */
 public record ClusterIdentity(
         NodeSubject subject,
         PrivateKey key,
@@ -30,7 +34,10 @@ public record ClusterIdentity(
         return subject.node();
     }
 
-    /** Creates an identity from a key and the certificate issued for it. @throws GeneralSecurityException if the certificate is for another key or is not signed by the CA */
+    /**
+     * Creates an identity from a key and the certificate issued for it. @throws
+     * GeneralSecurityException if the certificate is for another key or is not signed by the CA
+     */
     public static ClusterIdentity of(
             PrivateKey key, X509Certificate certificate, X509Certificate authority)
             throws GeneralSecurityException {
@@ -47,7 +54,10 @@ public record ClusterIdentity(
         return of(key, Pem.certificate(certificate), Pem.certificate(authority));
     }
 
-    /** Loads the identity from a state directory, or returns empty if the node is not in a cluster. @throws IOException if a file is unreadable or damaged */
+    /**
+     * Loads the identity from a state directory, or returns empty if the node is not in a
+     * cluster. @throws IOException if a file is unreadable or damaged
+     */
     public static Optional<ClusterIdentity> load(Path state) throws IOException {
         Path file = state.resolve(FILE);
         if (!Files.exists(file)) {
@@ -85,7 +95,9 @@ public record ClusterIdentity(
         SecretFile.delete(state.resolve("pki/ca-key.pem"));
     }
 
-    /** Returns whether half of the certificate's lifetime has passed, so that it should be renewed. */
+    /**
+     * Returns whether half of the certificate's lifetime has passed, so that it should be renewed.
+     */
     public boolean isRenewalDue(Instant now) {
         Duration rest = Duration.between(now, certificate.getNotAfter().toInstant());
         return rest.compareTo(ClusterAuthority.NODE_LIFE.dividedBy(2)) < 0;
@@ -95,7 +107,8 @@ public record ClusterIdentity(
     public ClusterIdentity renewed(X509Certificate newer) throws GeneralSecurityException {
         ClusterIdentity next = of(key, newer, authority);
         if (!next.subject.equals(subject)) {
-            throw new CertificateException("the certificate is for another subject: " + next.subject);
+            throw new CertificateException(
+                    "the certificate is for another subject: " + next.subject);
         }
         return next;
     }

@@ -21,19 +21,28 @@ public final class ClusterTls {
 
     private static final String[] PROTOCOLS = {"TLSv1.3"};
 
-    /** Session timeout. It effectively disables resumption, which would skip the membership check. Full handshakes are rare and take milliseconds. */
+    /**
+     * Session timeout. It effectively disables resumption, which would skip the membership check.
+     * Full handshakes are rare and take milliseconds.
+     */
     private static final int SESSION_S = 1;
 
     private ClusterTls() {}
 
-    /** Returns a context for a node's connections that checks membership at every handshake. @param members decides which nodes may connect; called on the handshake threads @param clock the clock for checking certificate expiry */
+    /**
+     * Returns a context for a node's connections that checks membership at every handshake. @param
+     * members decides which nodes may connect; called on the handshake threads @param clock the
+     * clock for checking certificate expiry
+     */
     public static SSLContext context(
             ClusterIdentity identity, Predicate<NodeSubject> members, InstantSource clock)
             throws GeneralSecurityException {
         return context(keyManager(identity), trustManager(identity, members, clock));
     }
 
-    /** Returns a context with the given key manager and trust manager, for both engines and sockets. */
+    /**
+     * Returns a context with the given key manager and trust manager, for both engines and sockets.
+     */
     public static SSLContext context(KeyManager own, X509ExtendedTrustManager trusted)
             throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance(PROTOCOLS[0]);
@@ -79,7 +88,10 @@ public final class ClusterTls {
         }
     }
 
-    /** Returns a trust manager that accepts the certificates of current members, regardless of host name. */
+    /**
+     * Returns a trust manager that accepts the certificates of current members, regardless of host
+     * name.
+     */
     public static X509ExtendedTrustManager trustManager(
             ClusterIdentity identity, Predicate<NodeSubject> members, InstantSource clock) {
         return new MembershipTrustManager(identity.authority(), members, clock);

@@ -17,7 +17,10 @@ import java.util.Base64;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 
-/** A machine's identity independent of any cluster: a key and a self-signed certificate. Other machines recognize it by its fingerprint. Immutable. */
+/**
+ * A machine's identity independent of any cluster: a key and a self-signed certificate. Other
+ * machines recognize it by its fingerprint. Immutable.
+ */
 public record HostIdentity(PrivateKey key, X509Certificate certificate) {
 
     private static final String FILE = "pki/host.pem";
@@ -47,15 +50,21 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
         var name = new X500NameBuilder().addRDN(BCStyle.CN, "Aplomb host").build();
         return new HostIdentity(
                 pair.getPrivate(),
-                new CertificateTemplate(name, pair.getPublic(), NEVER).selfSigned(pair.getPrivate()));
+                new CertificateTemplate(name, pair.getPublic(), NEVER)
+                        .selfSigned(pair.getPrivate()));
     }
 
-    /** Returns the {@link #fingerprint(X509Certificate) fingerprint} of this identity's certificate. */
+    /**
+     * Returns the {@link #fingerprint(X509Certificate) fingerprint} of this identity's certificate.
+     */
     public String fingerprint() {
         return fingerprint(certificate);
     }
 
-    /** Returns {@code SHA256:} followed by the certificate's hash in unpadded Base64, in the style of ssh. */
+    /**
+     * Returns {@code SHA256:} followed by the certificate's hash in unpadded Base64, in the style
+     * of ssh.
+     */
     public static String fingerprint(X509Certificate certificate) {
         try {
             return "SHA256:"

@@ -9,7 +9,10 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
 
-/** Cluster key pairs: ECDSA on curve P-256, which every TLS 1.3 implementation supports (RFC 8446, 9.1). */
+/**
+ * Cluster key pairs: ECDSA on curve P-256, which every TLS 1.3 implementation supports (RFC 8446,
+ * 9.1).
+ */
 public final class Keys {
 
     static final String SIGNATURE = "SHA256withECDSA";
@@ -31,7 +34,8 @@ public final class Keys {
     }
 
     /** Returns whether a private key and a public key form a pair. */
-    static boolean arePair(PrivateKey privateKey, PublicKey publicKey) throws GeneralSecurityException {
+    static boolean arePair(PrivateKey privateKey, PublicKey publicKey)
+            throws GeneralSecurityException {
         byte[] probe = {1, 2, 3};
         Signature signer = Signature.getInstance(SIGNATURE);
         signer.initSign(privateKey);

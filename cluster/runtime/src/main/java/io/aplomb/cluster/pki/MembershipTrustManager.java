@@ -17,7 +17,11 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trust manager that accepts unexpired certificates signed by the cluster CA whose node is currently a member. Removing a node from the membership locks it out, so no revocation list is needed. Host names are not checked. Thread-safe if the predicate is. */
+/**
+ * Trust manager that accepts unexpired certificates signed by the cluster CA whose node is
+ * currently a member. Removing a node from the membership locks it out, so no revocation list is
+ * needed. Host names are not checked. Thread-safe if the predicate is.
+ */
 final class MembershipTrustManager extends X509ExtendedTrustManager {
 
     private static final String SERVER_USE = "1.3.6.1.5.5.7.3.1";

@@ -14,7 +14,12 @@ import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x500.style.IETFUtils;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 
-/** The subject of a node certificate. A node that is removed and added again gets a new ID under the same name, which invalidates its old certificate. @param cluster the cluster name @param node the node name, unique among the current members @param id a random ID assigned when the node joined and never reused */
+/**
+ * The subject of a node certificate. A node that is removed and added again gets a new ID under the
+ * same name, which invalidates its old certificate. @param cluster the cluster name @param node the
+ * node name, unique among the current members @param id a random ID assigned when the node joined
+ * and never reused
+ */
 public record NodeSubject(String cluster, String node, UUID id) {
 
     /** Maximum length of a cluster or node name, equal to that of a host name (RFC 1035, 2.3.4). */
@@ -28,14 +33,20 @@ public record NodeSubject(String cluster, String node, UUID id) {
         Check.argument(isName(node), "invalid node name: " + node);
     }
 
-    /** Returns whether a string is a valid cluster or node name: 1 to 255 printable ASCII characters without spaces. */
+    /**
+     * Returns whether a string is a valid cluster or node name: 1 to 255 printable ASCII characters
+     * without spaces.
+     */
     public static boolean isName(String name) {
         return !name.isEmpty()
                 && name.length() <= NAME_CHARS
                 && name.chars().allMatch(c -> c > ' ' && c < 0x7f);
     }
 
-    /** Extracts the subject from a certificate without verifying it. @throws CertificateException if it is not a node certificate */
+    /**
+     * Extracts the subject from a certificate without verifying it. @throws CertificateException if
+     * it is not a node certificate
+     */
     public static NodeSubject of(X509Certificate certificate) throws CertificateException {
         try {
             X500Name name = new JcaX509CertificateHolder(certificate).getSubject();
@@ -73,7 +84,8 @@ public record NodeSubject(String cluster, String node, UUID id) {
     private static String only(X500Name name, ASN1ObjectIdentifier attribute) {
         RDN[] found = name.getRDNs(attribute);
         Check.argument(
-                found.length == 1, "expected exactly one " + BCStyle.INSTANCE.oidToDisplayName(attribute));
+                found.length == 1,
+                "expected exactly one " + BCStyle.INSTANCE.oidToDisplayName(attribute));
         return IETFUtils.valueToString(found[0].getFirst().getValue());
     }
 }

@@ -1,4 +1,7 @@
-/** Cluster identities: a private certificate authority per cluster, a key and certificate per node, and TLS that trusts only those. See docs/internals/cluster-security.md. */
+/**
+ * Cluster identities: a private certificate authority per cluster, a key and certificate per node,
+ * and TLS that trusts only those. See docs/internals/cluster-security.md.
+ */
 @NullMarked
 package io.aplomb.cluster.pki;
 

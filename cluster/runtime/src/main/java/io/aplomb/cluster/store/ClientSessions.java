@@ -6,7 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Client sessions, which record the applied commands in order to detect duplicates. They are part of the replicated state, so they are included in snapshots and known to a new leader, and they depend only on the log. A session's ID is the index of the entry that opened it. <p>Not thread-safe: confined to the state machine's thread. */
+/**
+ * Client sessions, which record the applied commands in order to detect duplicates. They are part
+ * of the replicated state, so they are included in snapshots and known to a new leader, and they
+ * depend only on the log. A session's ID is the index of the entry that opened it.
+ *
+ * <p>Not thread-safe: confined to the state machine's thread.
+ */
 final class ClientSessions {
     /** Maximum number of sessions. Every start of a node opens one. */
     static final int SESSIONS_MAX = 256;
@@ -41,7 +47,10 @@ final class ClientSessions {
                 : Optional.empty();
     }
 
-    /** Records the reply of an applied command and discards the replies that the submitter has settled. */
+    /**
+     * Records the reply of an applied command and discards the replies that the submitter has
+     * settled.
+     */
     void applied(CommandEnvelope envelope, byte[] reply) {
         Session session = sessionsByUse.get(envelope.session());
         if (session == null) {

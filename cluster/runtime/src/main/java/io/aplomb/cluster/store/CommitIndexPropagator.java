@@ -4,7 +4,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** Propagates the commit index to followers immediately. Ratis sends it only with the next entry or heartbeat, which can take half the minimum election timeout, and until then only the leader acts on the commit. A linearizable read makes the leader confirm its leadership with all followers, and those messages carry the commit index (LeaderStateImpl.getReadIndex in Ratis 3.3.0). <p>Only one read is in flight at a time. Commits in the meantime share the next one, so a write load costs one extra round per round trip. <p>Thread-safe. */
+/**
+ * Propagates the commit index to followers immediately. Ratis sends it only with the next entry or
+ * heartbeat, which can take half the minimum election timeout, and until then only the leader acts
+ * on the commit. A linearizable read makes the leader confirm its leadership with all followers,
+ * and those messages carry the commit index (LeaderStateImpl.getReadIndex in Ratis 3.3.0).
+ *
+ * <p>Only one read is in flight at a time. Commits in the meantime share the next one, so a write
+ * load costs one extra round per round trip.
+ *
+ * <p>Thread-safe.
+ */
 final class CommitIndexPropagator {
     private static final int IDLE = 0;
     private static final int IN_FLIGHT = 1;
@@ -13,7 +23,9 @@ final class CommitIndexPropagator {
     private final Supplier<? extends CompletableFuture<?>> read;
     private final AtomicInteger phase = new AtomicInteger(IDLE);
 
-    /** Creates a propagator. @param read starts a read; its result is ignored, but it must complete */
+    /**
+     * Creates a propagator. @param read starts a read; its result is ignored, but it must complete
+     */
     CommitIndexPropagator(Supplier<? extends CompletableFuture<?>> read) {
         this.read = read;
     }

@@ -33,11 +33,16 @@ final class DurableFiles {
             throw failure;
         }
         Files.move(
-                temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                temporary,
+                target,
+                StandardCopyOption.ATOMIC_MOVE,
+                StandardCopyOption.REPLACE_EXISTING);
         syncDirectory(temporary.resolveSibling(""));
     }
 
-    /** Syncs a directory, which makes the creation, renaming and deletion of its entries durable. */
+    /**
+     * Syncs a directory, which makes the creation, renaming and deletion of its entries durable.
+     */
     static void syncDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);

@@ -4,7 +4,10 @@ import io.aplomb.cluster.store.ReplicatedStateMachine.Applied;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Applies a log entry to the sessions and the state machine. Used both by the running store and when a log is replayed. */
+/**
+ * Applies a log entry to the sessions and the state machine. Used both by the running store and
+ * when a log is replayed.
+ */
 final class EntryApplier {
     private final ClientSessions sessions;
     private final ReplicatedStateMachine machine;
@@ -38,7 +41,10 @@ final class EntryApplier {
         return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
     }
 
-    /** Returns the command of the last entry if it was applied for the first time, not as a duplicate. */
+    /**
+     * Returns the command of the last entry if it was applied for the first time, not as a
+     * duplicate.
+     */
     Optional<byte[]> newlyApplied() {
         return newlyApplied;
     }

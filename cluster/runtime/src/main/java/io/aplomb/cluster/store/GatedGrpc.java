@@ -17,7 +17,17 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/** Ratis's gRPC transport, with entries and snapshots from the leader passed through a {@link LogGate}. Heartbeats and votes bypass the gate. <p>When a partition heals, entries that were buffered in TCP arrive together with a snapshot that the leader sent later. Ratis 3.3.0 installs the snapshot while another thread is writing the entries (SegmentedRaftLogWorker.syncWithSnapshot). The follower then shuts down, or waits forever for a write that was dropped. <p>Public only because Ratis instantiates it by name. */
+/**
+ * Ratis's gRPC transport, with entries and snapshots from the leader passed through a {@link
+ * LogGate}. Heartbeats and votes bypass the gate.
+ *
+ * <p>When a partition heals, entries that were buffered in TCP arrive together with a snapshot that
+ * the leader sent later. Ratis 3.3.0 installs the snapshot while another thread is writing the
+ * entries (SegmentedRaftLogWorker.syncWithSnapshot). The follower then shuts down, or waits forever
+ * for a write that was dropped.
+ *
+ * <p>Public only because Ratis instantiates it by name.
+ */
 public final class GatedGrpc implements RpcType {
     /** Releases gRPC's threads if the disk hangs. The leader then retries. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -37,7 +47,10 @@ public final class GatedGrpc implements RpcType {
         };
     }
 
-    /** Wraps a server in a dynamic proxy, because only a few of the interface's many methods need the gate. */
+    /**
+     * Wraps a server in a dynamic proxy, because only a few of the interface's many methods need
+     * the gate.
+     */
     static RaftServer gated(RaftServer server, LogGate gate) {
         return (RaftServer)
                 Proxy.newProxyInstance(

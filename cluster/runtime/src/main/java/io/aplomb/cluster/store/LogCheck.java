@@ -10,14 +10,23 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Verifies the log before Ratis opens it. A final write torn by a crash is removed, because it was never acknowledged; any other damage prevents the start. Ratis alone cannot make this distinction: it either rejects a torn write too, or tolerates all damage and drops the good entries after a bad one. */
+/**
+ * Verifies the log before Ratis opens it. A final write torn by a crash is removed, because it was
+ * never acknowledged; any other damage prevents the start. Ratis alone cannot make this
+ * distinction: it either rejects a torn write too, or tolerates all damage and drops the good
+ * entries after a bad one.
+ */
 final class LogCheck {
     private static final Logger LOG = LoggerFactory.getLogger(LogCheck.class);
 
     private LogCheck() {}
 
-    /** Checks the log and removes a torn final write. @param directory the directory of the log files, which must not be in use @throws StoreDamagedException if there is any other damage */
-    static List<SegmentFile> checkAndRepair(Path directory, StoreIdentity identity) throws IOException {
+    /**
+     * Checks the log and removes a torn final write. @param directory the directory of the log
+     * files, which must not be in use @throws StoreDamagedException if there is any other damage
+     */
+    static List<SegmentFile> checkAndRepair(Path directory, StoreIdentity identity)
+            throws IOException {
         List<SegmentFile> segments = SegmentFile.readAll(directory);
         for (int i = 0; i < segments.size(); i++) {
             SegmentFile segment = segments.get(i);
@@ -28,12 +37,15 @@ final class LogCheck {
                     && segment.entries().size()
                             != segment.lastIndex().getAsLong() - segment.firstIndex() + 1) {
                 throw new StoreDamagedException(
-                        segment.file(), "it contains fewer entries than its name indicates", identity);
+                        segment.file(),
+                        "it contains fewer entries than its name indicates",
+                        identity);
             }
             if (!last
                     && segments.get(i + 1).firstIndex()
                             != segment.firstIndex() + segment.entries().size()) {
-                throw new StoreDamagedException(segment.file(), "entries are missing after it", identity);
+                throw new StoreDamagedException(
+                        segment.file(), "entries are missing after it", identity);
             }
         }
         return segments;
@@ -52,7 +64,7 @@ final class LogCheck {
         }
         LOG.warn(
                 "{}: the last write was torn at byte {}. It was never acknowledged"
- + " and has been removed.",
+                        + " and has been removed.",
                 segment.file(),
                 damage.offset());
         if (damage.offset() == 0) {

@@ -8,7 +8,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Serializes the writes to a follower's log in arrival order. A write lasts until its future completes, which for entries is when they are on disk. <p>Thread-safe. */
+/**
+ * Serializes the writes to a follower's log in arrival order. A write lasts until its future
+ * completes, which for entries is when they are on disk.
+ *
+ * <p>Thread-safe.
+ */
 final class LogGate {
     private final Semaphore turn = new Semaphore(1, true);
     private final Duration timeout;
@@ -18,7 +23,11 @@ final class LogGate {
         this.timeout = timeout;
     }
 
-    /** Blocks until the previous write has succeeded or failed, and then starts this one. @throws IOException if the timeout expires, in which case the write was not started @throws Exception any exception thrown while starting the write */
+    /**
+     * Blocks until the previous write has succeeded or failed, and then starts this one. @throws
+     * IOException if the timeout expires, in which case the write was not started @throws Exception
+     * any exception thrown while starting the write
+     */
     <T> CompletableFuture<T> pass(Callable<CompletableFuture<T>> write) throws Exception {
         awaitTurn();
         try {

@@ -12,12 +12,32 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
-/** Changes the Raft membership while the store is running, in steps that are each safe (joint consensus; Ongaro and Ousterhout, section 6): <ol> <li>New members become listeners and catch up without a vote. <li>If the leader is to be removed, it transfers leadership first, because it would otherwise keep acting as the leader. <li>New voters replace old ones one at a time, so that new members never form a majority in a single step. <li>The remaining old members are removed. </ol> If the change is interrupted, the membership is that of a completed step, and the same change can be requested again. <p>Blocks. Only one change may run at a time. */
+/**
+ * Changes the Raft membership while the store is running, in steps that are each safe (joint
+ * consensus; Ongaro and Ousterhout, section 6):
+ *
+ * <ol>
+ *   <li>New members become listeners and catch up without a vote.
+ *   <li>If the leader is to be removed, it transfers leadership first, because it would otherwise
+ *       keep acting as the leader.
+ *   <li>New voters replace old ones one at a time, so that new members never form a majority in a
+ *       single step.
+ *   <li>The remaining old members are removed.
+ * </ol>
+ *
+ * If the change is interrupted, the membership is that of a completed step, and the same change can
+ * be requested again.
+ *
+ * <p>Blocks. Only one change may run at a time.
+ */
 final class MemberChange {
     private static final long DEADLINE_NS = 90_000_000_000L;
     private static final long RETRY_DELAY_MS = 50;
 
-    /** A listener that lags by fewer entries counts as caught up. It receives the rest with the next entries. */
+    /**
+     * A listener that lags by fewer entries counts as caught up. It receives the rest with the next
+     * entries.
+     */
     private static final long CAUGHT_UP_LAG = 100;
 
     /** Timeout of a leadership transfer, which allows for one election. */
@@ -68,7 +88,7 @@ final class MemberChange {
                 throw new StoreException.NotCommitted(
                         listener.name()
                                 + " is a voter and cannot become a listener; remove it and add it again"
- + " under a new id");
+                                + " under a new id");
             }
         }
         for (Member member : target.all().toList()) {
@@ -83,7 +103,10 @@ final class MemberChange {
         }
     }
 
-    /** Promotes the new voters one at a time, each replacing an old voter if there is one to replace. */
+    /**
+     * Promotes the new voters one at a time, each replacing an old voter if there is one to
+     * replace.
+     */
     private void promote(Members target) throws StoreException, InterruptedException {
         for (Member voter : target.voters()) {
             Members now = members();
@@ -115,7 +138,8 @@ final class MemberChange {
                 leader -> {
                     MemberId successor = successor(target);
                     RaftClientReply reply =
-                            server.transfer(leader, RatisConversions.peerId(successor), TRANSFER_MS);
+                            server.transfer(
+                                    leader, RatisConversions.peerId(successor), TRANSFER_MS);
                     return reply.isSuccess() ? "" : String.valueOf(reply.getException());
                 });
     }

@@ -7,7 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Immutable membership of the store. Voters decide by majority. There are at most {@value #VOTERS_MAX}, because more would only slow down commits. Listeners receive all entries and can be promoted to voters. */
+/**
+ * Immutable membership of the store. Voters decide by majority. There are at most {@value
+ * #VOTERS_MAX}, because more would only slow down commits. Listeners receive all entries and can be
+ * promoted to voters.
+ */
 public record Members(List<Member> voters, List<Member> listeners) {
     public static final int VOTERS_MAX = 7;
 

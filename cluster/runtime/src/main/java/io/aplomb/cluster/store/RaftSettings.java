@@ -15,7 +15,10 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** Ratis configuration. Its defaults suit large logs in large heaps; these values suit a small log with low latency. */
+/**
+ * Ratis configuration. Its defaults suit large logs in large heaps; these values suit a small log
+ * with low latency.
+ */
 final class RaftSettings {
     /** Maximum size of a compressed command, including its envelope. */
     static final int ENTRY_BYTES_MAX = 1 << 20;
@@ -42,7 +45,8 @@ final class RaftSettings {
         GrpcConfigKeys.Server.setHost(to, bind.getHostString());
         GrpcConfigKeys.Server.setPort(to, bind.getPort());
         GrpcConfigKeys.setUseEpoll(to, false); // its native library is not in the jar
-        // Dedicated event loops take two seconds each to shut down, so use gRPC's, which are shared by the
+        // Dedicated event loops take two seconds each to shut down, so use gRPC's, which are shared
+        // by the
         // process.
         GrpcConfigKeys.Server.setBossGroupSize(to, 0);
         GrpcConfigKeys.Server.setWorkerGroupSize(to, 0);

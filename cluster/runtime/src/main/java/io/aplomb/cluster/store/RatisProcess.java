@@ -4,9 +4,14 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.ratis.util.ExitUtils;
 
-/** Disables the process-wide side effects that Ratis has when it assumes a dedicated server process. */
+/**
+ * Disables the process-wide side effects that Ratis has when it assumes a dedicated server process.
+ */
 final class RatisProcess {
-    /** gRPC logs here, bypassing SLF4J. The reference keeps the logger, and thus its level, from being garbage collected. */
+    /**
+     * gRPC logs here, bypassing SLF4J. The reference keeps the logger, and thus its level, from
+     * being garbage collected.
+     */
     private static final Logger GRPC = Logger.getLogger("org.apache.ratis.thirdparty");
 
     private RatisProcess() {}

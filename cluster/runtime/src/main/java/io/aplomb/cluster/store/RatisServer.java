@@ -35,9 +35,17 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
 
-/** The Ratis server of one Raft group, together with the client that forwards requests to other nodes. <p>Thread-safe. */
+/**
+ * The Ratis server of one Raft group, together with the client that forwards requests to other
+ * nodes.
+ *
+ * <p>Thread-safe.
+ */
 final class RatisServer implements Closeable {
-    /** Minimum time between reconnects, so that a second request that failed at the same time does not close the new connection. */
+    /**
+     * Minimum time between reconnects, so that a second request that failed at the same time does
+     * not close the new connection.
+     */
     private static final long RECONNECT_PAUSE_NS = 100_000_000;
 
     private final RaftServer server;
@@ -106,7 +114,9 @@ final class RatisServer implements Closeable {
         }
     }
 
-    /** Extracts the root cause, which Ratis wraps in exceptions that are of no use to the operator. */
+    /**
+     * Extracts the root cause, which Ratis wraps in exceptions that are of no use to the operator.
+     */
     private static IOException unwrap(Throwable failed) {
         Throwable at = failed;
         while (at.getCause() != null && !(at instanceof StoreDamagedException)) {
@@ -131,7 +141,10 @@ final class RatisServer implements Closeable {
         return division;
     }
 
-    /** Sends a command to a member. The future fails if the connection fails or the member loses its leadership. */
+    /**
+     * Sends a command to a member. The future fails if the connection fails or the member loses its
+     * leadership.
+     */
     CompletableFuture<RaftClientReply> write(RaftPeerId to, byte[] envelope) {
         return send(request(to, ByteString.copyFrom(envelope)));
     }
@@ -234,7 +247,12 @@ final class RatisServer implements Closeable {
                 : List.of();
     }
 
-    /** Starts an election immediately, skipping the pre-vote. The node sends itself the request that a leader uses to transfer leadership (Ongaro, "Consensus: Bridging Theory and Practice", 3.10). @return whether an election was started; false if this node is the leader or a listener, or has no entry of the current term */
+    /**
+     * Starts an election immediately, skipping the pre-vote. The node sends itself the request that
+     * a leader uses to transfer leadership (Ongaro, "Consensus: Bridging Theory and Practice",
+     * 3.10). @return whether an election was started; false if this node is the leader or a
+     * listener, or has no entry of the current term
+     */
     boolean startElection() throws IOException {
         TermIndex last = division.getRaftLog().getLastEntryTermIndex();
         if (last == null) {
@@ -259,7 +277,10 @@ final class RatisServer implements Closeable {
                 .getSuccess();
     }
 
-    /** Stops the server, with all committed entries on disk. Synchronized because Ratis would let a second caller return while files are still being written. */
+    /**
+     * Stops the server, with all committed entries on disk. Synchronized because Ratis would let a
+     * second caller return while files are still being written.
+     */
     @Override
     public synchronized void close() throws IOException {
         try {

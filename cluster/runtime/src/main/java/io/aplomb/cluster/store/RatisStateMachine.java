@@ -32,7 +32,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adapter from a {@link ReplicatedStateMachine} to the state machine interface of Ratis. One Ratis thread applies entries and takes and restores snapshots. Notifications may arrive on any thread, often with Ratis's lock held, and are only forwarded. */
+/**
+ * Adapter from a {@link ReplicatedStateMachine} to the state machine interface of Ratis. One Ratis
+ * thread applies entries and takes and restores snapshots. Notifications may arrive on any thread,
+ * often with Ratis's lock held, and are only forwarded.
+ */
 final class RatisStateMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(RatisStateMachine.class);
 
@@ -60,7 +64,10 @@ final class RatisStateMachine extends BaseStateMachine {
     private volatile RaftServer.@Nullable Division division;
 
     RatisStateMachine(
-            StoreIdentity identity, ReplicatedStateMachine machine, StoreEventDispatcher events, Watcher watcher) {
+            StoreIdentity identity,
+            ReplicatedStateMachine machine,
+            StoreEventDispatcher events,
+            Watcher watcher) {
         this.identity = identity;
         this.machine = machine;
         this.events = events;
@@ -155,13 +162,19 @@ final class RatisStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Returns an empty reply. Only {@link CommitIndexPropagator} reads through Ratis, and it ignores the result. */
+    /**
+     * Returns an empty reply. Only {@link CommitIndexPropagator} reads through Ratis, and it
+     * ignores the result.
+     */
     @Override
     public CompletableFuture<Message> query(Message request) {
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
-    /** Returns a future that completes, on the applying thread, once all entries up to the index are applied. */
+    /**
+     * Returns a future that completes, on the applying thread, once all entries up to the index are
+     * applied.
+     */
     CompletableFuture<Void> applied(long index) {
         synchronized (waiting) {
             return getLastAppliedTermIndex().getIndex() >= index

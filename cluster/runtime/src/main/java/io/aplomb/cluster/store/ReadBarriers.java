@@ -7,7 +7,17 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Read barrier that waits until this node's state machine has applied everything committed so far. It appends a marker to the log, which follows every entry acknowledged before the call. Calls that arrive while a marker is in flight share the next one. <p>Ratis's linearizable read would save the write but is not used. Its leader confirms its leadership only if something was committed since the last confirmation (ReadIndexHeartbeats in Ratis 3.3.0), so a partitioned leader returns stale data until it steps down. <p>Thread-safe. */
+/**
+ * Read barrier that waits until this node's state machine has applied everything committed so far.
+ * It appends a marker to the log, which follows every entry acknowledged before the call. Calls
+ * that arrive while a marker is in flight share the next one.
+ *
+ * <p>Ratis's linearizable read would save the write but is not used. Its leader confirms its
+ * leadership only if something was committed since the last confirmation (ReadIndexHeartbeats in
+ * Ratis 3.3.0), so a partitioned leader returns stale data until it steps down.
+ *
+ * <p>Thread-safe.
+ */
 final class ReadBarriers {
     private final Function<Duration, CompletableFuture<Long>> mark;
     private final LongFunction<CompletableFuture<Void>> applied;
@@ -18,7 +28,10 @@ final class ReadBarriers {
 
     private boolean inFlight; // guarded by this
 
-    /** Creates an instance. @param mark appends a marker and returns its index @param applied completes when this node has applied all entries up to an index */
+    /**
+     * Creates an instance. @param mark appends a marker and returns its index @param applied
+     * completes when this node has applied all entries up to an index
+     */
     ReadBarriers(
             Function<Duration, CompletableFuture<Long>> mark,
             LongFunction<CompletableFuture<Void>> applied,

@@ -65,7 +65,10 @@ final class Rebuild {
         return next;
     }
 
-    /** Returns the next generation number, which is the time in seconds since the epoch. If two nodes each start a generation, the later one has the higher number and wins. */
+    /**
+     * Returns the next generation number, which is the time in seconds since the epoch. If two
+     * nodes each start a generation, the later one has the higher number and wins.
+     */
     private static long next(long generation) {
         return Math.max(generation + 1, System.currentTimeMillis() / 1000);
     }
@@ -96,7 +99,10 @@ final class Rebuild {
                 if (name.matches()) {
                     long index = Long.parseLong(name.group(2));
                     if (latest.isEmpty() || latest.get().index() < index) {
-                        latest = Optional.of(new SnapshotFile(Long.parseLong(name.group(1)), index, file));
+                        latest =
+                                Optional.of(
+                                        new SnapshotFile(
+                                                Long.parseLong(name.group(1)), index, file));
                     }
                 }
             }

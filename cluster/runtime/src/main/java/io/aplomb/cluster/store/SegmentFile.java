@@ -16,7 +16,16 @@ import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
-/** One log segment file, read completely into memory (at most the segment size plus one entry). <p>The format is that of Ratis: the header {@code RaftLog1}, followed by entries. Each consists of a varint length, the body and a four-byte big-endian CRC-32C of both. After the last entry, the file ends or is padded with zeros to its preallocated size. @param open whether the segment was still being written when the node stopped @param firstIndex the first index according to the file name @param lastIndex the last index according to the file name, or empty for an open segment @param damage empty if the file is readable to its end */
+/**
+ * One log segment file, read completely into memory (at most the segment size plus one entry).
+ *
+ * <p>The format is that of Ratis: the header {@code RaftLog1}, followed by entries. Each consists
+ * of a varint length, the body and a four-byte big-endian CRC-32C of both. After the last entry,
+ * the file ends or is padded with zeros to its preallocated size. @param open whether the segment
+ * was still being written when the node stopped @param firstIndex the first index according to the
+ * file name @param lastIndex the last index according to the file name, or empty for an open
+ * segment @param damage empty if the file is readable to its end
+ */
 record SegmentFile(
         Path file,
         boolean open,
@@ -30,10 +39,18 @@ record SegmentFile(
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
     private static final int CRC_LENGTH = 4;
 
-    /** First byte of every entry body: the protobuf tag of its term (LogEntryProto in Ratis's Raft.proto). */
+    /**
+     * First byte of every entry body: the protobuf tag of its term (LogEntryProto in Ratis's
+     * Raft.proto).
+     */
     private static final byte FIRST_TAG = 1 << 3;
 
-    /** The position at which reading failed. @param offset the offset of the first byte that is not part of a valid entry @param torn whether this looks like an incomplete write: the entry is truncated and nothing follows it. This node never acknowledged such an entry, because it acknowledges only what is on disk. */
+    /**
+     * The position at which reading failed. @param offset the offset of the first byte that is not
+     * part of a valid entry @param torn whether this looks like an incomplete write: the entry is
+     * truncated and nothing follows it. This node never acknowledged such an entry, because it
+     * acknowledges only what is on disk.
+     */
     record Damage(long offset, boolean torn) {}
 
     /** Reads the segments of a log in index order, ignoring other files in the directory. */
@@ -112,7 +129,10 @@ record SegmentFile(
         }
     }
 
-    /** Start and declared end of an entry's body. For an invalid length, the end lies beyond any file. */
+    /**
+     * Start and declared end of an entry's body. For an invalid length, the end lies beyond any
+     * file.
+     */
     private record Extent(int body, long bodyEnd) {}
 
     private static Extent extent(byte[] bytes, int at) {
@@ -126,7 +146,11 @@ record SegmentFile(
         return new Extent(bytes.length, Integer.MAX_VALUE * 2L);
     }
 
-    /** Returns whether an entry is a torn write: a prefix followed by the end of the file or by preallocated zeros. A complete entry with a wrong checksum was corrupted later, possibly after it was acknowledged. */
+    /**
+     * Returns whether an entry is a torn write: a prefix followed by the end of the file or by
+     * preallocated zeros. A complete entry with a wrong checksum was corrupted later, possibly
+     * after it was acknowledged.
+     */
     private static boolean isTorn(byte[] bytes, int at) {
         Extent extent = extent(bytes, at);
         int end = bytes.length;
@@ -146,7 +170,9 @@ record SegmentFile(
         return Arrays.equals(expected, 0, (int) written, bytes, bodyEnd, end);
     }
 
-    /** Returns whether a valid entry follows anywhere, which a corrupted length field would hide. */
+    /**
+     * Returns whether a valid entry follows anywhere, which a corrupted length field would hide.
+     */
     private static boolean hasLaterEntry(byte[] bytes, int at) {
         for (int from = at + 1; from < bytes.length; from++) {
             int body = extent(bytes, from).body();

@@ -6,7 +6,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/** Content of a snapshot file: the client sessions and the state machine, compressed and protected by a checksum. */
+/**
+ * Content of a snapshot file: the client sessions and the state machine, compressed and protected
+ * by a checksum.
+ */
 record Snapshot(byte[] sessions, byte[] machine) {
     private static final int MAGIC = 0x41504c31; // APL1
     private static final int CRC_AT = Integer.BYTES;

@@ -29,14 +29,27 @@ import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This node's replica of the replicated store. <p>A directory is initialized once: with {@link #bootstrap} on the initial voters of a cluster, or with {@link #join} on a node that is then added through {@link #setMembers}. Later starts use {@link #open}. The directory belongs to one member ID. If its data is lost or damaged, the node must start over with a new ID. <p>Thread-safe. Methods do not block unless they say so. Futures complete on virtual threads, so callbacks may block, and they fail only with a {@link StoreException}. */
+/**
+ * This node's replica of the replicated store.
+ *
+ * <p>A directory is initialized once: with {@link #bootstrap} on the initial voters of a cluster,
+ * or with {@link #join} on a node that is then added through {@link #setMembers}. Later starts use
+ * {@link #open}. The directory belongs to one member ID. If its data is lost or damaged, the node
+ * must start over with a new ID.
+ *
+ * <p>Thread-safe. Methods do not block unless they say so. Futures complete on virtual threads, so
+ * callbacks may block, and they fail only with a {@link StoreException}.
+ */
 public final class Store implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Store.class);
 
     /** Interval between checks for a newer generation. */
     private static final long GENERATION_CHECK_NS = 2_000_000_000L;
 
-    /** How long to wait for the reason after Ratis has stopped. It shuts down its threads before reporting one. */
+    /**
+     * How long to wait for the reason after Ratis has stopped. It shuts down its threads before
+     * reporting one.
+     */
     private static final long STOP_REASON_TIMEOUT_MS = 5000;
 
     private final StoreSettings settings;
@@ -46,7 +59,8 @@ public final class Store implements AutoCloseable {
     private final RatisServer server;
     private final Submissions submissions;
     private final ReadBarriers barriers;
-    private final CommitIndexPropagator commitPropagator = new CommitIndexPropagator(this::propagateCommitIndex);
+    private final CommitIndexPropagator commitPropagator =
+            new CommitIndexPropagator(this::propagateCommitIndex);
     private final ReentrantLock changing = new ReentrantLock();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicBoolean checkingGeneration = new AtomicBoolean();
@@ -65,9 +79,11 @@ public final class Store implements AutoCloseable {
         this.events = new StoreEventDispatcher(identity.self().name(), listener);
         StoreDirectory directory = new StoreDirectory(settings.directory());
         this.submissions = new Submissions(new LeaderTransport(), timer);
-        RatisStateMachine adapter = new RatisStateMachine(identity, machine, events, new StateMachineWatcher());
+        RatisStateMachine adapter =
+                new RatisStateMachine(identity, machine, events, new StateMachineWatcher());
         this.barriers =
-                new ReadBarriers(submissions::mark, adapter::applied, settings.timings().deadline());
+                new ReadBarriers(
+                        submissions::mark, adapter::applied, settings.timings().deadline());
         try {
             this.server = RatisServer.build(settings, directory, marker, adapter);
             server.start();
@@ -96,7 +112,10 @@ public final class Store implements AutoCloseable {
         return new StoreDirectory(directory).marker().map(Marker::identity);
     }
 
-    /** Bootstraps a new cluster on this node. All initial voters must call this with the same members. @throws IOException if the directory is already initialized or the port is in use */
+    /**
+     * Bootstraps a new cluster on this node. All initial voters must call this with the same
+     * members. @throws IOException if the directory is already initialized or the port is in use
+     */
     public static Store bootstrap(
             StoreSettings settings,
             Members members,
@@ -111,7 +130,12 @@ public final class Store implements AutoCloseable {
         return open(settings, machine, listener);
     }
 
-    /** Initializes a node that is to be added to an existing cluster. It participates once a member has listed it in {@link #setMembers}. @param generation the cluster's current generation, from a member's {@link #identity()} @throws IOException if the directory is already initialized or the port is in use */
+    /**
+     * Initializes a node that is to be added to an existing cluster. It participates once a member
+     * has listed it in {@link #setMembers}. @param generation the cluster's current generation,
+     * from a member's {@link #identity()} @throws IOException if the directory is already
+     * initialized or the port is in use
+     */
     public static Store join(
             StoreSettings settings,
             long generation,
@@ -142,12 +166,17 @@ public final class Store implements AutoCloseable {
         if (found.isPresent()) {
             throw new IOException(
                     settings.directory()
-                            + " already holds the data of " + found.get().identity().self());
+                            + " already holds the data of "
+                            + found.get().identity().self());
         }
         directory.create(marker, Optional.empty());
     }
 
-    /** Opens an initialized store after a clean shutdown or a crash. @throws StoreDamagedException if there is damage other than a torn final write @throws IOException if the directory is not initialized, is in use or belongs to another node */
+    /**
+     * Opens an initialized store after a clean shutdown or a crash. @throws StoreDamagedException
+     * if there is damage other than a torn final write @throws IOException if the directory is not
+     * initialized, is in use or belongs to another node
+     */
     public static Store open(
             StoreSettings settings, ReplicatedStateMachine machine, StoreListener listener)
             throws IOException {
@@ -166,8 +195,7 @@ public final class Store implements AutoCloseable {
                         .orElseThrow(
                                 () ->
                                         new IOException(
-                                                settings.directory()
-                                                        + " holds no cluster data"));
+                                                settings.directory() + " holds no cluster data"));
         StoreIdentity found = marker.identity();
         if (!found.clusterId().equals(settings.clusterId())
                 || !found.self().equals(settings.self().id())) {
@@ -184,14 +212,31 @@ public final class Store implements AutoCloseable {
         return marker;
     }
 
-    /** Starts a new generation with this node as the only voter, after the permanent loss of a majority: its machines are destroyed or have been fenced. The store must be closed, and is opened normally afterwards. The other nodes are then added again, empty and with new IDs. <p>The whole log of this node is kept, including entries not known to be committed, because they may contain an acknowledged change. Terms and indices continue from their current values, so that everything that carries them stays ordered. <p>This method does not verify that the majority is gone. If it is not, the result is two clusters. @param machine the state machine, whose state is replaced @throws StoreDamagedException if this node's data is damaged */
+    /**
+     * Starts a new generation with this node as the only voter, after the permanent loss of a
+     * majority: its machines are destroyed or have been fenced. The store must be closed, and is
+     * opened normally afterwards. The other nodes are then added again, empty and with new IDs.
+     *
+     * <p>The whole log of this node is kept, including entries not known to be committed, because
+     * they may contain an acknowledged change. Terms and indices continue from their current
+     * values, so that everything that carries them stays ordered.
+     *
+     * <p>This method does not verify that the majority is gone. If it is not, the result is two
+     * clusters. @param machine the state machine, whose state is replaced @throws
+     * StoreDamagedException if this node's data is damaged
+     */
     public static StoreIdentity rebuild(StoreSettings settings, ReplicatedStateMachine machine)
             throws IOException {
         return Rebuild.nextGeneration(
-                settings, checkedMarker(settings, new StoreDirectory(settings.directory())), machine);
+                settings,
+                checkedMarker(settings, new StoreDirectory(settings.directory())),
+                machine);
     }
 
-    /** Deletes this node's data, so that it can {@link #join} again with a new ID. The store must be closed. @throws IOException if the data cannot be deleted */
+    /**
+     * Deletes this node's data, so that it can {@link #join} again with a new ID. The store must be
+     * closed. @throws IOException if the data cannot be deleted
+     */
     public static void wipe(Path directory) throws IOException {
         new StoreDirectory(directory).clear();
     }
@@ -205,22 +250,40 @@ public final class Store implements AutoCloseable {
         return submit(command, settings.timings().deadline());
     }
 
-    /** Commits and applies a command. It is forwarded to the leader, retried if necessary and applied at most once. The reply comes from the leader's state machine; the local one may not have applied the command yet (use {@link #barrier} for that). @param command the command, at most 1 MB after compression */
+    /**
+     * Commits and applies a command. It is forwarded to the leader, retried if necessary and
+     * applied at most once. The reply comes from the leader's state machine; the local one may not
+     * have applied the command yet (use {@link #barrier} for that). @param command the command, at
+     * most 1 MB after compression
+     */
     public CompletableFuture<byte[]> submit(byte[] command, Duration timeout) {
         return submissions.submit(command, timeout);
     }
 
-    /** Returns a future that completes when the local state machine has applied everything acknowledged to any client before this call. Subsequent reads are linearizable. It fails with {@link StoreException.NoLeader} after up to three times {@link StoreTimings#deadline}. Each barrier costs one log entry. */
+    /**
+     * Returns a future that completes when the local state machine has applied everything
+     * acknowledged to any client before this call. Subsequent reads are linearizable. It fails with
+     * {@link StoreException.NoLeader} after up to three times {@link StoreTimings#deadline}. Each
+     * barrier costs one log entry.
+     */
     public CompletableFuture<Void> barrier() {
         return barriers.barrier();
     }
 
-    /** Changes the membership while the store is running. New members are added, catch up and then become voters. A leader that is to be removed first transfers leadership. May be called on any member, and repeated after a failure. Takes as long as the new members need to catch up, at most 90 s. Only one change may run in a cluster at a time; others fail. */
+    /**
+     * Changes the membership while the store is running. New members are added, catch up and then
+     * become voters. A leader that is to be removed first transfers leadership. May be called on
+     * any member, and repeated after a failure. Takes as long as the new members need to catch up,
+     * at most 90 s. Only one change may run in a cluster at a time; others fail.
+     */
     public CompletableFuture<Void> setMembers(Members target) {
         return change(change -> change.changeTo(target));
     }
 
-    /** Transfers leadership to another voter, which must not be a witness. The future completes once it is the leader. */
+    /**
+     * Transfers leadership to another voter, which must not be a witness. The future completes once
+     * it is the leader.
+     */
     public CompletableFuture<Void> transferLeadership(MemberId to) {
         return change(change -> change.transferTo(to));
     }
@@ -251,7 +314,11 @@ public final class Store implements AutoCloseable {
         return done;
     }
 
-    /** Starts an election immediately. This is always safe, although it may needlessly replace a live leader. @return whether an election was started; false if this node is already the leader or has no vote */
+    /**
+     * Starts an election immediately. This is always safe, although it may needlessly replace a
+     * live leader. @return whether an election was started; false if this node is already the
+     * leader or has no vote
+     */
     public CompletableFuture<Boolean> startElection() {
         return CompletableFuture.supplyAsync(
                 () -> {
@@ -265,7 +332,12 @@ public final class Store implements AutoCloseable {
                 task -> Thread.ofVirtual().start(task));
     }
 
-    /** Reports the failure detector's verdict that a node has died or stopped responding. If it was the leader, the first surviving voter starts an election immediately, the second after {@link StoreTimings#electionStagger}, and so on, each only if there is no new leader by then. Witnesses come last. Call this on every node. @param name the name of the failed node */
+    /**
+     * Reports the failure detector's verdict that a node has died or stopped responding. If it was
+     * the leader, the first surviving voter starts an election immediately, the second after {@link
+     * StoreTimings#electionStagger}, and so on, each only if there is no new leader by then.
+     * Witnesses come last. Call this on every node. @param name the name of the failed node
+     */
     public void onPeerDead(String name) {
         if (!isLeader(name)) {
             return;
@@ -374,13 +446,18 @@ public final class Store implements AutoCloseable {
         return peers;
     }
 
-    /** Returns the newest generation of this cluster that any reachable member serves. If it is higher than this node's, this node must be wiped and added again. Blocks for several seconds if members do not respond. */
+    /**
+     * Returns the newest generation of this cluster that any reachable member serves. If it is
+     * higher than this node's, this node must be wiped and added again. Blocks for several seconds
+     * if members do not respond.
+     */
     public long newestGeneration() {
         long newest = identity.generation();
         for (Member member : members().all().toList()) {
             if (!member.id().equals(identity.self())) {
                 try {
-                    for (RaftGroupId group : server.groupsOf(RatisConversions.peerId(member.id()))) {
+                    for (RaftGroupId group :
+                            server.groupsOf(RatisConversions.peerId(member.id()))) {
                         OptionalLong generation =
                                 RaftGroupIds.generation(identity.clusterId(), group.getUuid());
                         newest = Math.max(newest, generation.orElse(0));
@@ -461,7 +538,9 @@ public final class Store implements AutoCloseable {
             } else {
                 var _ =
                         timer.schedule(
-                                () -> checkingGeneration.set(false), GENERATION_CHECK_NS, TimeUnit.NANOSECONDS);
+                                () -> checkingGeneration.set(false),
+                                GENERATION_CHECK_NS,
+                                TimeUnit.NANOSECONDS);
             }
         }
 
@@ -474,7 +553,10 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** Closes the server after the reason for the stop has been reported, so that the other nodes see this one as down. */
+    /**
+     * Closes the server after the reason for the stop has been reported, so that the other nodes
+     * see this one as down.
+     */
     private void shutDown() {
         submissions.close();
         if (!events.awaitEnd(STOP_REASON_TIMEOUT_MS)) {

@@ -3,7 +3,10 @@ package io.aplomb.cluster.store;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Thrown when this node's data cannot be trusted. Committed entries may be missing, and a node that may have lost entries must not vote. The message explains how to recover. */
+/**
+ * Thrown when this node's data cannot be trusted. Committed entries may be missing, and a node that
+ * may have lost entries must not vote. The message explains how to recover.
+ */
 public final class StoreDamagedException extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -13,8 +16,8 @@ public final class StoreDamagedException extends IOException {
                         + ": "
                         + problem
                         + ". This node may have lost acknowledged changes, so it must not vote"
- + " with this data. To replace it, run on another node `aplomb cluster"
- + " node remove "
+                        + " with this data. To replace it, run on another node `aplomb cluster"
+                        + " node remove "
                         + identity.self().name()
                         + "`, then add it again with `aplomb cluster node add "
                         + identity.self().name()

@@ -20,9 +20,9 @@ import org.apache.ratis.util.MD5FileUtil;
  * old/          data of the previous generation, kept for the operator
  * </pre>
  *
- * Ratis would create a missing directory as if the node were new, and a voter that has forgotten its
- * vote can vote twice. Only this class therefore creates the directory, and Ratis is always started
- * in recovery mode.
+ * Ratis would create a missing directory as if the node were new, and a voter that has forgotten
+ * its vote can vote twice. Only this class therefore creates the directory, and Ratis is always
+ * started in recovery mode.
  */
 final class StoreDirectory {
     private static final String IDENTITY = "identity";
@@ -43,7 +43,8 @@ final class StoreDirectory {
     }
 
     Path group(StoreIdentity identity) {
-        return raft().resolve(RaftGroupIds.id(identity.clusterId(), identity.generation()).toString());
+        return raft().resolve(
+                        RaftGroupIds.id(identity.clusterId(), identity.generation()).toString());
     }
 
     Path log(StoreIdentity identity) {
@@ -69,7 +70,9 @@ final class StoreDirectory {
                             Long.parseLong(required(properties, "generation")),
                             MemberId.parse(required(properties, "self")));
             Members initialMembers =
-                    new Members(members(required(properties, "voters")), members(required(properties, "listeners")));
+                    new Members(
+                            members(required(properties, "voters")),
+                            members(required(properties, "listeners")));
             return Optional.of(new Marker(identity, initialMembers));
         } catch (IllegalArgumentException broken) {
             throw new IOException(file + " cannot be read: " + broken.getMessage(), broken);
@@ -83,18 +86,25 @@ final class StoreDirectory {
             meta.load(in);
             return Long.parseLong(required(meta, "term"));
         } catch (IllegalArgumentException broken) {
-            throw new StoreDamagedException(log(identity).resolve(META_FILE), "it cannot be read", identity);
+            throw new StoreDamagedException(
+                    log(identity).resolve(META_FILE), "it cannot be read", identity);
         }
     }
 
-    /** Verifies that the data for an identity exists. @throws StoreDamagedException if it is missing */
+    /**
+     * Verifies that the data for an identity exists. @throws StoreDamagedException if it is missing
+     */
     void checkPresent(StoreIdentity identity) throws IOException {
         if (!Files.exists(log(identity).resolve(META_FILE))) {
-            throw new StoreDamagedException(group(identity), "the data of this node is missing", identity);
+            throw new StoreDamagedException(
+                    group(identity), "the data of this node is missing", identity);
         }
     }
 
-    /** Initial state of a new generation. @param index the index of the last entry that the snapshot covers */
+    /**
+     * Initial state of a new generation. @param index the index of the last entry that the snapshot
+     * covers
+     */
     record Seed(long term, long index, byte[] snapshot) {}
 
     /** Creates the directory for a generation and, as the last step, writes the identity file. */
@@ -127,7 +137,10 @@ final class StoreDirectory {
         archiveOtherGroups(identity);
     }
 
-    /** Moves the groups of earlier generations out of the way, because Ratis would serve every group that it finds. */
+    /**
+     * Moves the groups of earlier generations out of the way, because Ratis would serve every group
+     * that it finds.
+     */
     void archiveOtherGroups(StoreIdentity identity) throws IOException {
         List<Path> others = new ArrayList<>();
         try (var groups = Files.newDirectoryStream(raft())) {

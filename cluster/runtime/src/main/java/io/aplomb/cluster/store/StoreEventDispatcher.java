@@ -10,7 +10,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Delivers store events to the listener on a dedicated thread, because Ratis raises some of them while holding the lock that its elections need. <p>Applied commands go through a bounded queue, and applying blocks when it is full. The few other events are always accepted, and repeats are suppressed. */
+/**
+ * Delivers store events to the listener on a dedicated thread, because Ratis raises some of them
+ * while holding the lock that its elections need.
+ *
+ * <p>Applied commands go through a bounded queue, and applying blocks when it is full. The few
+ * other events are always accepted, and repeats are suppressed.
+ */
 final class StoreEventDispatcher implements AutoCloseable {
     static final int MAX_QUEUED = 1024;
 
@@ -46,7 +52,9 @@ final class StoreEventDispatcher implements AutoCloseable {
         }
     }
 
-    /** Queues an applied command, blocking while the queue is full. Called by the applying thread. */
+    /**
+     * Queues an applied command, blocking while the queue is full. Called by the applying thread.
+     */
     void applied(long term, long index, byte[] command, byte[] reply) {
         capacity.acquireUninterruptibly();
         queue.add(

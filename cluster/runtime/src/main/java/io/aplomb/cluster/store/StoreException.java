@@ -17,7 +17,9 @@ public abstract sealed class StoreException extends Exception {
         }
     }
 
-    /** There was no leader before the deadline, so the request was not committed and never will be. */
+    /**
+     * There was no leader before the deadline, so the request was not committed and never will be.
+     */
     public static final class NoLeader extends StoreException {
         private static final long serialVersionUID = 1;
 
@@ -26,7 +28,10 @@ public abstract sealed class StoreException extends Exception {
         }
     }
 
-    /** The outcome is unknown, because a leader received the request and stopped responding. It may have been committed or may still be; only reading the state can show which. */
+    /**
+     * The outcome is unknown, because a leader received the request and stopped responding. It may
+     * have been committed or may still be; only reading the state can show which.
+     */
     public static final class Unknown extends StoreException {
         private static final long serialVersionUID = 1;
 

@@ -22,7 +22,14 @@ import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.jspecify.annotations.Nullable;
 
-/** Commands in flight to the log. Each is sent to the current leader, and resent if that node fails, does not respond for a second or is replaced. {@link ClientSessions} ensures that it is applied only once. At its deadline, a command fails with an exception that shows whether it may have been committed. <p>Thread-safe. Futures complete on virtual threads, so callbacks may block. */
+/**
+ * Commands in flight to the log. Each is sent to the current leader, and resent if that node fails,
+ * does not respond for a second or is replaced. {@link ClientSessions} ensures that it is applied
+ * only once. At its deadline, a command fails with an exception that shows whether it may have been
+ * committed.
+ *
+ * <p>Thread-safe. Futures complete on virtual threads, so callbacks may block.
+ */
 final class Submissions {
     /** Transport to the leader. */
     interface Transport {
@@ -57,11 +64,17 @@ final class Submissions {
                 .thenCompose(id -> start(new Submission(id, sequence(), command, deadlineNs)));
     }
 
-    /** Appends a no-op entry, which follows everything acknowledged before this call, and returns its index. */
+    /**
+     * Appends a no-op entry, which follows everything acknowledged before this call, and returns
+     * its index.
+     */
     CompletableFuture<Long> mark(Duration timeout) {
         return start(
                         new Submission(
-                                CommandEnvelope.MARK, 0, EMPTY, System.nanoTime() + timeout.toNanos()))
+                                CommandEnvelope.MARK,
+                                0,
+                                EMPTY,
+                                System.nanoTime() + timeout.toNanos()))
                 .thenApply(Submissions::index);
     }
 
@@ -83,7 +96,10 @@ final class Submissions {
         }
     }
 
-    /** Returns the session of this process. It is opened with the first command, and reopened if it has expired. */
+    /**
+     * Returns the session of this process. It is opened with the first command, and reopened if it
+     * has expired.
+     */
     private synchronized CompletableFuture<Long> session(Duration timeout) {
         if (session == null || session.isCompletedExceptionally()) {
             long deadlineNs = System.nanoTime() + timeout.toNanos();
@@ -204,7 +220,8 @@ final class Submissions {
 
         private void send(RaftPeerId leader, int attempt) {
             var _ =
-                    transport.write(leader, envelope())
+                    transport
+                            .write(leader, envelope())
                             .whenComplete(
                                     (reply, failure) -> {
                                         if (failure != null) {
@@ -221,7 +238,10 @@ final class Submissions {
                                     });
         }
 
-        /** Resends to a new leader. The attempt at the previous leader may or may not have been lost. */
+        /**
+         * Resends to a new leader. The attempt at the previous leader may or may not have been
+         * lost.
+         */
         void redirect(RaftPeerId leader) {
             int attempt;
             synchronized (this) {
@@ -270,7 +290,9 @@ final class Submissions {
             switch (applyResult.kind()) {
                 case DONE -> finish(applyResult.reply(), null);
                 case SETTLED ->
-                        fail(new StoreException.Unknown("the command arrived after it had been abandoned"));
+                        fail(
+                                new StoreException.Unknown(
+                                        "the command arrived after it had been abandoned"));
                 case NO_SESSION -> {
                     dropSession(session);
                     boolean mayHaveBeenDone;
@@ -286,7 +308,9 @@ final class Submissions {
             }
         }
 
-        /** Resubmits under a new session. The command was certainly not applied under the old one. */
+        /**
+         * Resubmits under a new session. The command was certainly not applied under the old one.
+         */
         private void renew() {
             Duration rest = Duration.ofNanos(Math.max(0, deadlineNs - System.nanoTime()));
             var _ =
@@ -307,7 +331,9 @@ final class Submissions {
             StoreException reason;
             synchronized (this) {
                 if (maybeAccepted || at != null) {
-                    reason = new StoreException.Unknown("no response in time; last attempt: " + lastError);
+                    reason =
+                            new StoreException.Unknown(
+                                    "no response in time; last attempt: " + lastError);
                 } else if (sawLeader) {
                     reason =
                             new StoreException.NotCommitted(
@@ -368,7 +394,11 @@ final class Submissions {
         return failure.getClass().getSimpleName() + ": " + failure.getMessage();
     }
 
-    /** Returns whether the command was certainly not accepted. A leader that steps down sends the same not-leader error for commands already in its log as for those it rejects, but in that case suggests no other leader (RaftServerImpl and LeaderStateImpl in Ratis 3.3.0). */
+    /**
+     * Returns whether the command was certainly not accepted. A leader that steps down sends the
+     * same not-leader error for commands already in its log as for those it rejects, but in that
+     * case suggests no other leader (RaftServerImpl and LeaderStateImpl in Ratis 3.3.0).
+     */
     private static boolean isRefusal(Throwable failure) {
         return switch (failure) {
             case NotLeaderException other -> other.getSuggestedLeader() != null;

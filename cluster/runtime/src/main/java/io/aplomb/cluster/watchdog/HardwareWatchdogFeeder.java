@@ -22,7 +22,10 @@ final class HardwareWatchdogFeeder implements Closeable {
         return watchdog != null;
     }
 
-    /** Opens the device, which starts its timer, after disarming any previous one. Returns an error or warning message, if there is one. */
+    /**
+     * Opens the device, which starts its timer, after disarming any previous one. Returns an error
+     * or warning message, if there is one.
+     */
     Optional<String> open(HardwareWatchdogSettings settings, long nowNs) {
         disarm();
         close();
@@ -47,7 +50,10 @@ final class HardwareWatchdogFeeder implements Closeable {
         return nextNs;
     }
 
-    /** Sends a keepalive if one is due. @param allowed whether feeding is allowed; if not, the timer keeps running */
+    /**
+     * Sends a keepalive if one is due. @param allowed whether feeding is allowed; if not, the timer
+     * keeps running
+     */
     Optional<String> feed(boolean allowed, long nowNs) {
         if (watchdog == null || nowNs < nextNs) {
             return Optional.empty();

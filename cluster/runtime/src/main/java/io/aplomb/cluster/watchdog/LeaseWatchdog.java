@@ -15,7 +15,13 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Daemon-side handle of the lease watchdog, a separate process that stops this node's resources when its lease expires. This class starts the process, sends it commands and receives its reports. If the process dies or hangs, it is restarted with the full state. <p>Thread-safe. Only the close methods wait for the process. */
+/**
+ * Daemon-side handle of the lease watchdog, a separate process that stops this node's resources
+ * when its lease expires. This class starts the process, sends it commands and receives its
+ * reports. If the process dies or hangs, it is restarted with the full state.
+ *
+ * <p>Thread-safe. Only the close methods wait for the process.
+ */
 public final class LeaseWatchdog implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseWatchdog.class);
@@ -34,19 +40,33 @@ public final class LeaseWatchdog implements Closeable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile int pid;
 
-    private LeaseWatchdog(LeaseWatchdogSettings settings, List<String> program, Consumer<WatchdogReport> listener) {
+    private LeaseWatchdog(
+            LeaseWatchdogSettings settings,
+            List<String> program,
+            Consumer<WatchdogReport> listener) {
         this.program = List.copyOf(program);
         this.listener = listener;
         this.outbox = new WatchdogOutbox(settings);
     }
 
-    /** Starts the watchdog in the network namespace of the calling thread. @param reportLog the log to which it writes its reports once the daemon is gone @param listener receives all reports in order, and must return promptly @throws IOException if the process cannot be started */
+    /**
+     * Starts the watchdog in the network namespace of the calling thread. @param reportLog the log
+     * to which it writes its reports once the daemon is gone @param listener receives all reports
+     * in order, and must return promptly @throws IOException if the process cannot be started
+     */
     public static LeaseWatchdog start(
-            LeaseWatchdogSettings settings, LeaseWatchdogLog reportLog, Consumer<WatchdogReport> listener)
+            LeaseWatchdogSettings settings,
+            LeaseWatchdogLog reportLog,
+            Consumer<WatchdogReport> listener)
             throws IOException {
-        LeaseWatchdog watchdog = new LeaseWatchdog(settings, WatchdogLauncher.commandLine(reportLog), listener);
+        LeaseWatchdog watchdog =
+                new LeaseWatchdog(settings, WatchdogLauncher.commandLine(reportLog), listener);
         Running first = watchdog.spawn();
-        Thread _ = Thread.ofPlatform().daemon().name("lease-watchdog").start(() -> watchdog.supervise(first));
+        Thread _ =
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("lease-watchdog")
+                        .start(() -> watchdog.supervise(first));
         return watchdog;
     }
 
@@ -55,12 +75,20 @@ public final class LeaseWatchdog implements Closeable {
         outbox.configure(settings);
     }
 
-    /** Sets the time until which this node may keep its resources. @param deadlineNs a {@link System#nanoTime} value, which may also shorten the current lease @param policy the action to take when the deadline passes */
+    /**
+     * Sets the time until which this node may keep its resources. @param deadlineNs a {@link
+     * System#nanoTime} value, which may also shorten the current lease @param policy the action to
+     * take when the deadline passes
+     */
     public void lease(long deadlineNs, LeaseExpiryPolicy policy) {
         outbox.lease(new WatchdogCommand.Lease(deadlineNs, policy));
     }
 
-    /** Registers a resource. Call this before starting the resource, and again when its stop steps change. @return a future that completes once the watchdog knows the resource, after which it may be started */
+    /**
+     * Registers a resource. Call this before starting the resource, and again when its stop steps
+     * change. @return a future that completes once the watchdog knows the resource, after which it
+     * may be started
+     */
     public CompletableFuture<Void> register(LeasedResource resource) {
         return outbox.register(resource);
     }
@@ -75,13 +103,20 @@ public final class LeaseWatchdog implements Closeable {
         return pid;
     }
 
-    /** Shuts down the watchdog and waits for it to exit. It finishes any stops in progress but starts no new ones. */
+    /**
+     * Shuts down the watchdog and waits for it to exit. It finishes any stops in progress but
+     * starts no new ones.
+     */
     @Override
     public void close() {
         close(false);
     }
 
-    /** Like {@link #close()}, but the watchdog first stops all registered resources. If that fails and self-fencing is configured, it fences this machine, because no other process remains to do so. */
+    /**
+     * Like {@link #close()}, but the watchdog first stops all registered resources. If that fails
+     * and self-fencing is configured, it fences this machine, because no other process remains to
+     * do so.
+     */
     public void closeAndStop() {
         close(true);
     }
@@ -108,7 +143,8 @@ public final class LeaseWatchdog implements Closeable {
         Descriptors.Pipe reports = Descriptors.pipe();
         try {
             List<String> variables = new ArrayList<>();
-            WatchdogLauncher.ENVIRONMENT.forEach((name, value) -> variables.add(name + '=' + value));
+            WatchdogLauncher.ENVIRONMENT.forEach(
+                    (name, value) -> variables.add(name + '=' + value));
             Descriptors.makeNonBlocking(commands.writeFd());
             pid =
                     Processes.spawnIsolated(
@@ -150,7 +186,8 @@ public final class LeaseWatchdog implements Closeable {
     /** Exchanges messages with a watchdog process until it exits. */
     private void communicate(Running running) throws InterruptedException {
         long startNs = System.nanoTime();
-        WatchdogCommandWriter writer = new WatchdogCommandWriter(outbox, running.commandsFd, this::kill);
+        WatchdogCommandWriter writer =
+                new WatchdogCommandWriter(outbox, running.commandsFd, this::kill);
         Thread writing = Thread.ofPlatform().daemon().name("lease-watchdog-commands").start(writer);
         String cause = "its pipe was closed";
         try {
@@ -202,7 +239,10 @@ public final class LeaseWatchdog implements Closeable {
         }
     }
 
-    /** Closes the pipes, and kills and reaps the process. A watchdog that has closed its pipes is useless even if it is still alive. */
+    /**
+     * Closes the pipes, and kills and reaps the process. A watchdog that has closed its pipes is
+     * useless even if it is still alive.
+     */
     private static String terminate(Running running) {
         try {
             Descriptors.close(running.commandsFd);

@@ -62,9 +62,11 @@ final class LeaseWatchdogCore {
     /** Processes an event and returns its effects. The time must never decrease. */
     List<WatchdogEffect> on(WatchdogEvent event, long nowNs) {
         switch (event) {
-            case WatchdogEvent.CommandReceived(WatchdogCommand command) -> handleCommand(command, nowNs);
+            case WatchdogEvent.CommandReceived(WatchdogCommand command) ->
+                    handleCommand(command, nowNs);
             case WatchdogEvent.Orphaned _ -> orphaned(nowNs);
-            case WatchdogEvent.Removed(String id, boolean succeeded) -> removed(id, succeeded, nowNs);
+            case WatchdogEvent.Removed(String id, boolean succeeded) ->
+                    removed(id, succeeded, nowNs);
             case WatchdogEvent.StepEnded(long run, int rc) -> stepEnded(run, rc, nowNs);
             case WatchdogEvent.FencingEnded(int method, int rc) -> fencingEnded(method, rc, nowNs);
             case WatchdogEvent.Tick _ -> onTick(nowNs);
@@ -74,7 +76,9 @@ final class LeaseWatchdogCore {
         return result;
     }
 
-    /** Returns when the next {@link WatchdogEvent.Tick} is due, or {@link Long#MAX_VALUE} if never. */
+    /**
+     * Returns when the next {@link WatchdogEvent.Tick} is due, or {@link Long#MAX_VALUE} if never.
+     */
     long dueNs() {
         long due = leased && !lapsed ? deadlineNs : Long.MAX_VALUE;
         if (inRound && !overdue) {
@@ -92,7 +96,10 @@ final class LeaseWatchdogCore {
         return due;
     }
 
-    /** Returns whether to feed the hardware watchdog. It is fed while this machine holds no resource without a lease, or can still stop them all within the margin. */
+    /**
+     * Returns whether to feed the hardware watchdog. It is fed while this machine holds no resource
+     * without a lease, or can still stop them all within the margin.
+     */
     boolean shouldFeed(long nowNs) {
         if (fencing != NO_FENCING) {
             return false;
@@ -100,7 +107,8 @@ final class LeaseWatchdogCore {
         if (inRound) {
             return nowNs < marginEndNs();
         }
-        return hasValidLease(nowNs) || held.values().stream().noneMatch(LeaseWatchdogCore::hasFailed);
+        return hasValidLease(nowNs)
+                || held.values().stream().noneMatch(LeaseWatchdogCore::hasFailed);
     }
 
     private boolean hasValidLease(long nowNs) {
@@ -118,8 +126,10 @@ final class LeaseWatchdogCore {
     private void handleCommand(WatchdogCommand command, long nowNs) {
         switch (command) {
             case WatchdogCommand.Configure(LeaseWatchdogSettings changed) -> settings = changed;
-            case WatchdogCommand.Lease(long untilNs, LeaseExpiryPolicy lapsePolicy) -> lease(untilNs, lapsePolicy, nowNs);
-            case WatchdogCommand.Register(LeasedResource leasedResource) -> register(leasedResource, nowNs);
+            case WatchdogCommand.Lease(long untilNs, LeaseExpiryPolicy lapsePolicy) ->
+                    lease(untilNs, lapsePolicy, nowNs);
+            case WatchdogCommand.Register(LeasedResource leasedResource) ->
+                    register(leasedResource, nowNs);
             case WatchdogCommand.Release(String id) -> release(id, nowNs);
             case WatchdogCommand.Mark(long number) -> emit(new WatchdogReport.Acknowledged(number));
             case WatchdogCommand.StopAll _ -> {
@@ -150,7 +160,9 @@ final class LeaseWatchdogCore {
 
     /** Clears the failed stops, because a valid lease allows those resources to run again. */
     private void clearFailures() {
-        held.values().stream().filter(LeaseWatchdogCore::hasFailed).forEach(tracked -> tracked.settle(Stage.ACTIVE));
+        held.values().stream()
+                .filter(LeaseWatchdogCore::hasFailed)
+                .forEach(tracked -> tracked.settle(Stage.ACTIVE));
     }
 
     private void register(LeasedResource leasedResource, long nowNs) {
@@ -231,7 +243,8 @@ final class LeaseWatchdogCore {
             roundSinceNs = sinceNs;
         }
         for (TrackedResource tracked : held.values()) {
-            boolean keeps = roundPolicy == LeaseExpiryPolicy.DEMOTE && isDemotable(tracked, held.size());
+            boolean keeps =
+                    roundPolicy == LeaseExpiryPolicy.DEMOTE && isDemotable(tracked, held.size());
             if (tracked.stage == Stage.ACTIVE && !(keeps && tracked.demoted)) {
                 tracked.queue(keeps);
                 if (!keeps) {
@@ -243,7 +256,11 @@ final class LeaseWatchdogCore {
         proceed(nowNs);
     }
 
-    /** Kills all resources that have not stopped gracefully in time, simultaneously as in a power failure, because other nodes start them as soon as the lease margin expires. Their stop steps then run to clean up. */
+    /**
+     * Kills all resources that have not stopped gracefully in time, simultaneously as in a power
+     * failure, because other nodes start them as soon as the lease margin expires. Their stop steps
+     * then run to clean up.
+     */
     private void killRemaining(long nowNs) {
         if (!inRound || nowNs < gracefulStopEndNs()) {
             return;
@@ -263,7 +280,10 @@ final class LeaseWatchdogCore {
         }
     }
 
-    /** Returns whether a resource can keep running demoted, which requires the same of its dependencies. @param depth the remaining recursion depth, which guards against cycles */
+    /**
+     * Returns whether a resource can keep running demoted, which requires the same of its
+     * dependencies. @param depth the remaining recursion depth, which guards against cycles
+     */
     private boolean isDemotable(TrackedResource tracked, int depth) {
         if (tracked.resource.demote().isEmpty() || depth < 0) {
             return false;
@@ -280,11 +300,15 @@ final class LeaseWatchdogCore {
     private void remove(TrackedResource tracked) {
         tracked.removed = null;
         if (!tracked.resource.removals().isEmpty()) {
-            effects.add(new WatchdogEffect.Remove(tracked.resource.id(), tracked.resource.removals()));
+            effects.add(
+                    new WatchdogEffect.Remove(tracked.resource.id(), tracked.resource.removals()));
         }
     }
 
-    /** Starts every step that is not blocked by a dependent resource, and ends the round when none is left. */
+    /**
+     * Starts every step that is not blocked by a dependent resource, and ends the round when none
+     * is left.
+     */
     private void proceed(long nowNs) {
         if (!inRound) {
             return;
@@ -319,7 +343,10 @@ final class LeaseWatchdogCore {
 
     private boolean isNeeded(String id) {
         return held.values().stream()
-                .anyMatch(tracked -> tracked.stage.isInProgress() && tracked.resource.dependencies().contains(id));
+                .anyMatch(
+                        tracked ->
+                                tracked.stage.isInProgress()
+                                        && tracked.resource.dependencies().contains(id));
     }
 
     private void startNext(TrackedResource tracked, long nowNs) {
@@ -362,7 +389,9 @@ final class LeaseWatchdogCore {
         proceed(nowNs);
     }
 
-    /** Handles a failed step by trying the next one, falling back from demote to stop, or giving up. */
+    /**
+     * Handles a failed step by trying the next one, falling back from demote to stop, or giving up.
+     */
     private void failed(TrackedResource tracked, int rc, long nowNs) {
         if (tracked.next < tracked.steps().size()) {
             startNext(tracked, nowNs);
@@ -414,7 +443,10 @@ final class LeaseWatchdogCore {
         }
     }
 
-    /** Tries a self-fencing method, wrapping around after the last one, for as long as fencing is still necessary. */
+    /**
+     * Tries a self-fencing method, wrapping around after the last one, for as long as fencing is
+     * still necessary.
+     */
     private void fence(int number, long nowNs) {
         List<SelfFence> methods = settings.selfFence();
         boolean reason = suicide || inRound || isAny(Stage.FAILED);
@@ -432,7 +464,10 @@ final class LeaseWatchdogCore {
         effects.add(new WatchdogEffect.Fence(fencing, method));
     }
 
-    /** Tries the next method after a failure. After the last method, the fencing timeout serves as a pause. */
+    /**
+     * Tries the next method after a failure. After the last method, the fencing timeout serves as a
+     * pause.
+     */
     private void fencingEnded(int method, int rc, long nowNs) {
         boolean last = method == settings.selfFence().size() - 1;
         if (method == fencing && rc != 0 && !last) {

@@ -9,7 +9,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** File in which the lease watchdog records its reports while the daemon is gone. The next daemon reads it. */
+/**
+ * File in which the lease watchdog records its reports while the daemon is gone. The next daemon
+ * reads it.
+ */
 public final class LeaseWatchdogLog {
     private final Path file;
 
@@ -54,7 +57,8 @@ public final class LeaseWatchdogLog {
         for (String line : lines) {
             String[] parts = line.split(" ", 2);
             try {
-                entries.add(new Entry(Long.parseLong(parts[0]), WatchdogReportCodec.read(parts[1])));
+                entries.add(
+                        new Entry(Long.parseLong(parts[0]), WatchdogReportCodec.read(parts[1])));
             } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException truncated) {
                 // The line was truncated by a power failure.
             }

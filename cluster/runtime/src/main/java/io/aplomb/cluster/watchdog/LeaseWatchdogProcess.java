@@ -23,7 +23,15 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 
-/** Main class of the lease watchdog process, which reads commands from standard input and writes reports to standard output. A single thread waits for commands, deadlines and the exit of child processes. {@link LeaseWatchdog} starts it; it is not meant to be run by hand. <p>Reacting to an expired lease needs no disk access and little memory: the pages are locked, a warm-up has loaded the classes, and addresses are removed through netlink. Where permitted, the process has real-time priority and is exempt from the OOM killer. */
+/**
+ * Main class of the lease watchdog process, which reads commands from standard input and writes
+ * reports to standard output. A single thread waits for commands, deadlines and the exit of child
+ * processes. {@link LeaseWatchdog} starts it; it is not meant to be run by hand.
+ *
+ * <p>Reacting to an expired lease needs no disk access and little memory: the pages are locked, a
+ * warm-up has loaded the classes, and addresses are removed through netlink. Where permitted, the
+ * process has real-time priority and is exempt from the OOM killer.
+ */
 public final class LeaseWatchdogProcess {
 
     private static final int COMMANDS_FD = 0;
@@ -38,7 +46,9 @@ public final class LeaseWatchdogProcess {
     private static final int SIGINT = 2;
     private static final int SIGTERM = 15;
 
-    /** Limit on errors, so that a bug that recurs in every iteration cannot cause an endless loop. */
+    /**
+     * Limit on errors, so that a bug that recurs in every iteration cannot cause an endless loop.
+     */
     private static final int MAX_ERRORS = 100;
 
     private static final long FLUSH_TIMEOUT_MS = 500;
@@ -75,7 +85,10 @@ public final class LeaseWatchdogProcess {
         this.reporter = reporter;
     }
 
-    /** Runs until the daemon sends the shutdown command, or until the daemon is gone and all resources are stopped. The only argument is the path of the report log. */
+    /**
+     * Runs until the daemon sends the shutdown command, or until the daemon is gone and all
+     * resources are stopped. The only argument is the path of the report log.
+     */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         for (int signal : new int[] {SIGHUP, SIGINT, SIGTERM}) {
             SignalDisposition.ignore(signal);
@@ -89,14 +102,18 @@ public final class LeaseWatchdogProcess {
             // Discard standard error, so that child processes cannot block on a log that is not
             // being read.
             Descriptors.dup2(runner.nullFd(), ERRORS_FD);
-            WatchdogReporter reporter = new WatchdogReporter(REPORTS_FD, new LeaseWatchdogLog(Path.of(arguments[0])));
+            WatchdogReporter reporter =
+                    new WatchdogReporter(REPORTS_FD, new LeaseWatchdogLog(Path.of(arguments[0])));
             reporter.send(new WatchdogReport.Ready((int) ProcessHandle.current().pid(), notes));
             new LeaseWatchdogProcess(poller, timer, removals, runner, reporter).run();
             reporter.close(FLUSH_TIMEOUT_MS);
         }
     }
 
-    /** Requests the protections that keep this process responsive when the system is overloaded. Returns a description of those that were denied. */
+    /**
+     * Requests the protections that keep this process responsive when the system is overloaded.
+     * Returns a description of those that were denied.
+     */
     private static String hardenProcess() {
         StringJoiner notes = new StringJoiner("; ");
         attempt(notes, "name", () -> write(Path.of("/proc/self/comm"), "aplomb-guard"));
@@ -186,7 +203,9 @@ public final class LeaseWatchdogProcess {
             case WatchdogCommand.Lease(long deadlineNs, LeaseExpiryPolicy policy) -> {
                 long bootNs = BootTimer.nowNs();
                 long byBootNs = clock.deadline(deadlineNs, bootNs, System.nanoTime());
-                events.add(new WatchdogEvent.CommandReceived(new WatchdogCommand.Lease(byBootNs, policy)));
+                events.add(
+                        new WatchdogEvent.CommandReceived(
+                                new WatchdogCommand.Lease(byBootNs, policy)));
             }
             case WatchdogCommand.Configure(LeaseWatchdogSettings settings) -> {
                 events.add(new WatchdogEvent.CommandReceived(command));
@@ -196,13 +215,19 @@ public final class LeaseWatchdogProcess {
                 readingCommands = false;
                 events.add(new WatchdogEvent.CommandReceived(done));
             }
-            case WatchdogCommand.Register _, WatchdogCommand.Release _, WatchdogCommand.Mark _, WatchdogCommand.StopAll _ ->
+            case WatchdogCommand.Register _,
+                    WatchdogCommand.Release _,
+                    WatchdogCommand.Mark _,
+                    WatchdogCommand.StopAll _ ->
                     events.add(new WatchdogEvent.CommandReceived(command));
         }
     }
 
-    /** Opens, replaces or disarms the hardware watchdog. Does nothing if its settings are unchanged. */
-    private void configureHardwareWatchdog(Optional<HardwareWatchdogSettings> wanted) throws SystemCallException {
+    /**
+     * Opens, replaces or disarms the hardware watchdog. Does nothing if its settings are unchanged.
+     */
+    private void configureHardwareWatchdog(Optional<HardwareWatchdogSettings> wanted)
+            throws SystemCallException {
         if (wanted.equals(hardwareSettings)) {
             return;
         }
@@ -218,7 +243,8 @@ public final class LeaseWatchdogProcess {
 
     private void apply(WatchdogEffect effect) {
         switch (effect) {
-            case WatchdogEffect.Remove(String id, List<LeasedResource.Removal> what) -> remove(id, what);
+            case WatchdogEffect.Remove(String id, List<LeasedResource.Removal> what) ->
+                    remove(id, what);
             case WatchdogEffect.Kill(List<StopStep.Target> processes) -> {
                 if (!runner.kill(processes)) {
                     reportMessage("some processes could not be killed");
@@ -253,7 +279,8 @@ public final class LeaseWatchdogProcess {
             case SelfFence.Program(List<String> arguments) ->
                     runner.start(
                             fencingRun(number),
-                            new StopStep.Command(arguments, WatchdogLauncher.ENVIRONMENT, FENCING_TIMEOUT_MS),
+                            new StopStep.Command(
+                                    arguments, WatchdogLauncher.ENVIRONMENT, FENCING_TIMEOUT_MS),
                             bootNs(),
                             rc -> new WatchdogEvent.FencingEnded(number, rc));
             case SelfFence.SysRq(char key) -> {
@@ -267,7 +294,10 @@ public final class LeaseWatchdogProcess {
         }
     }
 
-    /** Returns a run ID for a fencing method, distinct from the core's run IDs (which start at 0) and from {@code NO_RUN}. */
+    /**
+     * Returns a run ID for a fencing method, distinct from the core's run IDs (which start at 0)
+     * and from {@code NO_RUN}.
+     */
     private static long fencingRun(int number) {
         return TrackedResource.NO_RUN - 1 - number;
     }
@@ -275,7 +305,9 @@ public final class LeaseWatchdogProcess {
     private void emit(WatchdogReport report) {
         reporter.send(report);
         switch (report) {
-            case WatchdogReport.Lapsed _, WatchdogReport.AllStopped _, WatchdogReport.SelfFencing _ ->
+            case WatchdogReport.Lapsed _,
+                    WatchdogReport.AllStopped _,
+                    WatchdogReport.SelfFencing _ ->
                     logToKernel(report);
             default -> {
                 // Other reports go only to the daemon.
@@ -283,7 +315,10 @@ public final class LeaseWatchdogProcess {
         }
     }
 
-    /** Writes a report to the kernel log, the only log that never blocks and that reaches the console before a reset. */
+    /**
+     * Writes a report to the kernel log, the only log that never blocks and that reaches the
+     * console before a reset.
+     */
     private static void logToKernel(WatchdogReport report) {
         try {
             byte[] line = ("<4>aplomb-guard: " + report + "\n").getBytes(StandardCharsets.UTF_8);

@@ -7,7 +7,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Immutable description of a resource that this node may run only while its lease is valid, and of how to stop it. It is registered with the watchdog before it starts and unregistered after it stops. @param id its unique ID @param dependencies the IDs of the resources that must stop after this one, usually those started before it @param removals the addresses and routes to remove first, regardless of how long other steps take @param stop the ways to stop it, tried in order until one succeeds; empty if the removals suffice @param demote the ways to demote it, tried likewise; empty if it is not promoted @param processes the processes to kill when the time for a graceful stop has run out; empty if there are none */
+/**
+ * Immutable description of a resource that this node may run only while its lease is valid, and of
+ * how to stop it. It is registered with the watchdog before it starts and unregistered after it
+ * stops. @param id its unique ID @param dependencies the IDs of the resources that must stop after
+ * this one, usually those started before it @param removals the addresses and routes to remove
+ * first, regardless of how long other steps take @param stop the ways to stop it, tried in order
+ * until one succeeds; empty if the removals suffice @param demote the ways to demote it, tried
+ * likewise; empty if it is not promoted @param processes the processes to kill when the time for a
+ * graceful stop has run out; empty if there are none
+ */
 public record LeasedResource(
         String id,
         Set<String> dependencies,

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/** One line of the watchdog protocol: a verb followed by {@code key=value} fields, with special bytes escaped as {@code %XX}. Both ends are this program, so a malformed line indicates a bug. */
+/**
+ * One line of the watchdog protocol: a verb followed by {@code key=value} fields, with special
+ * bytes escaped as {@code %XX}. Both ends are this program, so a malformed line indicates a bug.
+ */
 record ProtocolLine(String verb, List<Field> fields) {
 
     private static final String UNESCAPED_CHARACTERS = "-_./:,+@~";
@@ -70,7 +73,8 @@ record ProtocolLine(String verb, List<Field> fields) {
             }
             Field field = fields.next();
             if (!field.key.equals(key)) {
-                throw new IllegalArgumentException(field.key + " found where " + key + " is expected");
+                throw new IllegalArgumentException(
+                        field.key + " found where " + key + " is expected");
             }
             return field;
         }
@@ -85,7 +89,9 @@ record ProtocolLine(String verb, List<Field> fields) {
                 throw new IllegalArgumentException("no value: " + parts[i]);
             }
             fields.add(
-                    new Field(parts[i].substring(0, equals), unescape(parts[i].substring(equals + 1))));
+                    new Field(
+                            parts[i].substring(0, equals),
+                            unescape(parts[i].substring(equals + 1))));
         }
         return new ProtocolLine(parts[0], fields);
     }

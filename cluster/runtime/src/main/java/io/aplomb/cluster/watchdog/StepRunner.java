@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
-/** Runs stop steps without blocking: it starts programs and collects their exit status, and kills processes and verifies that they are gone. Not thread-safe. */
+/**
+ * Runs stop steps without blocking: it starts programs and collects their exit status, and kills
+ * processes and verifies that they are gone. Not thread-safe.
+ */
 final class StepRunner implements Closeable {
 
     /** Polling interval for processes that are not our children, whose exit is not signalled. */
@@ -46,7 +49,8 @@ final class StepRunner implements Closeable {
     private record Child(long run, ProcessDescriptor process, IntFunction<WatchdogEvent> toEvent) {}
 
     /** A kill step in progress. */
-    private record PendingKill(StopStep.Target target, long killFromNs, IntFunction<WatchdogEvent> toEvent) {}
+    private record PendingKill(
+            StopStep.Target target, long killFromNs, IntFunction<WatchdogEvent> toEvent) {}
 
     private StepRunner(int nullFd) {
         this.nullFd = nullFd;
@@ -56,7 +60,10 @@ final class StepRunner implements Closeable {
         return new StepRunner(Descriptors.openReadWrite("/dev/null"));
     }
 
-    /** Starts a step. @param run the ID with which it can be aborted @param toEvent creates the event for the step's exit status */
+    /**
+     * Starts a step. @param run the ID with which it can be aborted @param toEvent creates the
+     * event for the step's exit status
+     */
     void start(long run, StopStep step, long nowNs, IntFunction<WatchdogEvent> toEvent) {
         switch (step) {
             case StopStep.Command command -> start(run, command, toEvent);
@@ -90,7 +97,10 @@ final class StepRunner implements Closeable {
         }
     }
 
-    /** Encodes text as UTF-8 with one character per byte, which is the form that the spawn call expects. */
+    /**
+     * Encodes text as UTF-8 with one character per byte, which is the form that the spawn call
+     * expects.
+     */
     private static String toByteString(String text) {
         return new String(
                 text.getBytes(java.nio.charset.StandardCharsets.UTF_8),
@@ -114,7 +124,10 @@ final class StepRunner implements Closeable {
     /** Number of kill passes, because a process may fork while it is being killed. */
     private static final int KILL_PASSES = 3;
 
-    /** Sends SIGKILL to the targets immediately. @return false if some processes could not be looked up or signalled */
+    /**
+     * Sends SIGKILL to the targets immediately. @return false if some processes could not be looked
+     * up or signalled
+     */
     boolean kill(List<StopStep.Target> targets) {
         try {
             for (int round = 0; round < KILL_PASSES; round++) {
@@ -142,7 +155,10 @@ final class StepRunner implements Closeable {
         }
     }
 
-    /** Kills a program's whole session, because its descendants may have created their own process groups. */
+    /**
+     * Kills a program's whole session, because its descendants may have created their own process
+     * groups.
+     */
     private static void killSession(int leader) {
         try {
             long start = ProcessTable.status(leader).map(ProcessStatus::startTicks).orElse(0L);

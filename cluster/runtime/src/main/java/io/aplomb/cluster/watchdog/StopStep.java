@@ -12,7 +12,11 @@ public sealed interface StopStep {
     /** Returns the time after which the step counts as failed. */
     long timeoutMs();
 
-    /** Runs a program, such as an agent's {@code stop} action. Exit status 0 means success. On timeout, the program and its descendants are killed. @param arguments the program and its arguments @param environment the complete environment; nothing is inherited */
+    /**
+     * Runs a program, such as an agent's {@code stop} action. Exit status 0 means success. On
+     * timeout, the program and its descendants are killed. @param arguments the program and its
+     * arguments @param environment the complete environment; nothing is inherited
+     */
     record Command(List<String> arguments, Map<String, String> environment, long timeoutMs)
             implements StopStep {
         public Command {
@@ -22,24 +26,40 @@ public sealed interface StopStep {
         }
     }
 
-    /** Terminates processes with SIGTERM followed by SIGKILL. @param graceMs the time between the two signals, or 0 to send SIGKILL immediately */
+    /**
+     * Terminates processes with SIGTERM followed by SIGKILL. @param graceMs the time between the
+     * two signals, or 0 to send SIGKILL immediately
+     */
     record Kill(Target target, long graceMs, long timeoutMs) implements StopStep {}
 
     /** A set of processes to signal. */
     sealed interface Target {}
 
-    /** A process group. It matches if its leader has the given start time, or if the leader has exited and members remain. @param startTicks the leader's {@link io.aplomb.linux.ProcessStatus#startTicks} */
+    /**
+     * A process group. It matches if its leader has the given start time, or if the leader has
+     * exited and members remain. @param startTicks the leader's {@link
+     * io.aplomb.linux.ProcessStatus#startTicks}
+     */
     record Group(int leader, long startTicks) implements Target {}
 
     /** All processes of a session, matched in the same way as a {@link Group}. */
     record Session(int leader, long startTicks) implements Target {}
 
-    /** All processes of a version 2 control group. @param path an absolute path below {@code /sys/fs/cgroup} */
+    /**
+     * All processes of a version 2 control group. @param path an absolute path below {@code
+     * /sys/fs/cgroup}
+     */
     record ControlGroup(String path) implements Target {}
 
-    /** All processes whose environment contains both entries, and their descendants regardless of environment. */
+    /**
+     * All processes whose environment contains both entries, and their descendants regardless of
+     * environment.
+     */
     record Marked(String first, String second) implements Target {}
 
-    /** The process named in a PID file, or none if the file does not exist. @param path an absolute path */
+    /**
+     * The process named in a PID file, or none if the file does not exist. @param path an absolute
+     * path
+     */
     record PidFile(String path) implements Target {}
 }

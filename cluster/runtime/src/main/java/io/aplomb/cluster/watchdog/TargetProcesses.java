@@ -58,7 +58,10 @@ final class TargetProcesses {
         return found.stream().filter(pid -> pid > INIT && pid != OWN_PID).toList();
     }
 
-    /** Returns the marked processes in a single scan of /proc. Their descendants are included, because some processes, such as PostgreSQL's, overwrite their environment. */
+    /**
+     * Returns the marked processes in a single scan of /proc. Their descendants are included,
+     * because some processes, such as PostgreSQL's, overwrite their environment.
+     */
     private static List<Integer> marked(List<StopStep.Marked> marks) throws IOException {
         Set<Integer> found = new LinkedHashSet<>();
         Map<Integer, ProcessStatus> all = new LinkedHashMap<>();
@@ -84,14 +87,20 @@ final class TargetProcesses {
         return found.stream().filter(pid -> pid > INIT && pid != OWN_PID).toList();
     }
 
-    /** Returns the members of a process group. It is usually empty, which signal 0 detects faster than a scan of /proc. */
+    /**
+     * Returns the members of a process group. It is usually empty, which signal 0 detects faster
+     * than a scan of /proc.
+     */
     private static List<Integer> group(int leader, long start) throws SystemCallException {
         return leader > INIT && isSameLeader(leader, start) && Processes.signal(-leader, 0)
                 ? all(status -> status.group() == leader)
                 : List.of();
     }
 
-    /** Returns whether the ID still denotes the same group or session. The kernel does not reuse it while members exist, so only a leader with a different start time indicates reuse. */
+    /**
+     * Returns whether the ID still denotes the same group or session. The kernel does not reuse it
+     * while members exist, so only a leader with a different start time indicates reuse.
+     */
     private static boolean isSameLeader(int leader, long startTicks) {
         return ProcessTable.status(leader)
                 .map(status -> status.startTicks() == startTicks)

@@ -52,7 +52,10 @@ final class TrackedResource {
         this.resource = resource;
     }
 
-    /** Returns whether killing its processes would help. A resource that is being demoted must keep running. */
+    /**
+     * Returns whether killing its processes would help. A resource that is being demoted must keep
+     * running.
+     */
     boolean isKillable() {
         boolean stopping = stage == Stage.WAITING || run != NO_RUN;
         return stopping && !demoting && !killed && !resource.processes().isEmpty();

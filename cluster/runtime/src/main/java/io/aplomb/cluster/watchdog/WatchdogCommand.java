@@ -8,7 +8,10 @@ sealed interface WatchdogCommand {
     /** Supplies the settings. This is always the first command. */
     record Configure(LeaseWatchdogSettings settings) implements WatchdogCommand {}
 
-    /** Sets the time until which this node may keep its resources. @param deadlineNs a {@link System#nanoTime} value; all processes of a machine share that clock */
+    /**
+     * Sets the time until which this node may keep its resources. @param deadlineNs a {@link
+     * System#nanoTime} value; all processes of a machine share that clock
+     */
     record Lease(long deadlineNs, LeaseExpiryPolicy policy) implements WatchdogCommand {}
 
     /** Registers a resource, or replaces its stop steps. */
@@ -20,9 +23,15 @@ sealed interface WatchdogCommand {
     /** Requests an acknowledgement with {@link WatchdogReport.Acknowledged}. */
     record Mark(long number) implements WatchdogCommand {}
 
-    /** Stops all resources regardless of the lease. Sent when the daemon gives up its lease with resources still active. */
+    /**
+     * Stops all resources regardless of the lease. Sent when the daemon gives up its lease with
+     * resources still active.
+     */
     record StopAll() implements WatchdogCommand {}
 
-    /** Makes the watchdog exit after it has finished the work in progress, without stopping anything else. */
+    /**
+     * Makes the watchdog exit after it has finished the work in progress, without stopping anything
+     * else.
+     */
     record Shutdown() implements WatchdogCommand {}
 }

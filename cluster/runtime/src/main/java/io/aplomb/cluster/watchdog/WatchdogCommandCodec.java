@@ -31,7 +31,8 @@ final class WatchdogCommandCodec {
 
     static String write(WatchdogCommand command) {
         return switch (command) {
-            case WatchdogCommand.Configure(LeaseWatchdogSettings settings) -> configure(settings).toString();
+            case WatchdogCommand.Configure(LeaseWatchdogSettings settings) ->
+                    configure(settings).toString();
             case WatchdogCommand.Lease(long deadlineNs, LeaseExpiryPolicy policy) ->
                     new ProtocolLine.Builder(LEASE)
                             .add("until", deadlineNs)
@@ -82,8 +83,8 @@ final class WatchdogCommandCodec {
             switch (method) {
                 case SelfFence.SysRq(char key) -> line.add("key", key);
                 case SelfFence.Program(List<String> arguments) -> {
-line.add("program", arguments.size());
-arguments.forEach(argument -> line.add("arg", argument));
+                    line.add("program", arguments.size());
+                    arguments.forEach(argument -> line.add("arg", argument));
                 }
             }
         }
@@ -105,7 +106,8 @@ arguments.forEach(argument -> line.add("arg", argument));
                                                 Path.of(field.value()),
                                                 fields.next("timeout").number()));
                 case "key" -> methods.add(new SelfFence.SysRq(field.value().charAt(0)));
-                case "program" -> methods.add(new SelfFence.Program(arguments(fields, field.number())));
+                case "program" ->
+                        methods.add(new SelfFence.Program(arguments(fields, field.number())));
                 default -> throw unexpected(field);
             }
         }
@@ -144,10 +146,12 @@ arguments.forEach(argument -> line.add("arg", argument));
 
     private static void step(String key, StopStep step, ProtocolLine.Builder line) {
         switch (step) {
-            case StopStep.Command(List<String> arguments, Map<String, String> environment,
+            case StopStep.Command(
+                            List<String> arguments,
+                            Map<String, String> environment,
                             long limitMs) -> {
                 line.add(key, "command").add("limit", limitMs).add("words", arguments.size());
-arguments.forEach(argument -> line.add("arg", argument));
+                arguments.forEach(argument -> line.add("arg", argument));
                 line.add("variables", environment.size());
                 environment.forEach((name, value) -> line.add("name", name).add("value", value));
             }
@@ -186,7 +190,8 @@ arguments.forEach(argument -> line.add("arg", argument));
                         removals.add(
                                 new LeasedResource.Address(
                                         address(field.value()), fields.next("device").value()));
-                case "route" -> removals.add(new LeasedResource.RouteRemoval(route(field.value(), fields)));
+                case "route" ->
+                        removals.add(new LeasedResource.RouteRemoval(route(field.value(), fields)));
                 case "stop" -> stop.add(step(field, fields));
                 case "demote" -> demote.add(step(field, fields));
                 default -> processes.add(target(field, fields));
@@ -219,7 +224,8 @@ arguments.forEach(argument -> line.add("arg", argument));
     private static StopStep.Target target(ProtocolLine.Field field, ProtocolLine.Reader fields) {
         return switch (field.key()) {
             case "group" -> new StopStep.Group(field.number(), fields.next("start").longNumber());
-            case "session" -> new StopStep.Session(field.number(), fields.next("start").longNumber());
+            case "session" ->
+                    new StopStep.Session(field.number(), fields.next("start").longNumber());
             case "cgroup" -> new StopStep.ControlGroup(field.value());
             case "marked" -> new StopStep.Marked(field.value(), fields.next("and").value());
             case "pidfile" -> new StopStep.PidFile(field.value());

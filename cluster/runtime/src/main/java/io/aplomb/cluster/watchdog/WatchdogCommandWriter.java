@@ -6,16 +6,25 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Writes the commands in the outbox to one watchdog process. A process that stops acknowledging is considered hung and is killed, so that a new one replaces it. */
+/**
+ * Writes the commands in the outbox to one watchdog process. A process that stops acknowledging is
+ * considered hung and is killed, so that a new one replaces it.
+ */
 final class WatchdogCommandWriter implements Runnable {
 
     /** Interval between checks for acknowledgements. */
     private static final long CHECK_INTERVAL_MS = 500;
 
-    /** Number of consecutive checks that may find the same batch unacknowledged. Checks are counted instead of measuring time, so that a daemon that was itself suspended does not blame the watchdog. */
+    /**
+     * Number of consecutive checks that may find the same batch unacknowledged. Checks are counted
+     * instead of measuring time, so that a daemon that was itself suspended does not blame the
+     * watchdog.
+     */
     private static final int MAX_MISSED_CHECKS = 10;
 
-    /** Delay before retrying a write to a full pipe. The watchdog processes a command in less time. */
+    /**
+     * Delay before retrying a write to a full pipe. The watchdog processes a command in less time.
+     */
     private static final long PIPE_FULL_RETRY_MS = 5;
 
     private final WatchdogOutbox outbox;
@@ -23,7 +32,10 @@ final class WatchdogCommandWriter implements Runnable {
     private final Runnable kill;
     private volatile boolean stopped;
 
-    /** Creates a writer. @param fd a non-blocking descriptor @param kill the action that kills a hung watchdog */
+    /**
+     * Creates a writer. @param fd a non-blocking descriptor @param kill the action that kills a
+     * hung watchdog
+     */
     WatchdogCommandWriter(WatchdogOutbox outbox, int fd, Runnable kill) {
         this.outbox = outbox;
         this.fd = fd;
@@ -59,7 +71,8 @@ final class WatchdogCommandWriter implements Runnable {
         stopped = true;
     }
 
-    private void write(List<WatchdogCommand> commands) throws SystemCallException, InterruptedException {
+    private void write(List<WatchdogCommand> commands)
+            throws SystemCallException, InterruptedException {
         StringBuilder text = new StringBuilder();
         commands.forEach(command -> text.append(WatchdogCommandCodec.write(command)).append('\n'));
         byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);

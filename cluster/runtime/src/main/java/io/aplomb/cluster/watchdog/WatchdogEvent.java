@@ -3,7 +3,10 @@ package io.aplomb.cluster.watchdog;
 /** An input to the lease watchdog's decision logic. */
 sealed interface WatchdogEvent {
 
-    /** A command arrived from the daemon. A lease deadline has already been converted to the watchdog's clock. */
+    /**
+     * A command arrived from the daemon. A lease deadline has already been converted to the
+     * watchdog's clock.
+     */
     record CommandReceived(WatchdogCommand command) implements WatchdogEvent {}
 
     /** The daemon exited without sending a shutdown command. */

@@ -18,7 +18,11 @@ final class WatchdogLauncher {
 
     private static final String AOT_CACHE_OPTION = "-XX:AOTCache=";
 
-    /** Options for a small JVM: a serial collector, one compiler thread, no performance counters and a heap that is never filled. The heap starts at 16 MB, because the JVM exits if the objects of an AOT cache do not fit. */
+    /**
+     * Options for a small JVM: a serial collector, one compiler thread, no performance counters and
+     * a heap that is never filled. The heap starts at 16 MB, because the JVM exits if the objects
+     * of an AOT cache do not fit.
+     */
     private static final List<String> JVM_OPTIONS =
             List.of(
                     "-Xms16m",
@@ -50,7 +54,9 @@ final class WatchdogLauncher {
                 .stream()
                 .filter(argument -> argument.startsWith(AOT_CACHE_OPTION))
                 .findFirst()
-                .ifPresent(cache -> arguments.addAll(List.of(cache, "-Xlog:aot=off", "-Xlog:cds=off")));
+                .ifPresent(
+                        cache ->
+                                arguments.addAll(List.of(cache, "-Xlog:aot=off", "-Xlog:cds=off")));
         arguments.add("-cp");
         arguments.add(System.getProperty("java.class.path"));
         arguments.add(LeaseWatchdogProcess.class.getName());

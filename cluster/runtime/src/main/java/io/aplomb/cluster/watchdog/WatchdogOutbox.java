@@ -12,7 +12,10 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Pending commands for the lease watchdog. Only the latest lease and the latest state of each resource are kept, so the outbox does not grow while it is not drained. Thread-safe. */
+/**
+ * Pending commands for the lease watchdog. Only the latest lease and the latest state of each
+ * resource are kept, so the outbox does not grow while it is not drained. Thread-safe.
+ */
 final class WatchdogOutbox {
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -98,7 +101,10 @@ final class WatchdogOutbox {
         }
     }
 
-    /** Closes the outbox. Commands that are already queued are still sent. @param stopAll whether the watchdog must stop all resources before it exits */
+    /**
+     * Closes the outbox. Commands that are already queued are still sent. @param stopAll whether
+     * the watchdog must stop all resources before it exits
+     */
     void close(boolean stopAll) {
         lock.lock();
         try {
@@ -139,7 +145,12 @@ final class WatchdogOutbox {
             sent.forEach(batch -> waiting.addAll(batch.waiting));
             sent.clear();
             changes.clear();
-            resources.values().forEach(resource -> changes.put(resource.id(), new WatchdogCommand.Register(resource)));
+            resources
+                    .values()
+                    .forEach(
+                            resource ->
+                                    changes.put(
+                                            resource.id(), new WatchdogCommand.Register(resource)));
             leaseChanged = lease != null;
             settingsChanged = false;
         } finally {
@@ -152,7 +163,10 @@ final class WatchdogOutbox {
         return List.of(new WatchdogCommand.Configure(settings()));
     }
 
-    /** Waits up to the given time for pending commands. @return one batch that ends with a mark, or an empty list if nothing is pending */
+    /**
+     * Waits up to the given time for pending commands. @return one batch that ends with a mark, or
+     * an empty list if nothing is pending
+     */
     List<WatchdogCommand> take(long ms) throws InterruptedException {
         lock.lock();
         try {

@@ -24,11 +24,18 @@ final class WatchdogReportCodec {
                             .add("late", lateMs)
                             .build();
             case WatchdogReport.Stopped(String id, int rc, long ms) ->
-                    new ProtocolLine.Builder("stopped").add("id", id).add("rc", rc).add("ms", ms).build();
+                    new ProtocolLine.Builder("stopped")
+                            .add("id", id)
+                            .add("rc", rc)
+                            .add("ms", ms)
+                            .build();
             case WatchdogReport.Demoted(String id, long ms) ->
                     new ProtocolLine.Builder("demoted").add("id", id).add("ms", ms).build();
             case WatchdogReport.AllStopped(int failed, long ms) ->
-                    new ProtocolLine.Builder("all-stopped").add("failed", failed).add("ms", ms).build();
+                    new ProtocolLine.Builder("all-stopped")
+                            .add("failed", failed)
+                            .add("ms", ms)
+                            .build();
             case WatchdogReport.SelfFencing(String method) ->
                     new ProtocolLine.Builder("self-fencing").add("method", method).build();
             case WatchdogReport.HardwareWatchdog(boolean fed) ->
@@ -46,7 +53,8 @@ final class WatchdogReportCodec {
         ProtocolLine.Reader fields = new ProtocolLine.Reader(line);
         return switch (line.verb()) {
             case "ready" ->
-                    new WatchdogReport.Ready(fields.next("pid").number(), fields.next("notes").value());
+                    new WatchdogReport.Ready(
+                            fields.next("pid").number(), fields.next("notes").value());
             case "seen" -> new WatchdogReport.Acknowledged(fields.next("number").longNumber());
             case "lapsed" ->
                     new WatchdogReport.Lapsed(
@@ -65,10 +73,12 @@ final class WatchdogReportCodec {
                     new WatchdogReport.AllStopped(
                             fields.next("failed").number(), fields.next("ms").longNumber());
             case "self-fencing" -> new WatchdogReport.SelfFencing(fields.next("method").value());
-            case "watchdog" -> new WatchdogReport.HardwareWatchdog(fields.next("fed").number() == 1);
+            case "watchdog" ->
+                    new WatchdogReport.HardwareWatchdog(fields.next("fed").number() == 1);
             case "remark" -> new WatchdogReport.Message(fields.next("text").value());
             case "died" ->
-                    new WatchdogReport.Died(fields.next("pid").number(), fields.next("how").value());
+                    new WatchdogReport.Died(
+                            fields.next("pid").number(), fields.next("how").value());
             default -> throw new IllegalArgumentException("unknown report: " + line.verb());
         };
     }

@@ -7,7 +7,11 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Sends reports to the daemon, or to the report log once the daemon is gone. It uses its own thread, so that a hung daemon or disk cannot block the watchdog. Reports are dropped when the queue is full. */
+/**
+ * Sends reports to the daemon, or to the report log once the daemon is gone. It uses its own
+ * thread, so that a hung daemon or disk cannot block the watchdog. Reports are dropped when the
+ * queue is full.
+ */
 final class WatchdogReporter {
 
     /** Queue capacity. A live daemon reads immediately and never falls this far behind. */

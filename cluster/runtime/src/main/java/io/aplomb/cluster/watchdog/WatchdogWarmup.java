@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Warms up the code that handles an expired lease by running it once at startup. The classes are then in memory even if the disk hangs, and the first real use is fast. */
+/**
+ * Warms up the code that handles an expired lease by running it once at startup. The classes are
+ * then in memory even if the disk hangs, and the first real use is fast.
+ */
 final class WatchdogWarmup {
 
     private static final long TIMEOUT_MS = 5_000;
@@ -61,7 +64,12 @@ final class WatchdogWarmup {
                         new WatchdogCommand.Register(resource),
                         new WatchdogCommand.Mark(1));
         for (WatchdogCommand watchdogCommand : commands) {
-            var _ = core.on(new WatchdogEvent.CommandReceived(WatchdogCommandCodec.read(WatchdogCommandCodec.write(watchdogCommand))), 0);
+            var _ =
+                    core.on(
+                            new WatchdogEvent.CommandReceived(
+                                    WatchdogCommandCodec.read(
+                                            WatchdogCommandCodec.write(watchdogCommand))),
+                            0);
         }
         for (WatchdogEffect effect : core.on(new WatchdogEvent.Tick(), 2)) {
             if (effect instanceof WatchdogEffect.Report(WatchdogReport report)) {

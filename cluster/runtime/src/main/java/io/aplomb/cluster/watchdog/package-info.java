@@ -1,7 +1,7 @@
 /**
- * The lease watchdog: a small process beside the daemon that stops this machine's resources when the
- * lease expires or the daemon dies. It also feeds the hardware watchdog, and resets the machine if
- * stopping fails.
+ * The lease watchdog: a small process beside the daemon that stops this machine's resources when
+ * the lease expires or the daemon dies. It also feeds the hardware watchdog, and resets the machine
+ * if stopping fails.
  *
  * <pre>
  *  daemon                            watchdog (separate process and session)

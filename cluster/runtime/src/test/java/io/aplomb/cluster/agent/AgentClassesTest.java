@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the agent classes lsb, systemd, service and stonith. CI machines have no systemd, so a script that keeps unit states in files imitates the output and exit codes of systemctl. */
+/**
+ * Tests the agent classes lsb, systemd, service and stonith. CI machines have no systemd, so a
+ * script that keeps unit states in files imitates the output and exit codes of systemctl.
+ */
 @Timeout(120)
 class AgentClassesTest {
 

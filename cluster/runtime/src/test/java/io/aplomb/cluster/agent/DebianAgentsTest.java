@@ -31,13 +31,15 @@ class DebianAgentsTest {
     void dummy_keepsItsStateWithTheNode() throws Exception {
         AgentName dummy = new AgentName("ocf", "heartbeat", "Dummy");
         try (ExecutorFixture fixture = new ExecutorFixture(home, ROOT)) {
-            assertThat(fixture.run("d", dummy, "monitor", Map.of()).rc()).isEqualTo(Ocf.NOT_RUNNING);
+            assertThat(fixture.run("d", dummy, "monitor", Map.of()).rc())
+                    .isEqualTo(Ocf.NOT_RUNNING);
             assertThat(fixture.run("d", dummy, "start", Map.of()).succeeded()).isTrue();
             assertThat(fixture.run("d", dummy, "monitor", Map.of()).rc()).isZero();
             assertThat(Path.of("/run/Dummy-d.state")).doesNotExist();
             assertThat(Path.of("/run/resource-agents/Dummy-d.state")).doesNotExist();
             assertThat(fixture.run("d", dummy, "stop", Map.of()).succeeded()).isTrue();
-            assertThat(fixture.run("d", dummy, "monitor", Map.of()).rc()).isEqualTo(Ocf.NOT_RUNNING);
+            assertThat(fixture.run("d", dummy, "monitor", Map.of()).rc())
+                    .isEqualTo(Ocf.NOT_RUNNING);
         }
     }
 

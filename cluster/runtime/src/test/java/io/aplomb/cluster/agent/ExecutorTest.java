@@ -225,7 +225,8 @@ class ExecutorTest {
         assertThat(fixture.next().rc()).isZero();
         int pid =
                 Integer.parseInt(
-                        Files.readString(fixture.paths().temporary().resolve("daemon.pid")).strip());
+                        Files.readString(fixture.paths().temporary().resolve("daemon.pid"))
+                                .strip());
         assertThat(ProcessTable.find(pid)).isPresent();
         assertThat(fixture.watched()).isEqualTo(Map.entry("d", Set.of(pid)));
         assertThat(Processes.signal(pid, ChildProcess.SIGKILL)).isTrue();
@@ -254,7 +255,10 @@ class ExecutorTest {
         Set<ProcessStatus> dead = new HashSet<>();
         for (int pid : ProcessTable.pids()) {
             ProcessTable.status(pid)
-                    .filter(one -> one.parent() == ProcessHandle.current().pid() && !one.isRunning())
+                    .filter(
+                            one ->
+                                    one.parent() == ProcessHandle.current().pid()
+                                            && !one.isRunning())
                     .ifPresent(dead::add);
         }
         return dead;

@@ -32,7 +32,8 @@ final class FakeServices implements AgentServices {
     }
 
     @Override
-    public Optional<String> attribute(String node, String name, Store store) throws RequestFailedException {
+    public Optional<String> attribute(String node, String name, Store store)
+            throws RequestFailedException {
         if (refuses) {
             throw new RequestFailedException("no quorum");
         }

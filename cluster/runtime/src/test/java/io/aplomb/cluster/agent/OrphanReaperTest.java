@@ -17,7 +17,8 @@ class OrphanReaperTest {
         OrphanReaper.adopt();
         Process other = new ProcessBuilder("/bin/sh", "-c", "exit 3").start();
         Process parent = new ProcessBuilder("/bin/sh", "-c", ORPHANS).start();
-        String output = new String(parent.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        String output =
+                new String(parent.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
 
         for (String orphan : output.split("\n")) {
             int pid = Integer.parseInt(orphan);

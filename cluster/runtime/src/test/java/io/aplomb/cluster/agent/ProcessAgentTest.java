@@ -107,8 +107,7 @@ class ProcessAgentTest {
     }
 
     @Test
-    void stop_killsDescendants_evenInOtherSessionsOrIgnoringSignals()
-            throws Exception {
+    void stop_killsDescendants_evenInOtherSessionsOrIgnoringSignals() throws Exception {
         Path ready = home.resolve("ready");
         String script =
                 "trap '' TERM; setsid sleep 1000 & sleep 1000 & touch "

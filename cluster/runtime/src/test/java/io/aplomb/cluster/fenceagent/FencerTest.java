@@ -212,7 +212,8 @@ class FencerTest {
             assertThat(agents.run(agent, Map.of(), LIMIT_MS).succeeded()).isFalse();
         }
         assertThat(agents.names()).containsExactly("fence_test");
-        FenceAgentResult twoLines = agents.run("fence_test", Map.of("a", "b\naction=off"), LIMIT_MS);
+        FenceAgentResult twoLines =
+                agents.run("fence_test", Map.of("a", "b\naction=off"), LIMIT_MS);
         assertThat(twoLines.succeeded()).isFalse();
         assertThat(directory.resolve("calls")).doesNotExist();
     }

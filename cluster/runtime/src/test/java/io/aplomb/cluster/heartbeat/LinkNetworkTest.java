@@ -22,7 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Tests two machines connected by two cables, one IPv4 and one IPv6. The silence timeout exceeds any pause of a busy machine, because the test checks which cause is detected, not how quickly. */
+/**
+ * Tests two machines connected by two cables, one IPv4 and one IPv6. The silence timeout exceeds
+ * any pause of a busy machine, because the test checks which cause is detected, not how quickly.
+ */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class LinkNetworkTest {
@@ -172,10 +175,12 @@ class LinkNetworkTest {
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
     }
 
-    private RecordingLinkListener start(NetworkThread machine, String name, String id) throws Exception {
+    private RecordingLinkListener start(NetworkThread machine, String name, String id)
+            throws Exception {
         var identity = authority.identity(subject(name, id), List.of(), Instant.now());
         RecordingLinkListener events = new RecordingLinkListener();
-        Links links = machine.run(() -> Links.start(identity, SETTINGS, events, HeartbeatPayload.NONE));
+        Links links =
+                machine.run(() -> Links.start(identity, SETTINGS, events, HeartbeatPayload.NONE));
         open.add(links);
         links.setPeers(
                 List.of(

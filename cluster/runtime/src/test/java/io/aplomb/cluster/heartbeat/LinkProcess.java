@@ -9,7 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Runs the links of a node in a separate process that can be killed. The arguments are the state directory, the port, the heartbeat interval and silence timeout in milliseconds, and then each node's name, ID and addresses. It prints the events and exits at the end of its input. */
+/**
+ * Runs the links of a node in a separate process that can be killed. The arguments are the state
+ * directory, the port, the heartbeat interval and silence timeout in milliseconds, and then each
+ * node's name, ID and addresses. It prints the events and exits at the end of its input.
+ */
 final class LinkProcess {
     private LinkProcess() {}
 

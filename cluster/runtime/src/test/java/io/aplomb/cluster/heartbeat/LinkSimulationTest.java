@@ -14,7 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Simulates two nodes on two networks under random cuts, restarts and stalls, on a virtual clock. The failure detectors and streams are real; connections are queues. The test checks that no message is duplicated or reordered, that both ends agree on where a stream starts, and that both nodes are up once the faults stop. */
+/**
+ * Simulates two nodes on two networks under random cuts, restarts and stalls, on a virtual clock.
+ * The failure detectors and streams are real; connections are queues. The test checks that no
+ * message is duplicated or reordered, that both ends agree on where a stream starts, and that both
+ * nodes are up once the faults stop.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class LinkSimulationTest {
     private static final int SEEDS = 150;
@@ -223,7 +228,9 @@ class LinkSimulationTest {
                 case LinkFrame.Heartbeat heartbeat -> {
                     long confirmed = wire.heartbeats[side.end].received(heartbeat, ns(nowMs));
                     side.out.confirmed(heartbeat.expected());
-                    apply(side, new PeerInput.HeartbeatReceived(link, heartbeat.ready(), confirmed));
+                    apply(
+                            side,
+                            new PeerInput.HeartbeatReceived(link, heartbeat.ready(), confirmed));
                 }
                 case LinkFrame.Chunk chunk -> {
                     apply(side, new PeerInput.DataReceived(link));
@@ -314,7 +321,8 @@ class LinkSimulationTest {
                     send(
                             side,
                             chosen,
-                            new LinkFrame.Chunk(chunk.number(), chunk.last(), alone, 0, alone.length));
+                            new LinkFrame.Chunk(
+                                    chunk.number(), chunk.last(), alone, 0, alone.length));
                 }
             }
         }

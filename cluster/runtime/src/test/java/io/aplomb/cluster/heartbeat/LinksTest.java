@@ -23,7 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests real links over the loopback interface. The silence timeout is long, because the machine may be busy. */
+/**
+ * Tests real links over the loopback interface. The silence timeout is long, because the machine
+ * may be busy.
+ */
 @Timeout(180)
 class LinksTest {
     private static final LinkSettings LENIENT_SETTINGS =

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the failure detector with a heartbeat interval of 50 and a silence timeout of 200. Times are in milliseconds. */
+/**
+ * Tests the failure detector with a heartbeat interval of 50 and a silence timeout of 200. Times
+ * are in milliseconds.
+ */
 class PeerFailureDetectorTest {
     private static final long INCARNATION = 7;
 
@@ -47,7 +50,8 @@ class PeerFailureDetectorTest {
         up(0);
         after(150);
         watch.update(
-                LinkSettings.defaults().withHeartbeat(Duration.ofMillis(50), Duration.ofMillis(600)));
+                LinkSettings.defaults()
+                        .withHeartbeat(Duration.ofMillis(50), Duration.ofMillis(600)));
         assertThat(after(100)).containsExactly(new PeerEffect.Cleared());
         assertThat(watch.deadlineNs()).isEqualTo(ns(nowMs + 50));
         assertThat(after(349)).containsExactly(new PeerEffect.Suspect());

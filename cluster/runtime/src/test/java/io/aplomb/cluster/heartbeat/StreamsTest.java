@@ -27,9 +27,12 @@ class StreamsTest {
             assertThat(LinkFrameCodec.read(buffer)).isEqualTo(frame);
         }
         assertThat(LinkFrameCodec.read(buffer)).isNull();
-        var heartbeat = new LinkFrame.Heartbeat(true, 1L << 40, 2L << 40, 3, 4, 5, new byte[] {6, 7});
+        var heartbeat =
+                new LinkFrame.Heartbeat(true, 1L << 40, 2L << 40, 3, 4, 5, new byte[] {6, 7});
         LinkFrameCodec.write(heartbeat, buffer.clear());
-        assertThat(LinkFrameCodec.read(buffer.flip())).usingRecursiveComparison().isEqualTo(heartbeat);
+        assertThat(LinkFrameCodec.read(buffer.flip()))
+                .usingRecursiveComparison()
+                .isEqualTo(heartbeat);
     }
 
     @Test
@@ -72,7 +75,9 @@ class StreamsTest {
                     assertThat(buffer.remaining()).isLessThan(encoded.length);
                 }
             } catch (LinkProtocolException refused) {
-                assertThat(refused).hasMessageMatching("(invalid frame of type|invalid hello: protocol version) .*");
+                assertThat(refused)
+                        .hasMessageMatching(
+                                "(invalid frame of type|invalid hello: protocol version) .*");
             }
         }
     }
@@ -166,9 +171,17 @@ class StreamsTest {
         assertThat(confirmed).isEqualTo(1_000_000);
         assertThat(here.roundTripNs()).isEqualTo(495_000);
         assertThat(here.late()).isEqualTo(1);
-        assertThatThrownBy(() -> here.received(new LinkFrame.Heartbeat(true, 2, 2, 0, 2, 0, new byte[0]), 0))
+        assertThatThrownBy(
+                        () ->
+                                here.received(
+                                        new LinkFrame.Heartbeat(true, 2, 2, 0, 2, 0, new byte[0]),
+                                        0))
                 .isInstanceOf(LinkProtocolException.class);
-        assertThatThrownBy(() -> here.received(new LinkFrame.Heartbeat(true, 4, 1, 0, 2, 0, new byte[0]), 0))
+        assertThatThrownBy(
+                        () ->
+                                here.received(
+                                        new LinkFrame.Heartbeat(true, 4, 1, 0, 2, 0, new byte[0]),
+                                        0))
                 .isInstanceOf(LinkProtocolException.class);
     }
 

@@ -188,7 +188,8 @@ class EnrolTest {
                                 (EnrolReply.Key)
                                         machine.call(new EnrolRequest.NewKey(join.node()), LIMIT);
                         answers.add(
-                                machine.call(prepare(authority, join.node(), key.request()), LIMIT));
+                                machine.call(
+                                        prepare(authority, join.node(), key.request()), LIMIT));
                     }
                 };
         EnrolTokens tokens = tokens("member", Map.of());
@@ -304,7 +305,8 @@ class EnrolTest {
         tokens("one", Map.of()).create(HOUR);
         assertThat(
                         PosixFilePermissions.toString(
-                                Files.getPosixFilePermissions(directory.resolve("one/enrol.token"))))
+                                Files.getPosixFilePermissions(
+                                        directory.resolve("one/enrol.token"))))
                 .isEqualTo("rw-------");
     }
 

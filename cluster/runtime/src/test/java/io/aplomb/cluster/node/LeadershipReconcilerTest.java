@@ -57,8 +57,10 @@ class LeadershipReconcilerTest {
 
     @Test
     void correctView_needsNoCorrection() {
-        assertThat(LeadershipReconciler.correction(store(Role.FOLLOWER, 8, "b"), "b", -1)).isEmpty();
+        assertThat(LeadershipReconciler.correction(store(Role.FOLLOWER, 8, "b"), "b", -1))
+                .isEmpty();
         assertThat(LeadershipReconciler.correction(store(Role.LEADER, 8, "a"), "a", 8)).isEmpty();
-        assertThat(LeadershipReconciler.correction(store(Role.CANDIDATE, 8, null), null, -1)).isEmpty();
+        assertThat(LeadershipReconciler.correction(store(Role.CANDIDATE, 8, null), null, -1))
+                .isEmpty();
     }
 }

@@ -77,7 +77,8 @@ class LiveNodeTest {
     }
 
     private ClusterNode start(String name) throws IOException {
-        return new SupervisedNode(directory.resolve(name), NodeSettings.defaults(Path.of("aplomb")));
+        return new SupervisedNode(
+                directory.resolve(name), NodeSettings.defaults(Path.of("aplomb")));
     }
 
     private static Element element(String name, Map<String, String> attributes, Element... inside) {
@@ -385,7 +386,10 @@ class LiveNodeTest {
         return eventLog.toString();
     }
 
-    /** Returns the current state, retrying because a store that is being rebuilt briefly refuses requests. */
+    /**
+     * Returns the current state, retrying because a store that is being rebuilt briefly refuses
+     * requests.
+     */
     private static ClusterState currentState(ClusterNode node) throws Exception {
         long limitNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(100);
         while (true) {

@@ -23,7 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Test fixture: an in-memory cluster that commits every command immediately, with the alert service of its leader. */
+/**
+ * Test fixture: an in-memory cluster that commits every command immediately, with the alert service
+ * of its leader.
+ */
 final class AlertClusterFixture implements AutoCloseable {
     private static final long TIMEOUT_S = 60;
     private static final Duration PAUSE = Duration.ofMillis(10);
@@ -54,9 +57,13 @@ final class AlertClusterFixture implements AutoCloseable {
         return new Member(name, number, "u", Member.Kind.VOTER, List.of("10.0.0.1"), 1, 2);
     }
 
-    /** Creates the alert service. Scripts run as the current user, so that the test owns their output files. */
+    /**
+     * Creates the alert service. Scripts run as the current user, so that the test owns their
+     * output files.
+     */
     private AlertService createAlertService() {
-        return new AlertService("n1", this::submit, new ScriptAlertChannel(Optional.empty()), List.of(PAUSE));
+        return new AlertService(
+                "n1", this::submit, new ScriptAlertChannel(Optional.empty()), List.of(PAUSE));
     }
 
     static Element alert(String path, Element... inside) {
@@ -127,7 +134,8 @@ final class AlertClusterFixture implements AutoCloseable {
                         0,
                         "digest");
         OperationResult result =
-                new OperationResult(request, call, rc, OperationResult.Status.DONE, "", 0, 20, 1, 1);
+                new OperationResult(
+                        request, call, rc, OperationResult.Status.DONE, "", 0, 20, 1, 1);
         apply(
                 new Command.RecordResults(
                         node,

@@ -74,7 +74,10 @@ class MailAlertsTest {
             server.next();
             List<String> transcript = server.next();
             String subject =
-                    transcript.stream().filter(line -> line.startsWith("Subject:")).findFirst().get();
+                    transcript.stream()
+                            .filter(line -> line.startsWith("Subject:"))
+                            .findFirst()
+                            .get();
             assertThat(MimeUtility.decodeText(MimeUtility.unfold(subject)))
                     .contains("[shop] ALERTE : le nœud n3 est perdu");
         }

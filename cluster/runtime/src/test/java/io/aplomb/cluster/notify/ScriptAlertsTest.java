@@ -121,7 +121,8 @@ class ScriptAlertsTest {
 
     @Test
     void missingOrFailingScript_doesNotBlockLaterAlerts() throws Exception {
-        try (AlertClusterFixture cluster = new AlertClusterFixture(alert(directory.resolve("none").toString()))) {
+        try (AlertClusterFixture cluster =
+                new AlertClusterFixture(alert(directory.resolve("none").toString()))) {
             cluster.up("n3");
             cluster.awaitDelivered("a");
         }

@@ -208,7 +208,8 @@ class WebhookAlertsTest {
     void serverError_isRetried_withTheSameDeliveryId() throws Exception {
         try (Receiver receiver = new Receiver(2, 503);
                 AlertClusterFixture cluster =
-                        new AlertClusterFixture(alert("aplomb:webhook", recipient("r", receiver.url())))) {
+                        new AlertClusterFixture(
+                                alert("aplomb:webhook", recipient("r", receiver.url())))) {
             cluster.up("n3");
             cluster.awaitDelivered("a/r");
 
@@ -223,7 +224,8 @@ class WebhookAlertsTest {
     void receiver_thatRefuses_isNotTriedAgain() throws Exception {
         try (Receiver receiver = new Receiver(1, 403);
                 AlertClusterFixture cluster =
-                        new AlertClusterFixture(alert("aplomb:webhook", recipient("r", receiver.url())))) {
+                        new AlertClusterFixture(
+                                alert("aplomb:webhook", recipient("r", receiver.url())))) {
             cluster.up("n3");
             cluster.awaitDelivered("a/r");
 

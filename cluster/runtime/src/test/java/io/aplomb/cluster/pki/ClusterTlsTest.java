@@ -55,7 +55,10 @@ class ClusterTlsTest {
         ClusterIdentity one = authority.identity(ONE, List.of(), NOW);
         SSLContext deadBattery =
                 ClusterTls.context(one, _ -> true, InstantSource.fixed(Instant.EPOCH));
-        assertThat(handshake(deadBattery, context(authority.identity(TWO, List.of(), NOW), _ -> true)))
+        assertThat(
+                        handshake(
+                                deadBattery,
+                                context(authority.identity(TWO, List.of(), NOW), _ -> true)))
                 .isEqualTo(TWO);
     }
 
@@ -71,7 +74,8 @@ class ClusterTlsTest {
         SSLContext server =
                 context(authority.identity(ONE, List.of(), NOW), Set.of(node("two"))::contains);
         SSLContext removed = context(authority.identity(TWO, List.of(), NOW), _ -> true);
-        assertThatThrownBy(() -> handshake(server, removed)).hasStackTraceContaining("is not a member");
+        assertThatThrownBy(() -> handshake(server, removed))
+                .hasStackTraceContaining("is not a member");
     }
 
     @Test
@@ -80,7 +84,8 @@ class ClusterTlsTest {
         var pair = Keys.generate();
         ClusterIdentity two = authority.identity(TWO, List.of(), NOW);
         var selfSigned =
-                new CertificateTemplate(TWO.distinguishedName(), pair.getPublic(), NOW.plusSeconds(99))
+                new CertificateTemplate(
+                                TWO.distinguishedName(), pair.getPublic(), NOW.plusSeconds(99))
                         .selfSigned(pair.getPrivate());
         SSLContext impostor =
                 ClusterTls.context(

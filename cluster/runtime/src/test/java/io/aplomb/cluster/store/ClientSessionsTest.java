@@ -10,11 +10,13 @@ class ClientSessionsTest {
     private final RegisterMachine machine = new RegisterMachine();
     private final EntryApplier applier = new EntryApplier(sessions, machine);
 
-    private ApplyResult apply(long index, long session, long sequence, long settled, String command) {
+    private ApplyResult apply(
+            long index, long session, long sequence, long settled, String command) {
         return applier.apply(
                 1,
                 index,
-                new CommandEnvelope(session, sequence, settled, command.getBytes(StandardCharsets.UTF_8)));
+                new CommandEnvelope(
+                        session, sequence, settled, command.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test

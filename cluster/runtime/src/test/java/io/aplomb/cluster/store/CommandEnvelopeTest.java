@@ -18,14 +18,16 @@ class CommandEnvelopeTest {
             random.nextBytes(randomBytes);
             for (byte[] command : new byte[][] {randomBytes, new byte[length]}) {
                 CommandEnvelope envelope = new CommandEnvelope(-1, Long.MAX_VALUE, 3, command);
-                assertThat(CommandEnvelope.decode(ByteBuffer.wrap(envelope.encode()))).isEqualTo(envelope);
+                assertThat(CommandEnvelope.decode(ByteBuffer.wrap(envelope.encode())))
+                        .isEqualTo(envelope);
             }
         }
     }
 
     @Test
     void largeCommand_isDeflated() {
-        assertThat(new CommandEnvelope(1, 2, 3, new byte[3_000_000]).encode()).hasSizeLessThan(20_000);
+        assertThat(new CommandEnvelope(1, 2, 3, new byte[3_000_000]).encode())
+                .hasSizeLessThan(20_000);
     }
 
     @Test

@@ -11,7 +11,8 @@ class RaftGroupIdsTest {
     void generation_isReadBackAndOnlyFromTheSameCluster() {
         for (long generation : new long[] {1, 2, 0xffff_ffffL}) {
             UUID group = RaftGroupIds.id("one", generation);
-            assertThat(RaftGroupIds.generation("one", group)).isEqualTo(OptionalLong.of(generation));
+            assertThat(RaftGroupIds.generation("one", group))
+                    .isEqualTo(OptionalLong.of(generation));
             assertThat(RaftGroupIds.generation("other", group)).isEmpty();
         }
         assertThat(RaftGroupIds.id("one", 1)).isNotEqualTo(RaftGroupIds.id("one", 2));

@@ -4,7 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** State machine of named registers: {@code NAME=VALUE} writes, {@code NAME:OLD>NEW} compares and sets, {@code NAME?} reads and {@code NAME+} increments. The reply is the previous value, or {@code true} or {@code false} for a comparison. An unset register is {@code ""}. */
+/**
+ * State machine of named registers: {@code NAME=VALUE} writes, {@code NAME:OLD>NEW} compares and
+ * sets, {@code NAME?} reads and {@code NAME+} increments. The reply is the previous value, or
+ * {@code true} or {@code false} for a comparison. An unset register is {@code ""}.
+ */
 final class RegisterMachine implements ReplicatedStateMachine {
     private final Map<String, String> registers = new TreeMap<>();
     private long applied;

@@ -14,11 +14,17 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 
-/** TCP relay from one node to another on its own port. It can be broken silently, like a pulled cable, or with a reset, like the socket of a dead process. */
+/**
+ * TCP relay from one node to another on its own port. It can be broken silently, like a pulled
+ * cable, or with a reset, like the socket of a dead process.
+ */
 final class Relay implements Closeable {
     private enum State {
         OPEN,
-        /** Nothing is forwarded. Pending data arrives once the relay reopens, as with TCP after a cable is reconnected. */
+        /**
+         * Nothing is forwarded. Pending data arrives once the relay reopens, as with TCP after a
+         * cable is reconnected.
+         */
         SILENT,
         /** Connections are reset. */
         DEAD
@@ -31,7 +37,10 @@ final class Relay implements Closeable {
     private final Condition changed = lock.newCondition();
     private State state = State.OPEN; // guarded by lock
 
-    /** Starts a relay. @param target supplies the destination port for each connection, or 0 for none */
+    /**
+     * Starts a relay. @param target supplies the destination port for each connection, or 0 for
+     * none
+     */
     Relay(IntSupplier target) throws IOException {
         this.target = target;
         this.serverSocket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -113,7 +122,9 @@ final class Relay implements Closeable {
         try {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
-            for (int length = in.read(buffer); length >= 0 && awaitOpen(); length = in.read(buffer)) {
+            for (int length = in.read(buffer);
+                    length >= 0 && awaitOpen();
+                    length = in.read(buffer)) {
                 out.write(buffer, 0, length);
             }
         } catch (IOException | InterruptedException gone) {

@@ -133,7 +133,8 @@ class SegmentFileTest {
 
     @Test
     void check_removesTheTornEndAndKeepsTheRest() throws IOException {
-        Files.write(open(), Arrays.copyOf(Arrays.copyOf(segment, segment.length - 7), PREALLOCATED));
+        Files.write(
+                open(), Arrays.copyOf(Arrays.copyOf(segment, segment.length - 7), PREALLOCATED));
         LogCheck.checkAndRepair(directory, IDENTITY);
         assertThat(Files.readAllBytes(open())).isEqualTo(Arrays.copyOf(segment, starts[4]));
     }

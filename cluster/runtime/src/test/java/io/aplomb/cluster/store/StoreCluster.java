@@ -17,7 +17,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Test cluster of in-process stores, with a separate {@link Relay} from each node to each other. Waits end as soon as their condition holds, and fail after a minute. */
+/**
+ * Test cluster of in-process stores, with a separate {@link Relay} from each node to each other.
+ * Waits end as soon as their condition holds, and fail after a minute.
+ */
 final class StoreCluster implements AutoCloseable {
     /** Timeout that only a failing test reaches. */
     static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -96,7 +99,10 @@ final class StoreCluster implements AutoCloseable {
         leader();
     }
 
-    /** Returns the addresses at which a node reaches the others. All nodes must be added before it starts. */
+    /**
+     * Returns the addresses at which a node reaches the others. All nodes must be added before it
+     * starts.
+     */
     Map<MemberId, InetSocketAddress> routes(StoreNode from) {
         Map<MemberId, InetSocketAddress> routes = new HashMap<>();
         for (StoreNode to : nodes.values()) {
@@ -163,7 +169,10 @@ final class StoreCluster implements AutoCloseable {
         relays.values().forEach(Relay::open);
     }
 
-    /** Resets a node's connections, as its peers would see a crash. The caller closes the node afterwards. */
+    /**
+     * Resets a node's connections, as its peers would see a crash. The caller closes the node
+     * afterwards.
+     */
     void kill(StoreNode node) {
         for (StoreNode other : others(node)) {
             relay(node, other).kill();

@@ -16,7 +16,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients on all nodes read, write and compare-and-set while leaders are killed and partitioned. The history is then checked for linearizability. Timing affects which cases are exercised, not the verdict. */
+/**
+ * Clients on all nodes read, write and compare-and-set while leaders are killed and partitioned.
+ * The history is then checked for linearizability. Timing affects which cases are exercised, not
+ * the verdict.
+ */
 class StoreLinearizabilityTest {
     private static final int REGISTERS = 3;
     private static final int VALUES = 4;
@@ -64,7 +68,10 @@ class StoreLinearizabilityTest {
         leader.open();
     }
 
-    /** Partitions the leader without notifying the failure detectors, so that it still acts as the leader for a while. */
+    /**
+     * Partitions the leader without notifying the failure detectors, so that it still acts as the
+     * leader for a while.
+     */
     private void leaderCutOffWithAnother(StoreCluster cluster) throws Exception {
         StoreNode leader = cluster.leader();
         List<StoreNode> others = cluster.others(leader);

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 
-/** Single-node cluster in a process that the test kills. It increments a counter as fast as it can, and prints the initial value and then each acknowledged one. */
+/**
+ * Single-node cluster in a process that the test kills. It increments a counter as fast as it can,
+ * and prints the initial value and then each acknowledged one.
+ */
 final class StoreProcess {
     private StoreProcess() {}
 

@@ -56,7 +56,9 @@ class StoreTest {
         }
     }
 
-    /** The entries buffered in transit arrive together with the snapshot that was sent after them. */
+    /**
+     * The entries buffered in transit arrive together with the snapshot that was sent after them.
+     */
     @Test
     void leader_cutOffBeyondASnapshot_catchesUp(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {

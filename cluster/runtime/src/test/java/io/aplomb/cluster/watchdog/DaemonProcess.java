@@ -36,7 +36,8 @@ final class DaemonProcess implements AutoCloseable {
         this.commands = process.outputWriter(StandardCharsets.UTF_8);
     }
 
-    static DaemonProcess start(NetworkThread machine, Path reportLog, LeaseWatchdogSettings settings)
+    static DaemonProcess start(
+            NetworkThread machine, Path reportLog, LeaseWatchdogSettings settings)
             throws Exception {
         ProcessBuilder builder =
                 new ProcessBuilder(

@@ -39,8 +39,14 @@ class LeaseWatchdogCoreTest {
     void deadline_removesAddresses_thenStopsDependents_thenDependencies() {
         send(lease(100));
         send(register(stopping("disk")));
-        send(register(new LeasedResource("vip", Set.of(), List.of(address()), List.of(), List.of())));
-        send(register(new LeasedResource("db", Set.of("disk"), List.of(address()), steps(1), List.of())));
+        send(
+                register(
+                        new LeasedResource(
+                                "vip", Set.of(), List.of(address()), List.of(), List.of())));
+        send(
+                register(
+                        new LeasedResource(
+                                "db", Set.of("disk"), List.of(address()), steps(1), List.of())));
         at(100);
         assertThat(time())
                 .containsExactly(
@@ -75,7 +81,9 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void gracePeriodExpires_remainingResourcesAreKilled() {
-        send(new WatchdogCommand.Configure(new LeaseWatchdogSettings(300, 5_000, List.of(), Optional.empty())));
+        send(
+                new WatchdogCommand.Configure(
+                        new LeaseWatchdogSettings(300, 5_000, List.of(), Optional.empty())));
         send(lease(100));
         send(register(process("db", Set.of())));
         send(register(process("web", Set.of("db"))));
@@ -83,7 +91,8 @@ class LeaseWatchdogCoreTest {
         at(100);
         assertThat(time())
                 .containsExactly("lapsed policy=stop late=0", "run 0 command", "run 1 command");
-        assertThat(on(new WatchdogEvent.StepEnded(0, 0))).containsExactly("stopped id=web rc=0 ms=0");
+        assertThat(on(new WatchdogEvent.StepEnded(0, 0)))
+                .containsExactly("stopped id=web rc=0 ms=0");
         assertThat(core.dueNs()).isEqualTo(ns(400));
         at(400);
         assertThat(time()).containsExactly("abort 1", "kill db mail", "run 2 command");
@@ -94,7 +103,10 @@ class LeaseWatchdogCoreTest {
     void resourceBeingDemoted_isNotKilled() {
         send(lease(100, LeaseExpiryPolicy.DEMOTE));
         StopStep.Target mark = new StopStep.Marked("A=", "B=");
-        send(register(new LeasedResource("db", Set.of(), List.of(), steps(1), steps(1), List.of(mark))));
+        send(
+                register(
+                        new LeasedResource(
+                                "db", Set.of(), List.of(), steps(1), steps(1), List.of(mark))));
         at(100);
         assertThat(time()).containsExactly("lapsed policy=demote late=0", "run 0 command");
     }
@@ -190,7 +202,10 @@ class LeaseWatchdogCoreTest {
     void failedAddressRemoval_isAFailure() {
         send(new WatchdogCommand.Configure(fencingBy("reboot")));
         send(lease(100));
-        send(register(new LeasedResource("vip", Set.of(), List.of(address()), List.of(), List.of())));
+        send(
+                register(
+                        new LeasedResource(
+                                "vip", Set.of(), List.of(address()), List.of(), List.of())));
         at(100);
         assertThat(time()).contains("remove vip");
         assertThat(on(new WatchdogEvent.Removed("vip", false)))
@@ -246,7 +261,10 @@ class LeaseWatchdogCoreTest {
     void suicide_resetsAtOnce_withTheAddressesGone() {
         send(new WatchdogCommand.Configure(fencingBy("reboot")));
         send(lease(100, LeaseExpiryPolicy.SUICIDE));
-        send(register(new LeasedResource("vip", Set.of(), List.of(address()), List.of(), List.of())));
+        send(
+                register(
+                        new LeasedResource(
+                                "vip", Set.of(), List.of(address()), List.of(), List.of())));
         at(100);
         assertThat(time())
                 .containsExactly(
@@ -297,7 +315,11 @@ class LeaseWatchdogCoreTest {
     void shutdownWithStopAll_stopsResourcesDespiteAValidLease() {
         send(lease(100));
         send(register(stopping("db")));
-        assertThat(send(new WatchdogCommand.StopAll())).hasSize(1).first().asString().contains("run");
+        assertThat(send(new WatchdogCommand.StopAll()))
+                .hasSize(1)
+                .first()
+                .asString()
+                .contains("run");
         assertThat(send(new WatchdogCommand.Shutdown())).isEmpty();
         assertThat(on(new WatchdogEvent.StepEnded(0, 1)))
                 .containsExactly(
@@ -390,14 +412,18 @@ class LeaseWatchdogCoreTest {
         send(register(new LeasedResource("db", Set.of("disk"), List.of(), steps(1), List.of())));
         at(100);
         time();
-        assertThat(send(new WatchdogCommand.Release("db"))).containsExactly("abort 0", "run 1 command");
+        assertThat(send(new WatchdogCommand.Release("db")))
+                .containsExactly("abort 0", "run 1 command");
     }
 
     @Test
     void registration_withOtherSteps_replacesTheOldOne() {
         send(lease(100));
         send(register(stopping("db")));
-        send(register(new LeasedResource("db", Set.of(), List.of(address()), List.of(), List.of())));
+        send(
+                register(
+                        new LeasedResource(
+                                "db", Set.of(), List.of(address()), List.of(), List.of())));
         at(100);
         assertThat(time()).containsExactly("lapsed policy=stop late=0", "remove db");
     }
@@ -425,11 +451,14 @@ class LeaseWatchdogCoreTest {
                                         + processes.stream()
                                                 .map(each -> ((StopStep.Marked) each).second())
                                                 .collect(Collectors.joining(" "));
-                        case WatchdogEffect.Run(long run, StopStep.Command _) -> "run " + run + " command";
-                        case WatchdogEffect.Run(long run, StopStep.Kill _) -> "run " + run + " kill";
+                        case WatchdogEffect.Run(long run, StopStep.Command _) ->
+                                "run " + run + " command";
+                        case WatchdogEffect.Run(long run, StopStep.Kill _) ->
+                                "run " + run + " kill";
                         case WatchdogEffect.Abort(long run) -> "abort " + run;
                         case WatchdogEffect.Fence(int number, _) -> "fence " + number;
-                        case WatchdogEffect.Report(WatchdogReport report) -> WatchdogReportCodec.write(report);
+                        case WatchdogEffect.Report(WatchdogReport report) ->
+                                WatchdogReportCodec.write(report);
                         case WatchdogEffect.Exit(boolean safe) -> safe ? "end safe" : "end unsafe";
                     });
         }

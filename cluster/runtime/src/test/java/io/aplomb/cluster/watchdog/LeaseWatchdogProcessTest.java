@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the lease watchdog with a daemon that is suspended, killed or cut off, using real processes in their own network namespace. */
+/**
+ * Tests the lease watchdog with a daemon that is suspended, killed or cut off, using real processes
+ * in their own network namespace.
+ */
 @Timeout(180)
 class LeaseWatchdogProcessTest {
     private static final String ADDRESS = "192.0.2.50";
@@ -70,7 +73,9 @@ class LeaseWatchdogProcessTest {
         machine.ip("route add 198.51.100.0/24 dev left proto " + ROUTE_PROTOCOL);
         try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
             long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
-            LeasedResource vip = new LeasedResource("vip", Set.of(), List.of(address(), route()), List.of(), List.of());
+            LeasedResource vip =
+                    new LeasedResource(
+                            "vip", Set.of(), List.of(address(), route()), List.of(), List.of());
             daemon.register(vip);
             long goneNs =
                     machine.run(
@@ -123,7 +128,8 @@ class LeaseWatchdogProcessTest {
         Path output = directory.resolve("said");
         try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
             long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.FREEZE);
-            daemon.register(new LeasedResource("vip", Set.of(), List.of(address()), List.of(), List.of()));
+            daemon.register(
+                    new LeasedResource("vip", Set.of(), List.of(address()), List.of(), List.of()));
             daemon.register(stopping("disk", Set.of(), "echo disk $LETTER >> " + output));
             daemon.register(stopping("db", Set.of("disk"), "ip -o addr >&2; echo db >> " + output));
             daemon.kill();
@@ -151,7 +157,9 @@ class LeaseWatchdogProcessTest {
         StopStep second = command("touch " + done, LIMIT_MS);
         try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
             long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
-            daemon.register(new LeasedResource("db", Set.of(), List.of(), List.of(first, second), List.of()));
+            daemon.register(
+                    new LeasedResource(
+                            "db", Set.of(), List.of(), List.of(first, second), List.of()));
             long _ = daemon.lease(0, LeaseExpiryPolicy.STOP);
             assertThat(daemon.await("stopped")).matches(report -> succeeded(report, "db"));
             assertThat(done).exists();
@@ -209,7 +217,8 @@ class LeaseWatchdogProcessTest {
         try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
             long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
             daemon.register(
-                    new LeasedResource("db", Set.of(), List.of(), List.of(stop), List.of(), List.of(mark)));
+                    new LeasedResource(
+                            "db", Set.of(), List.of(), List.of(stop), List.of(), List.of(mark)));
             assertThat(started.inputReader().readLine()).isEqualTo("ready");
             long _ = daemon.lease(0, LeaseExpiryPolicy.STOP);
             assertThat(daemon.await("stopped")).matches(report -> succeeded(report, "db"));
@@ -228,7 +237,8 @@ class LeaseWatchdogProcessTest {
         Process innocent = new ProcessBuilder("setsid", "sleep", "5005").start();
         try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
             long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
-            StopStep kill = new StopStep.Kill(new StopStep.Group((int) innocent.pid(), 1), 0, LIMIT_MS);
+            StopStep kill =
+                    new StopStep.Kill(new StopStep.Group((int) innocent.pid(), 1), 0, LIMIT_MS);
             daemon.register(new LeasedResource("p", Set.of(), List.of(), List.of(kill), List.of()));
             long _ = daemon.lease(0, LeaseExpiryPolicy.STOP);
             assertThat(daemon.await("stopped")).matches(report -> succeeded(report, "p"));
@@ -242,7 +252,8 @@ class LeaseWatchdogProcessTest {
     void watchdogIsKilled_itsReplacementGetsTheFullState() throws Exception {
         try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
             long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
-            daemon.register(new LeasedResource("vip", Set.of(), List.of(address()), List.of(), List.of()));
+            daemon.register(
+                    new LeasedResource("vip", Set.of(), List.of(address()), List.of(), List.of()));
             assertThat(Processes.signal(daemon.watchdogPid(), SIGKILL)).isTrue();
             assertThat(daemon.await("died")).isInstanceOf(WatchdogReport.Died.class);
             WatchdogReport again = daemon.await("ready");
@@ -257,7 +268,8 @@ class LeaseWatchdogProcessTest {
     void shutdown_stopsNothing() throws Exception {
         try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
             long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
-            daemon.register(new LeasedResource("vip", Set.of(), List.of(address()), List.of(), List.of()));
+            daemon.register(
+                    new LeasedResource("vip", Set.of(), List.of(address()), List.of(), List.of()));
             daemon.send(new WatchdogCommand.Shutdown());
             daemon.awaitWatchdogExit();
             assertThat(machine.ip("addr show dev left")).contains(ADDRESS);
@@ -289,7 +301,9 @@ class LeaseWatchdogProcessTest {
                     .isEqualTo(new WatchdogReport.SelfFencing("false"));
             assertThat(daemon.await("self-fencing")).isInstanceOf(WatchdogReport.SelfFencing.class);
             try (var watch = directory.getFileSystem().newWatchService()) {
-                var _ = directory.register(watch, java.nio.file.StandardWatchEventKinds.ENTRY_CREATE);
+                var _ =
+                        directory.register(
+                                watch, java.nio.file.StandardWatchEventKinds.ENTRY_CREATE);
                 while (Files.notExists(reset)) {
                     assertThat(watch.poll(LIMIT_S, TimeUnit.SECONDS)).isNotNull();
                 }
@@ -304,11 +318,15 @@ class LeaseWatchdogProcessTest {
         Path watchdog = Files.createFile(directory.resolve("watchdog"));
         LeaseWatchdogSettings settings =
                 new LeaseWatchdogSettings(
-                        LIMIT_MS, List.of(), Optional.of(new HardwareWatchdogSettings(watchdog, 1)));
+                        LIMIT_MS,
+                        List.of(),
+                        Optional.of(new HardwareWatchdogSettings(watchdog, 1)));
         try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), settings)) {
             long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
             try (var watch = directory.getFileSystem().newWatchService()) {
-                var _ = directory.register(watch, java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY);
+                var _ =
+                        directory.register(
+                                watch, java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY);
                 while (Files.size(watchdog) < 4) {
                     var key = watch.poll(LIMIT_S, TimeUnit.SECONDS);
                     assertThat(key).isNotNull();
@@ -327,12 +345,16 @@ class LeaseWatchdogProcessTest {
         Path watchdog = Files.createFile(directory.resolve("watchdog"));
         LeaseWatchdogSettings with =
                 new LeaseWatchdogSettings(
-                        LIMIT_MS, List.of(), Optional.of(new HardwareWatchdogSettings(watchdog, 1)));
+                        LIMIT_MS,
+                        List.of(),
+                        Optional.of(new HardwareWatchdogSettings(watchdog, 1)));
         try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
             daemon.send(new WatchdogCommand.Configure(with));
-            assertThat(daemon.await("watchdog")).isEqualTo(new WatchdogReport.HardwareWatchdog(true));
+            assertThat(daemon.await("watchdog"))
+                    .isEqualTo(new WatchdogReport.HardwareWatchdog(true));
             daemon.send(new WatchdogCommand.Configure(LENIENT_SETTINGS));
-            assertThat(daemon.await("watchdog")).isEqualTo(new WatchdogReport.HardwareWatchdog(false));
+            assertThat(daemon.await("watchdog"))
+                    .isEqualTo(new WatchdogReport.HardwareWatchdog(false));
             assertThat(Files.readString(watchdog)).matches("\\.*V");
             Path other = Files.createFile(directory.resolve("other"));
             daemon.send(
@@ -341,7 +363,8 @@ class LeaseWatchdogProcessTest {
                                     LIMIT_MS,
                                     List.of(),
                                     Optional.of(new HardwareWatchdogSettings(other, 1)))));
-            assertThat(daemon.await("watchdog")).isEqualTo(new WatchdogReport.HardwareWatchdog(true));
+            assertThat(daemon.await("watchdog"))
+                    .isEqualTo(new WatchdogReport.HardwareWatchdog(true));
             daemon.send(new WatchdogCommand.Shutdown());
             daemon.awaitWatchdogExit();
             assertThat(Files.readString(other)).matches("\\.+V");
@@ -352,9 +375,11 @@ class LeaseWatchdogProcessTest {
     void missingHardwareWatchdog_isNotFed() throws Exception {
         Path none = directory.resolve("none");
         LeaseWatchdogSettings with =
-                new LeaseWatchdogSettings(LIMIT_MS, List.of(), Optional.of(new HardwareWatchdogSettings(none, 1)));
+                new LeaseWatchdogSettings(
+                        LIMIT_MS, List.of(), Optional.of(new HardwareWatchdogSettings(none, 1)));
         try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), with)) {
-            assertThat(daemon.await("watchdog")).isEqualTo(new WatchdogReport.HardwareWatchdog(false));
+            assertThat(daemon.await("watchdog"))
+                    .isEqualTo(new WatchdogReport.HardwareWatchdog(false));
         }
     }
 
@@ -365,7 +390,8 @@ class LeaseWatchdogProcessTest {
     }
 
     private static LeasedResource stopping(String id, Set<String> needs, String script) {
-        return new LeasedResource(id, needs, List.of(), List.of(command(script, LIMIT_MS)), List.of());
+        return new LeasedResource(
+                id, needs, List.of(), List.of(command(script, LIMIT_MS)), List.of());
     }
 
     private static StopStep command(String script, long limitMs) {

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the daemon's side of the lease watchdog against a real watchdog process. Needs no privileges. */
+/**
+ * Tests the daemon's side of the lease watchdog against a real watchdog process. Needs no
+ * privileges.
+ */
 @Timeout(180)
 class LeaseWatchdogTest {
     private static final int SIGSTOP = 19;
@@ -37,7 +40,8 @@ class LeaseWatchdogTest {
     @TempDir private Path directory;
 
     private LeaseWatchdog start() throws IOException {
-        return LeaseWatchdog.start(SETTINGS, new LeaseWatchdogLog(directory.resolve("diary")), reports::add);
+        return LeaseWatchdog.start(
+                SETTINGS, new LeaseWatchdogLog(directory.resolve("diary")), reports::add);
     }
 
     @Test
@@ -89,7 +93,8 @@ class LeaseWatchdogTest {
             assertThat(next(WatchdogReport.Died.class).pid()).isEqualTo(first);
             assertThat(watchdog.pid()).isNotEqualTo(first);
             watchdog.lease(System.nanoTime(), LeaseExpiryPolicy.FREEZE);
-            assertThat(next(WatchdogReport.Lapsed.class).policy()).isEqualTo(LeaseExpiryPolicy.FREEZE);
+            assertThat(next(WatchdogReport.Lapsed.class).policy())
+                    .isEqualTo(LeaseExpiryPolicy.FREEZE);
         }
     }
 
@@ -110,11 +115,14 @@ class LeaseWatchdogTest {
     void missingProgram_isReportedAsNotStarted() throws Exception {
         try (LeaseWatchdog watchdog = start()) {
             watchdog.lease(System.nanoTime() + LONG_NS, LeaseExpiryPolicy.STOP);
-            StopStep step = new StopStep.Command(List.of("/nonexistent/agent", "stop"), Map.of(), 1_000);
-            watchdog.register(new LeasedResource("x", Set.of(), List.of(), List.of(step), List.of()))
+            StopStep step =
+                    new StopStep.Command(List.of("/nonexistent/agent", "stop"), Map.of(), 1_000);
+            watchdog.register(
+                            new LeasedResource("x", Set.of(), List.of(), List.of(step), List.of()))
                     .get(LIMIT_S, TimeUnit.SECONDS);
             watchdog.lease(System.nanoTime(), LeaseExpiryPolicy.STOP);
-            assertThat(next(WatchdogReport.Stopped.class).rc()).isEqualTo(WatchdogReport.NOT_STARTED);
+            assertThat(next(WatchdogReport.Stopped.class).rc())
+                    .isEqualTo(WatchdogReport.NOT_STARTED);
         }
     }
 

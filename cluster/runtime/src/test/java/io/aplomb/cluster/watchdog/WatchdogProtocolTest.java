@@ -35,7 +35,9 @@ class WatchdogProtocolTest {
             WatchdogCommand command = command(random);
             String line = WatchdogCommandCodec.write(command);
             assertThat(line).as("case %d", i).isPrintable().doesNotContain("\n");
-            assertThat(WatchdogCommandCodec.read(line)).as("case %d: %s", i, line).isEqualTo(command);
+            assertThat(WatchdogCommandCodec.read(line))
+                    .as("case %d: %s", i, line)
+                    .isEqualTo(command);
         }
     }
 
@@ -77,7 +79,8 @@ class WatchdogProtocolTest {
                 "reboot now=1"
             })
     void unreadableLine_isRefused(String line) {
-        assertThatThrownBy(() -> WatchdogCommandCodec.read(line)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> WatchdogCommandCodec.read(line))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -113,7 +116,8 @@ class WatchdogProtocolTest {
             case 1 ->
                     new WatchdogCommand.Lease(
                             random.nextLong(),
-                            LeaseExpiryPolicy.values()[random.nextInt(LeaseExpiryPolicy.values().length)]);
+                            LeaseExpiryPolicy.values()[
+                                    random.nextInt(LeaseExpiryPolicy.values().length)]);
             case 2 -> new WatchdogCommand.Release(text(random) + "x");
             case 3 -> new WatchdogCommand.Mark(random.nextLong());
             case 4 -> new WatchdogCommand.Shutdown();
@@ -178,9 +182,12 @@ class WatchdogProtocolTest {
                                         new StopStep.Session(random.nextInt(), random.nextLong()),
                                         0,
                                         limitMs);
-                        case 2 -> new StopStep.Kill(new StopStep.ControlGroup(text(random)), 5, limitMs);
+                        case 2 ->
+                                new StopStep.Kill(
+                                        new StopStep.ControlGroup(text(random)), 5, limitMs);
                         case 3 -> new StopStep.Kill(new StopStep.PidFile(text(random)), 5, limitMs);
-                        default -> new StopStep.Command(arguments(random), variables(random), limitMs);
+                        default ->
+                                new StopStep.Command(arguments(random), variables(random), limitMs);
                     });
         }
         return steps;

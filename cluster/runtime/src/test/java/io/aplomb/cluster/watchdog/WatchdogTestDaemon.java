@@ -8,7 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** Test daemon that runs in its own process, so that it can be suspended and killed. It forwards the commands from standard input to a lease watchdog and prints the reports. It also accepts {@code for MS POLICY}, which grants a lease starting now. */
+/**
+ * Test daemon that runs in its own process, so that it can be suspended and killed. It forwards the
+ * commands from standard input to a lease watchdog and prints the reports. It also accepts {@code
+ * for MS POLICY}, which grants a lease starting now.
+ */
 final class WatchdogTestDaemon {
     private WatchdogTestDaemon() {}
 
@@ -38,7 +42,8 @@ final class WatchdogTestDaemon {
                 case WatchdogCommand.Register(LeasedResource resource) ->
                         watchdog.register(resource).thenRun(() -> print("held " + resource.id()));
                 case WatchdogCommand.Release(String id) -> watchdog.release(id);
-                case WatchdogCommand.Configure(LeaseWatchdogSettings changed) -> watchdog.configure(changed);
+                case WatchdogCommand.Configure(LeaseWatchdogSettings changed) ->
+                        watchdog.configure(changed);
                 case WatchdogCommand.Shutdown _ -> watchdog.close();
                 default -> throw new IOException(line);
             }

@@ -7,12 +7,18 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 
-/** Makes a directory tree readable by all users and its programs executable. Tomcat's archive restricts its files to the owner, but the demo may be run by a different user from the one who built it. */
+/**
+ * Makes a directory tree readable by all users and its programs executable. Tomcat's archive
+ * restricts its files to the owner, but the demo may be run by a different user from the one who
+ * built it.
+ */
 public final class MakeReadable {
 
     private MakeReadable() {}
 
-    /** @param arguments the directory @throws IOException if it cannot be read or changed */
+    /**
+     * @param arguments the directory @throws IOException if it cannot be read or changed
+     */
     public static void main(String[] arguments) throws IOException {
         try (Stream<Path> all = Files.walk(Path.of(arguments[0]))) {
             for (Path path : all.toList()) {
@@ -22,7 +28,8 @@ public final class MakeReadable {
                 Path _ =
                         Files.setPosixFilePermissions(
                                 path,
-                                PosixFilePermissions.fromString(executable ? "rwxr-xr-x" : "rw-r--r--"));
+                                PosixFilePermissions.fromString(
+                                        executable ? "rwxr-xr-x" : "rw-r--r--"));
             }
         }
     }

@@ -15,14 +15,20 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
 
-/** Unpacks the PostgreSQL binaries, which are distributed as an xz-compressed tar inside a jar. Written in Java because xz(1) is not installed everywhere. */
+/**
+ * Unpacks the PostgreSQL binaries, which are distributed as an xz-compressed tar inside a jar.
+ * Written in Java because xz(1) is not installed everywhere.
+ */
 public final class Unpack {
 
     private static final int EXECUTE_BITS = 0b001_001_001;
 
     private Unpack() {}
 
-    /** @param arguments the directory that holds the single archive, then the target directory @throws IOException if reading or writing fails */
+    /**
+     * @param arguments the directory that holds the single archive, then the target
+     *     directory @throws IOException if reading or writing fails
+     */
     public static void main(String[] arguments) throws IOException {
         Path target = Path.of(arguments[1]);
         Path done = target.resolve("unpacked");

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** One student's simulated browser, which keeps cookies and retries failed requests. Not thread-safe. */
+/**
+ * One student's simulated browser, which keeps cookies and retries failed requests. Not
+ * thread-safe.
+ */
 final class Browser {
 
     /** How long a user waits before retrying. */
@@ -48,7 +51,8 @@ final class Browser {
         }
     }
 
-    HttpResponse<String> open(String path) throws InterruptedException, UnexpectedResponseException {
+    HttpResponse<String> open(String path)
+            throws InterruptedException, UnexpectedResponseException {
         return sendWithRetries(request(path).GET());
     }
 
@@ -84,7 +88,8 @@ final class Browser {
             statistics.failed(student);
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         }
-        throw new UnexpectedResponseException("no good answer for " + GIVE_UP_MS + " ms; the last was: " + last);
+        throw new UnexpectedResponseException(
+                "no good answer for " + GIVE_UP_MS + " ms; the last was: " + last);
     }
 
     private HttpRequest withCookies(HttpRequest.Builder request) {

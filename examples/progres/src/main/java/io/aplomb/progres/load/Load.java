@@ -15,7 +15,14 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The load generator {@code load SITE DATABASE [STUDENTS]}. Students register until standard input ends; then the database is checked for each of them. <p>Each input line is answered with a line of {@link RequestStatistics}; {@code begin} resets them. The last output line is the result of the check. The exit code is 0 if no registration is lost or duplicated and all pages were correct, 1 otherwise, and 2 for invalid arguments. */
+/**
+ * The load generator {@code load SITE DATABASE [STUDENTS]}. Students register until standard input
+ * ends; then the database is checked for each of them.
+ *
+ * <p>Each input line is answered with a line of {@link RequestStatistics}; {@code begin} resets
+ * them. The last output line is the result of the check. The exit code is 0 if no registration is
+ * lost or duplicated and all pages were correct, 1 otherwise, and 2 for invalid arguments.
+ */
 public final class Load {
 
     private static final int STUDENTS_AT_ONCE = 8;
@@ -36,7 +43,10 @@ public final class Load {
     /** Runs the load generator. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         int students = arguments.length == 3 ? number(arguments[2]) : STUDENTS_AT_ONCE;
-        if (arguments.length < 2 || arguments.length > 3 || students < 1 || students > MAX_STUDENTS) {
+        if (arguments.length < 2
+                || arguments.length > 3
+                || students < 1
+                || students > MAX_STUDENTS) {
             System.err.println(
                     "usage: load http://SITE/ 'jdbc:postgresql://HOST/progres?user=NAME' [STUDENTS]");
             System.exit(2);
@@ -119,7 +129,8 @@ public final class Load {
                     acknowledged.size(), check.kept(), check.lost().size(), check.twice().size());
             return check.isGood() && errors.isEmpty() && !acknowledged.isEmpty();
         } catch (SQLException unreachable) {
-            System.out.println("no proof: the database does not answer: " + unreachable.getMessage());
+            System.out.println(
+                    "no proof: the database does not answer: " + unreachable.getMessage());
             return false;
         }
     }

@@ -4,7 +4,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Statistics of the students' requests since the last reset. A wait lasts from the first attempt of a step to its successful response, including retries and pauses; an unfinished wait counts with its current length. Thread-safe. */
+/**
+ * Statistics of the students' requests since the last reset. A wait lasts from the first attempt of
+ * a step to its successful response, including retries and pauses; an unfinished wait counts with
+ * its current length. Thread-safe.
+ */
 final class RequestStatistics {
 
     /** A step that has not succeeded yet. */

@@ -30,7 +30,10 @@ final class Student {
         this.statistics = statistics;
     }
 
-    /** Registers the student. @throws UnexpectedResponseException if the service does not recover, or sends an unexpected response */
+    /**
+     * Registers the student. @throws UnexpectedResponseException if the service does not recover,
+     * or sends an unexpected response
+     */
     Acknowledged register() throws InterruptedException, UnexpectedResponseException {
         var _ = expect(browser.open("/"), 200);
         pauseToRead();
@@ -47,7 +50,8 @@ final class Student {
                                 "multipart/form-data; boundary=" + BOUNDARY,
                                 filledIn(key.group(1))),
                         303);
-        Matcher location = STATUS_LOCATION.matcher(submitted.headers().firstValue("Location").orElse(""));
+        Matcher location =
+                STATUS_LOCATION.matcher(submitted.headers().firstValue("Location").orElse(""));
         if (!location.find()) {
             throw new UnexpectedResponseException("the answer to a registration has no number");
         }
@@ -78,7 +82,8 @@ final class Student {
         TimeUnit.MILLISECONDS.sleep(READING_MS);
     }
 
-    private HttpResponse<String> expect(HttpResponse<String> response, int status) throws UnexpectedResponseException {
+    private HttpResponse<String> expect(HttpResponse<String> response, int status)
+            throws UnexpectedResponseException {
         if (response.statusCode() != status) {
             throw new UnexpectedResponseException(
                     "%s answers %d where %d was expected"

@@ -7,7 +7,10 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.sql.SQLException;
 
-/** Base servlet for pages that need the database. It responds with status 503 if the database is unavailable. */
+/**
+ * Base servlet for pages that need the database. It responds with status 503 if the database is
+ * unavailable.
+ */
 abstract class DatabaseServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;

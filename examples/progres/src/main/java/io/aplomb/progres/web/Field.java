@@ -15,7 +15,12 @@ final class Field {
 
     /** Renders a text input. @param autocomplete the value of {@code autocomplete} */
     void text(String name, String value, String autocomplete, boolean hint) {
-        field(name, "type=\"text\" maxlength=\"" + Form.TEXT_CHARACTERS + '"', value, autocomplete, hint);
+        field(
+                name,
+                "type=\"text\" maxlength=\"" + Form.TEXT_CHARACTERS + '"',
+                value,
+                autocomplete,
+                hint);
     }
 
     void email(String name, String value, boolean hint) {

@@ -12,8 +12,16 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/** A submitted registration form, valid or not. @param request the idempotency key issued with the form, or a new one @param invalidFields the names of the invalid fields, in form order @param document empty if the file is missing or was rejected */
-record Form(UUID request, Candidate candidate, Optional<Document> document, List<String> invalidFields) {
+/**
+ * A submitted registration form, valid or not. @param request the idempotency key issued with the
+ * form, or a new one @param invalidFields the names of the invalid fields, in form order @param
+ * document empty if the file is missing or was rejected
+ */
+record Form(
+        UUID request,
+        Candidate candidate,
+        Optional<Document> document,
+        List<String> invalidFields) {
 
     static final int TEXT_CHARACTERS = 100;
     static final int FILE_BYTES = 1 << 20;
@@ -75,7 +83,9 @@ record Form(UUID request, Candidate candidate, Optional<Document> document, List
         return text.length() <= ADDRESS_CHARACTERS && ADDRESS.matcher(text).matches();
     }
 
-    /** Parses the idempotency key. A client without one can still register, but cannot safely retry. */
+    /**
+     * Parses the idempotency key. A client without one can still register, but cannot safely retry.
+     */
     private static UUID key(String text) {
         try {
             return text.length() == KEY_CHARACTERS ? UUID.fromString(text) : UUID.randomUUID();

@@ -6,7 +6,10 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.sql.SQLException;
 
-/** Health checks. {@code /health} is for load balancers and also checks the database. {@code /alive} is for the process supervisor and does not, since a restart would not fix the database. */
+/**
+ * Health checks. {@code /health} is for load balancers and also checks the database. {@code /alive}
+ * is for the process supervisor and does not, since a restart would not fix the database.
+ */
 public final class HealthServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;

@@ -44,7 +44,10 @@ enum Language {
                 .getString(key);
     }
 
-    /** Returns the language chosen in this request or session, otherwise the browser's preference, otherwise French. */
+    /**
+     * Returns the language chosen in this request or session, otherwise the browser's preference,
+     * otherwise French.
+     */
     static Language of(HttpServletRequest request) {
         String chosen = request.getParameter(PARAMETER);
         for (Language language : values()) {

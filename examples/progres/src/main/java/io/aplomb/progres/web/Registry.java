@@ -36,7 +36,10 @@ final class Registry {
         record Duplicate() implements Outcome {}
     }
 
-    /** Stores a registration. Idempotent for a given request key. @param request the client's idempotency key @throws SQLException if the result is unknown; the client should retry */
+    /**
+     * Stores a registration. Idempotent for a given request key. @param request the client's
+     * idempotency key @throws SQLException if the result is unknown; the client should retry
+     */
     Outcome register(UUID request, Candidate candidate, Document document) throws SQLException {
         try (Connection connection = open()) {
             try (PreparedStatement insert =

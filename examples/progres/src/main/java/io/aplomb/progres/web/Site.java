@@ -9,7 +9,11 @@ import org.apache.tomcat.jdbc.pool.PoolProperties;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Creates the registry and its connection pool when the application starts. The JDBC URL comes from the system property {@value #PROPERTY} or the environment variable {@value #VARIABLE}. The database need not be available at startup. */
+/**
+ * Creates the registry and its connection pool when the application starts. The JDBC URL comes from
+ * the system property {@value #PROPERTY} or the environment variable {@value #VARIABLE}. The
+ * database need not be available at startup.
+ */
 public final class Site implements ServletContextListener {
 
     static final String PROPERTY = "progres.database";
@@ -22,7 +26,10 @@ public final class Site implements ServletContextListener {
     /** Transactions are short, so a server's threads can share a few connections. */
     private static final int CONNECTIONS = 8;
 
-    /** Short timeouts give the visitor a response, even if only an error, before the visitor retries. */
+    /**
+     * Short timeouts give the visitor a response, even if only an error, before the visitor
+     * retries.
+     */
     private static final int CONNECT_TIMEOUT_S = 1;
 
     private static final int SOCKET_TIMEOUT_S = 5;

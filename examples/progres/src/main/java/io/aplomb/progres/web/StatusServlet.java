@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Shows the status of a registration: the session's own, or one looked up by number and e-mail address. */
+/**
+ * Shows the status of a registration: the session's own, or one looked up by number and e-mail
+ * address.
+ */
 public final class StatusServlet extends DatabaseServlet {
 
     private static final long serialVersionUID = 1L;

@@ -54,7 +54,9 @@ public enum EventKind {
     ADDRESS_HELD(Phase.ADDRESS, Significance.ORDINARY),
     /** A machine released the virtual IPs, to another machine or on shutdown. */
     ADDRESS_GIVEN_UP(null, Significance.ORDINARY),
-    /** A machine must release the virtual IPs because a link, check or other tracked object failed. */
+    /**
+     * A machine must release the virtual IPs because a link, check or other tracked object failed.
+     */
     ROUTER_FAULT(Phase.CAUSE, Significance.TROUBLE),
     /** The same fault on a machine that did not hold the virtual IPs; it cannot take over. */
     ROUTER_UNFIT(null, Significance.ORDINARY),

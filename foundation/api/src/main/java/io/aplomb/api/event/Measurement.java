@@ -18,7 +18,10 @@ public enum Measurement {
     RETRIED,
     /** Requests that were redispatched to another server. */
     REDISPATCHED,
-    /** The time at which the cluster agreed on the event, in epoch milliseconds. Identifies duplicate reports from several nodes. */
+    /**
+     * The time at which the cluster agreed on the event, in epoch milliseconds. Identifies
+     * duplicate reports from several nodes.
+     */
     AGREED_MS,
     /** Events that could not be written. */
     EVENTS_LOST

@@ -1,4 +1,7 @@
-/** Pure functions that merge the events of all layers into one timeline per failover, with its phases and outages. */
+/**
+ * Pure functions that merge the events of all layers into one timeline per failover, with its
+ * phases and outages.
+ */
 @NullMarked
 package io.aplomb.api.event;
 

@@ -3,7 +3,10 @@ package io.aplomb.api.platform;
 import java.util.List;
 import java.util.Optional;
 
-/** An operator action on a node, resource, server, virtual IP or monitored service. The target determines which process executes it. */
+/**
+ * An operator action on a node, resource, server, virtual IP or monitored service. The target
+ * determines which process executes it.
+ */
 public sealed interface Action {
 
     /** An action on a cluster node. */
@@ -13,7 +16,10 @@ public sealed interface Action {
     record OfResource(String resource, ResourceVerb verb, Optional<String> toNode)
             implements Action {}
 
-    /** An action on a load balancer's server. @param machine the load balancer's machine; empty for all machines that have this server */
+    /**
+     * An action on a load balancer's server. @param machine the load balancer's machine; empty for
+     * all machines that have this server
+     */
     record OfServer(Optional<String> machine, String backend, String server, ServerVerb verb)
             implements Action {}
 
@@ -56,7 +62,10 @@ public sealed interface Action {
 
     /** Operations on a resource. */
     enum ResourceVerb {
-        /** Moves the resource to the named node, or off its current node, and keeps it from moving back. */
+        /**
+         * Moves the resource to the named node, or off its current node, and keeps it from moving
+         * back.
+         */
         MOVE,
         /** Removes the constraint left by a move. */
         CLEAR,
@@ -82,7 +91,10 @@ public sealed interface Action {
 
     /** Operations that add, publish and remove servers and backends. */
     enum MembershipVerb {
-        /** Adds a server, with traffic and checks enabled at once. Arguments: name, address, parameters. */
+        /**
+         * Adds a server, with traffic and checks enabled at once. Arguments: name, address,
+         * parameters.
+         */
         ADD_SERVER,
         /** Deletes a server. Argument: its name. */
         DELETE_SERVER,

@@ -3,7 +3,9 @@ package io.aplomb.base.config;
 import io.aplomb.base.Diagnostic;
 import org.jspecify.annotations.Nullable;
 
-/** Signals an invalid configuration line. It aborts only that line; parsing continues with the next. */
+/**
+ * Signals an invalid configuration line. It aborts only that line; parsing continues with the next.
+ */
 public final class InvalidLineException extends Exception {
 
     private static final long serialVersionUID = 1L;

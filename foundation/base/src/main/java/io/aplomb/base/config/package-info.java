@@ -1,4 +1,7 @@
-/** Types shared by the parsers of all configuration languages: tokens with positions, and error signalling. */
+/**
+ * Types shared by the parsers of all configuration languages: tokens with positions, and error
+ * signalling.
+ */
 @NullMarked
 package io.aplomb.base.config;
 

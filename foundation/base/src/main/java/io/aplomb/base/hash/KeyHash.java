@@ -4,7 +4,10 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 
-/** The 32-bit hash functions that HAProxy uses for load balancing ({@code hash-type}) and as converters. Results are identical to HAProxy's and unsigned, from 0 to 2^32-1. */
+/**
+ * The 32-bit hash functions that HAProxy uses for load balancing ({@code hash-type}) and as
+ * converters. Results are identical to HAProxy's and unsigned, from 0 to 2^32-1.
+ */
 public enum KeyHash {
     /** Hash function of the sdbm database. */
     SDBM {
@@ -75,7 +78,10 @@ public enum KeyHash {
         return avalanche(hash(key));
     }
 
-    /** Mixes a 32-bit number as HAProxy does: applies Bob Jenkins' full avalanche (burtleburtle.net/bob/hash/integer.html), then multiplies by a large prime. */
+    /**
+     * Mixes a 32-bit number as HAProxy does: applies Bob Jenkins' full avalanche
+     * (burtleburtle.net/bob/hash/integer.html), then multiplies by a large prime.
+     */
     public static long avalanche(long number) {
         int a = (int) number;
         a = a + 0x7ED55D16 + (a << 12);

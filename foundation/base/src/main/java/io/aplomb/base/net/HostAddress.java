@@ -2,7 +2,10 @@ package io.aplomb.base.net;
 
 import org.jspecify.annotations.Nullable;
 
-/** Interface address: an IP address with a prefix length, with the host bits preserved. @param prefixBits 0 to 32 for IPv4, 0 to 128 for IPv6 */
+/**
+ * Interface address: an IP address with a prefix length, with the host bits preserved. @param
+ * prefixBits 0 to 32 for IPv4, 0 to 128 for IPv6
+ */
 public record HostAddress(IpAddress ip, int prefixBits) {
 
     /** Rejects a prefix length that is out of range for the address family. */
@@ -12,7 +15,10 @@ public record HostAddress(IpAddress ip, int prefixBits) {
         }
     }
 
-    /** Parses {@code address} or {@code address/bits}. The prefix length defaults to the full address width. Returns null if the text is invalid. */
+    /**
+     * Parses {@code address} or {@code address/bits}. The prefix length defaults to the full
+     * address width. Returns null if the text is invalid.
+     */
     public static @Nullable HostAddress parse(String text) {
         int slash = text.indexOf('/');
         IpAddress ip = IpAddress.parse(slash < 0 ? text : text.substring(0, slash));

@@ -39,16 +39,24 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
         return new IpAddress(true, high, low);
     }
 
-    /** Returns the address for 4 or 16 bytes in network order. @throws IllegalArgumentException for any other length */
+    /**
+     * Returns the address for 4 or 16 bytes in network order. @throws IllegalArgumentException for
+     * any other length
+     */
     public static IpAddress ofBytes(byte[] bytes) {
         return switch (bytes.length) {
             case 4 -> new IpAddress(false, 0, bits(bytes, 0, 4));
             case 16 -> new IpAddress(true, bits(bytes, 0, 8), bits(bytes, 8, 8));
-            default -> throw new IllegalArgumentException("expected 4 or 16 bytes, got " + bytes.length);
+            default ->
+                    throw new IllegalArgumentException(
+                            "expected 4 or 16 bytes, got " + bytes.length);
         };
     }
 
-    /** Parses a literal address: dotted-quad IPv4, or IPv6 (RFC 4291 section 2.2) with optional brackets. Returns null if the text is invalid. */
+    /**
+     * Parses a literal address: dotted-quad IPv4, or IPv6 (RFC 4291 section 2.2) with optional
+     * brackets. Returns null if the text is invalid.
+     */
     public static @Nullable IpAddress parse(String text) {
         if (text.indexOf(':') < 0) {
             return IpText.parseV4(text);
@@ -68,18 +76,23 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
     public byte[] toBytes() {
         byte[] bytes = new byte[v6 ? 16 : 4];
         for (int i = 0; i < bytes.length; i++) {
-            bytes[bytes.length - 1 - i] =
-                    (byte) (i < 8 ? low >>> (8 * i) : high >>> (8 * (i - 8)));
+            bytes[bytes.length - 1 - i] = (byte) (i < 8 ? low >>> (8 * i) : high >>> (8 * (i - 8)));
         }
         return bytes;
     }
 
-    /** Returns the bits of an IPv4 address, or the last 32 bits of an IPv6 address, in network order. */
+    /**
+     * Returns the bits of an IPv4 address, or the last 32 bits of an IPv6 address, in network
+     * order.
+     */
     public int lowBits() {
         return (int) low;
     }
 
-    /** Returns this address if it is IPv4, otherwise the IPv4 address embedded in ::ffff:a.b.c.d, ::a.b.c.d or the 6to4 address 2002:aabb:ccdd::. Returns null if none is embedded. */
+    /**
+     * Returns this address if it is IPv4, otherwise the IPv4 address embedded in ::ffff:a.b.c.d,
+     * ::a.b.c.d or the 6to4 address 2002:aabb:ccdd::. Returns null if none is embedded.
+     */
     public @Nullable IpAddress toV4() {
         if (!v6) {
             return this;
@@ -129,12 +142,17 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
         return v6 ? IpText.formatV6(this) : IpText.formatV4((int) low);
     }
 
-    /** Returns the bytes as upper-case hexadecimal digits, as log formats with the X flag print them. */
+    /**
+     * Returns the bytes as upper-case hexadecimal digits, as log formats with the X flag print
+     * them.
+     */
     public String toHex() {
         return HexFormat.of().withUpperCase().formatHex(toBytes());
     }
 
-    /** Returns a 64-bit mask with the first {@code count} bits set. The count is clamped to 0..64. */
+    /**
+     * Returns a 64-bit mask with the first {@code count} bits set. The count is clamped to 0..64.
+     */
     private static long leading(int count) {
         if (count <= 0) {
             return 0;

@@ -2,7 +2,10 @@ package io.aplomb.base.net;
 
 import org.jspecify.annotations.Nullable;
 
-/** Immutable IP network: an address with its host bits cleared, and a prefix length. @param address the first address of the network @param prefixBits 0 to 32 for IPv4, 0 to 128 for IPv6 */
+/**
+ * Immutable IP network: an address with its host bits cleared, and a prefix length. @param address
+ * the first address of the network @param prefixBits 0 to 32 for IPv4, 0 to 128 for IPv6
+ */
 public record IpNetwork(IpAddress address, int prefixBits) {
 
     /** Clears the host bits. */
@@ -18,7 +21,11 @@ public record IpNetwork(IpAddress address, int prefixBits) {
         return new IpNetwork(address, address.widthBits());
     }
 
-    /** Parses {@code address}, {@code address/bits} or {@code address/dotted-mask}. As in HAProxy's patterns (manual section 7.1.6), an IPv4 address may omit zero bytes before its last one: {@code 10.12/8} is {@code 10.0.0.12/8}. Returns null if the text is invalid. */
+    /**
+     * Parses {@code address}, {@code address/bits} or {@code address/dotted-mask}. As in HAProxy's
+     * patterns (manual section 7.1.6), an IPv4 address may omit zero bytes before its last one:
+     * {@code 10.12/8} is {@code 10.0.0.12/8}. Returns null if the text is invalid.
+     */
     public static @Nullable IpNetwork parse(String text) {
         int slash = text.indexOf('/');
         String host = slash < 0 ? text : text.substring(0, slash);
@@ -30,7 +37,11 @@ public record IpNetwork(IpAddress address, int prefixBits) {
         return bits < 0 ? null : new IpNetwork(address, bits);
     }
 
-    /** Returns whether the network contains the address. Mixed families are compared as in HAProxy: an IPv4 network is matched against the IPv4 address embedded in an IPv6 address, if any, and an IPv6 network against the ::ffff:a.b.c.d form of an IPv4 address. */
+    /**
+     * Returns whether the network contains the address. Mixed families are compared as in HAProxy:
+     * an IPv4 network is matched against the IPv4 address embedded in an IPv6 address, if any, and
+     * an IPv6 network against the ::ffff:a.b.c.d form of an IPv4 address.
+     */
     public boolean contains(IpAddress candidate) {
         IpAddress comparable = address.v6() ? candidate.toV6() : candidate.toV4();
         return comparable != null && comparable.masked(prefixBits).equals(address);

@@ -1,4 +1,6 @@
-/** Immutable IP addresses and networks, with parsing and formatting. Performs no name resolution. */
+/**
+ * Immutable IP addresses and networks, with parsing and formatting. Performs no name resolution.
+ */
 @NullMarked
 package io.aplomb.base.net;
 

@@ -3,7 +3,13 @@ package io.aplomb.base.time;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Parser for operation intervals and timeouts: {@code 10} (seconds), {@code 30s}, {@code 500ms}, {@code 2min}, {@code 1h}, {@code PT1M30S}. <p>As in Pacemaker, a unit is recognized by its first letters (s, ms, us, m, h, case-insensitive) and a fraction is dropped. See {@link IsoTimes#durationSeconds} for ISO 8601 durations. */
+/**
+ * Parser for operation intervals and timeouts: {@code 10} (seconds), {@code 30s}, {@code 500ms},
+ * {@code 2min}, {@code 1h}, {@code PT1M30S}.
+ *
+ * <p>As in Pacemaker, a unit is recognized by its first letters (s, ms, us, m, h, case-insensitive)
+ * and a fraction is dropped. See {@link IsoTimes#durationSeconds} for ISO 8601 durations.
+ */
 public final class Intervals {
 
     /** The maximum interval in milliseconds: the largest unsigned 32-bit value. */
@@ -19,7 +25,10 @@ public final class Intervals {
         return parse(text).orElse(0);
     }
 
-    /** Returns the interval in milliseconds, capped at {@link #MAX_MS}; 0 if absent, empty if invalid. */
+    /**
+     * Returns the interval in milliseconds, capped at {@link #MAX_MS}; 0 if absent, empty if
+     * invalid.
+     */
     public static OptionalLong parse(@Nullable String text) {
         if (text == null) {
             return OptionalLong.of(0);
@@ -34,7 +43,10 @@ public final class Intervals {
         return millis < 0 ? OptionalLong.empty() : OptionalLong.of(Math.min(millis, MAX_MS));
     }
 
-    /** Returns a timeout or delay in milliseconds, capped at {@link Long#MAX_VALUE}; -1 if absent or invalid. ISO 8601 is not accepted. */
+    /**
+     * Returns a timeout or delay in milliseconds, capped at {@link Long#MAX_VALUE}; -1 if absent or
+     * invalid. ISO 8601 is not accepted.
+     */
     public static long timeoutMillis(@Nullable String text) {
         if (text == null) {
             return -1;

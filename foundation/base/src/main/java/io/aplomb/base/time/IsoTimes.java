@@ -15,7 +15,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parser for the ISO 8601 times and durations of cluster configurations, as lenient as Pacemaker's. <p>Dates: {@code 2019-09-20}, {@code 20190920}, {@code 2019-263}, {@code 2019-W38-5}, {@code epoch}. A time follows a space or a T: {@code 15:10:52}, {@code 151052}, {@code 15:10}, {@code 15}; {@code 24:00:00} is the next day. A UTC offset follows after a <em>space</em> ({@code +02:00}, {@code -0500}), or is {@code Z} in any position. Without an offset a time is in the local zone, but a date alone is midnight UTC. A time alone refers to today. <p>Sources: ISO 8601; the forms and zone rules were compared with {@code iso8601 -d} of Pacemaker 2.1.5. */
+/**
+ * Parser for the ISO 8601 times and durations of cluster configurations, as lenient as Pacemaker's.
+ *
+ * <p>Dates: {@code 2019-09-20}, {@code 20190920}, {@code 2019-263}, {@code 2019-W38-5}, {@code
+ * epoch}. A time follows a space or a T: {@code 15:10:52}, {@code 151052}, {@code 15:10}, {@code
+ * 15}; {@code 24:00:00} is the next day. A UTC offset follows after a <em>space</em> ({@code
+ * +02:00}, {@code -0500}), or is {@code Z} in any position. Without an offset a time is in the
+ * local zone, but a date alone is midnight UTC. A time alone refers to today.
+ *
+ * <p>Sources: ISO 8601; the forms and zone rules were compared with {@code iso8601 -d} of Pacemaker
+ * 2.1.5.
+ */
 public final class IsoTimes {
 
     private static final String NUMBER = "\\s*([+-]?\\d{1,9})";
@@ -47,12 +58,18 @@ public final class IsoTimes {
 
     private IsoTimes() {}
 
-    /** Parses a time; empty if the text is invalid. @param today supplies the date if the text has none; its offset is the local zone */
+    /**
+     * Parses a time; empty if the text is invalid. @param today supplies the date if the text has
+     * none; its offset is the local zone
+     */
     public static Optional<OffsetDateTime> parse(String text, OffsetDateTime today) {
         return parse(text, today, today.getOffset());
     }
 
-    /** Parses a time; empty if the text is invalid. @param today supplies the date if the text has none @param localZone the zone if the text has none */
+    /**
+     * Parses a time; empty if the text is invalid. @param today supplies the date if the text has
+     * none @param localZone the zone if the text has none
+     */
     public static Optional<OffsetDateTime> parse(
             String text, OffsetDateTime today, ZoneOffset localZone) {
         try {
@@ -82,7 +99,13 @@ public final class IsoTimes {
         }
     }
 
-    /** Returns the seconds in a duration such as {@code P1Y2M3DT4H}; empty if it is invalid. Fields may appear in any order. Without a T, M means months, but H and S are still accepted. <p>As in Pacemaker 2.1.5, which counts from day 1 of year 1, the first year and the first day add nothing: {@code P1D} is 0, {@code P2D} one day, {@code P1M} 30 days. */
+    /**
+     * Returns the seconds in a duration such as {@code P1Y2M3DT4H}; empty if it is invalid. Fields
+     * may appear in any order. Without a T, M means months, but H and S are still accepted.
+     *
+     * <p>As in Pacemaker 2.1.5, which counts from day 1 of year 1, the first year and the first day
+     * add nothing: {@code P1D} is 0, {@code P2D} one day, {@code P1M} 30 days.
+     */
     public static OptionalLong durationSeconds(String text) {
         Duration duration = duration(text);
         if (duration == null) {

@@ -5,7 +5,11 @@ import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Number parser with the semantics of the C library: skips leading whitespace, reads the longest valid prefix and ignores the rest. Configurations rely on this, for example {@code 5000ms} for 5000. */
+/**
+ * Number parser with the semantics of the C library: skips leading whitespace, reads the longest
+ * valid prefix and ignores the rest. Configurations rely on this, for example {@code 5000ms} for
+ * 5000.
+ */
 public final class LibcNumbers {
 
     private static final Pattern DECIMAL =
@@ -18,7 +22,11 @@ public final class LibcNumbers {
             Pattern.compile("\\s*([+-]?)(inf(?:inity)?|nan)", Pattern.CASE_INSENSITIVE);
     private static final Pattern ZERO = Pattern.compile("[0.eE]*");
 
-    /** The integer at the start of a text. @param value clamped to 64 bits; 0 if there is no number @param end the index after the last digit; 0 if there is no number @param clamped whether the value was clamped */
+    /**
+     * The integer at the start of a text. @param value clamped to 64 bits; 0 if there is no
+     * number @param end the index after the last digit; 0 if there is no number @param clamped
+     * whether the value was clamped
+     */
     public record ParsedLong(long value, int end, boolean clamped) {
 
         /** Returns whether a number was present. */
@@ -70,7 +78,10 @@ public final class LibcNumbers {
         return new ParsedLong(negative ? value : -value, at, false);
     }
 
-    /** Parses the number at the start of the text, like strtod(3). Empty if there is none, or if it overflows or underflows a double. */
+    /**
+     * Parses the number at the start of the text, like strtod(3). Empty if there is none, or if it
+     * overflows or underflows a double.
+     */
     public static OptionalDouble parseDouble(String text) {
         Matcher notFinite = NOT_FINITE.matcher(text);
         if (notFinite.lookingAt()) {

@@ -128,7 +128,10 @@ public final class Strftime {
         return date.getHour() % 12 == 0 ? 12 : date.getHour() % 12;
     }
 
-    /** Returns the week number, where week 1 starts on the year's first {@code first}. Earlier days are in week 0. */
+    /**
+     * Returns the week number, where week 1 starts on the year's first {@code first}. Earlier days
+     * are in week 0.
+     */
     private static int week(ZonedDateTime date, DayOfWeek first) {
         int sinceFirst = Math.floorMod(date.getDayOfWeek().getValue() - first.getValue(), 7);
         return (date.getDayOfYear() - 1 + 7 - sinceFirst) / 7;

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A non-interactive caller that buffers a command's output. It answers no prompts and provides no file access. */
+/**
+ * A non-interactive caller that buffers a command's output. It answers no prompts and provides no
+ * file access.
+ */
 public final class BufferingCaller implements Caller {
 
     private final AdminRequest request;
@@ -28,10 +31,16 @@ public final class BufferingCaller implements Caller {
     /** The result of a command. @param code the exit code */
     public record CommandResult(int code, String output, String errors) {}
 
-    /** Runs a command in the process behind a socket. @param environment the variables to pass to the command @throws IOException if the process does not respond, or the response is incomplete */
-    public static CommandResult ask(Path socket, List<String> arguments, Map<String, String> environment)
+    /**
+     * Runs a command in the process behind a socket. @param environment the variables to pass to
+     * the command @throws IOException if the process does not respond, or the response is
+     * incomplete
+     */
+    public static CommandResult ask(
+            Path socket, List<String> arguments, Map<String, String> environment)
             throws IOException {
-        BufferingCaller caller = new BufferingCaller(new AdminRequest(arguments, environment, 0, 0));
+        BufferingCaller caller =
+                new BufferingCaller(new AdminRequest(arguments, environment, 0, 0));
         int code = AdminClient.execute(socket, caller);
         return new CommandResult(
                 code,

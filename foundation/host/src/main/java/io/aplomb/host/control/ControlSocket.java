@@ -15,19 +15,28 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The control socket of one process: {@code COMPONENT-PID.sock} in the runtime directory. It is opened before the process drops privileges, so the same users can connect afterwards. */
+/**
+ * The control socket of one process: {@code COMPONENT-PID.sock} in the runtime directory. It is
+ * opened before the process drops privileges, so the same users can connect afterwards.
+ */
 public final class ControlSocket implements AutoCloseable {
 
     /** Requests the status. The response is a {@link ProcessStatusReport}. */
     static final String STATUS = "part";
 
-    /** Executes an action for a user. The response is an {@link ActionOutcome}, or exit code {@link #NOT_APPLICABLE}. */
+    /**
+     * Executes an action for a user. The response is an {@link ActionOutcome}, or exit code {@link
+     * #NOT_APPLICABLE}.
+     */
     static final String ACT = "act";
 
     /** Reloads the configuration. The response is an {@link ActionOutcome}. */
     static final String RELOAD = "reload";
 
-    /** Validates new content for a file, passed as one character per byte. The response is an {@link ActionOutcome}. */
+    /**
+     * Validates new content for a file, passed as one character per byte. The response is an {@link
+     * ActionOutcome}.
+     */
     static final String CHECK = "check";
 
     /** Requests the recent log lines. The response is an array of {@link LogLine}. */
@@ -41,7 +50,9 @@ public final class ControlSocket implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.control");
 
-    /** Several sockets can have one PID: containers that share the directory, or tests in one JVM. */
+    /**
+     * Several sockets can have one PID: containers that share the directory, or tests in one JVM.
+     */
     private static final int MAX_SOCKETS_PER_PID = 64;
 
     private final @Nullable AdminServer server;
@@ -50,7 +61,10 @@ public final class ControlSocket implements AutoCloseable {
         this.server = server;
     }
 
-    /** Opens the control socket. If that fails, the process keeps running but is invisible to the console. @param component {@code proxy}, {@code vrrp}, {@code cluster} or {@code mon} */
+    /**
+     * Opens the control socket. If that fails, the process keeps running but is invisible to the
+     * console. @param component {@code proxy}, {@code vrrp}, {@code cluster} or {@code mon}
+     */
     public static ControlSocket open(
             Map<String, String> environment, String component, ManagedService service) {
         try {
@@ -104,10 +118,13 @@ public final class ControlSocket implements AutoCloseable {
                             if (outcome.isEmpty()) {
                                 yield NOT_APPLICABLE;
                             }
-                            LOG.info("{} by {}: {}", action, arguments.get(2), outcome.get().text());
+                            LOG.info(
+                                    "{} by {}: {}", action, arguments.get(2), outcome.get().text());
                             yield outcome.get();
                         }
-                        default -> throw new IOException("unknown request; this process runs another version");
+                        default ->
+                                throw new IOException(
+                                        "unknown request; this process runs another version");
                     };
             if (response instanceof Integer code) {
                 return code;

@@ -15,7 +15,10 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
-/** Finds this machine's Aplomb processes by their control sockets and sends them requests. Thread-safe. */
+/**
+ * Finds this machine's Aplomb processes by their control sockets and sends them requests.
+ * Thread-safe.
+ */
 public final class ControlSocketDirectory {
 
     /** Processes respond within milliseconds; a suspended one must not delay the others. */
@@ -26,7 +29,9 @@ public final class ControlSocketDirectory {
 
     private final Supplier<List<Path>> directories;
 
-    /** @param environment locates the runtime directories */
+    /**
+     * @param environment locates the runtime directories
+     */
     public ControlSocketDirectory(Map<String, String> environment) {
         this(() -> RuntimeDirectory.all(environment));
     }
@@ -35,7 +40,10 @@ public final class ControlSocketDirectory {
         this.directories = directories;
     }
 
-    /** Returns a view of the current user's processes only, for callers that must not trust other users. */
+    /**
+     * Returns a view of the current user's processes only, for callers that must not trust other
+     * users.
+     */
     public static ControlSocketDirectory ofCurrentUser(Map<String, String> environment) {
         return new ControlSocketDirectory(() -> RuntimeDirectory.of(environment).stream().toList());
     }
@@ -46,7 +54,9 @@ public final class ControlSocketDirectory {
         for (Path socket : sockets()) {
             calls.add(() -> ask(socket, List.of(ControlSocket.STATUS), ProcessStatusReport.class));
         }
-        return ParallelCalls.invokeAll(calls, STATUS_TIMEOUT).stream().flatMap(Optional::stream).toList();
+        return ParallelCalls.invokeAll(calls, STATUS_TIMEOUT).stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** Returns the components that have only stale sockets of dead processes. */
@@ -54,7 +64,9 @@ public final class ControlSocketDirectory {
         Map<String, Boolean> allStale = new TreeMap<>();
         for (Path socket : sockets()) {
             allStale.merge(
-                    ControlSocketFiles.component(socket), ControlSocketFiles.isStale(socket), Boolean::logicalAnd);
+                    ControlSocketFiles.component(socket),
+                    ControlSocketFiles.isStale(socket),
+                    Boolean::logicalAnd);
         }
         return allStale.entrySet().stream()
                 .filter(Map.Entry::getValue)
@@ -62,7 +74,10 @@ public final class ControlSocketDirectory {
                 .toList();
     }
 
-    /** Sends an action to every process and combines the results of those it applies to. @param author the user who requested it @return empty if it applies to nothing on this machine */
+    /**
+     * Sends an action to every process and combines the results of those it applies to. @param
+     * author the user who requested it @return empty if it applies to nothing on this machine
+     */
     public Optional<ActionOutcome> act(Action action, String author) {
         List<String> arguments = List.of(ControlSocket.ACT, PlatformJson.write(action), author);
         List<Callable<Optional<ActionOutcome>>> calls = new ArrayList<>();
@@ -85,18 +100,28 @@ public final class ControlSocketDirectory {
                 new ActionOutcome(
                         outcomes.stream().allMatch(ActionOutcome::done),
                         String.join(
-                                "\n", outcomes.stream().map(ActionOutcome::text).distinct().toList())));
+                                "\n",
+                                outcomes.stream().map(ActionOutcome::text).distinct().toList())));
     }
 
-    /** Makes a process reload its configuration. @throws IOException if no process with that PID responds */
+    /**
+     * Makes a process reload its configuration. @throws IOException if no process with that PID
+     * responds
+     */
     public ActionOutcome reload(long processId) throws IOException {
         return ask(socket(processId), List.of(ControlSocket.RELOAD), ActionOutcome.class);
     }
 
-    /** Asks a process to validate new content for one of its configuration files. @throws IOException if no process with that PID responds */
+    /**
+     * Asks a process to validate new content for one of its configuration files. @throws
+     * IOException if no process with that PID responds
+     */
     public ActionOutcome check(long processId, Path file, byte[] content) throws IOException {
         String text = new String(content, StandardCharsets.ISO_8859_1);
-        return ask(socket(processId), List.of(ControlSocket.CHECK, file.toString(), text), ActionOutcome.class);
+        return ask(
+                socket(processId),
+                List.of(ControlSocket.CHECK, file.toString(), text),
+                ActionOutcome.class);
     }
 
     /** Returns a process's recent log lines, oldest first. */
@@ -119,17 +144,23 @@ public final class ControlSocketDirectory {
                 .toList();
     }
 
-    /** Sends an action to one process. An error response counts as a failed outcome, so that it is reported. */
-    private static Optional<ActionOutcome> outcome(Path socket, List<String> arguments) throws IOException {
+    /**
+     * Sends an action to one process. An error response counts as a failed outcome, so that it is
+     * reported.
+     */
+    private static Optional<ActionOutcome> outcome(Path socket, List<String> arguments)
+            throws IOException {
         BufferingCaller.CommandResult result = BufferingCaller.ask(socket, arguments, Map.of());
         return switch (result.code()) {
-            case ControlSocket.OK -> Optional.of(PlatformJson.read(result.output(), ActionOutcome.class));
+            case ControlSocket.OK ->
+                    Optional.of(PlatformJson.read(result.output(), ActionOutcome.class));
             case ControlSocket.NOT_APPLICABLE -> Optional.empty();
             default -> Optional.of(new ActionOutcome(false, result.errors()));
         };
     }
 
-    private static <T> T ask(Path socket, List<String> arguments, Class<T> type) throws IOException {
+    private static <T> T ask(Path socket, List<String> arguments, Class<T> type)
+            throws IOException {
         BufferingCaller.CommandResult result = BufferingCaller.ask(socket, arguments, Map.of());
         if (result.code() != ControlSocket.OK) {
             throw new IOException(result.errors());

@@ -14,7 +14,9 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lists the control sockets in a runtime directory and detects stale ones left by killed processes. */
+/**
+ * Lists the control sockets in a runtime directory and detects stale ones left by killed processes.
+ */
 final class ControlSocketFiles {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.control");
@@ -26,7 +28,9 @@ final class ControlSocketFiles {
 
     private ControlSocketFiles() {}
 
-    /** Returns the sockets in a directory, sorted by name; empty if the directory does not exist. */
+    /**
+     * Returns the sockets in a directory, sorted by name; empty if the directory does not exist.
+     */
     static List<Path> sockets(Path directory) {
         List<Path> sockets = new ArrayList<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, "*.sock")) {
@@ -42,7 +46,10 @@ final class ControlSocketFiles {
         return sockets;
     }
 
-    /** Removes the stale sockets of one component. Those of other components remain as evidence that they died. */
+    /**
+     * Removes the stale sockets of one component. Those of other components remain as evidence that
+     * they died.
+     */
     static void removeStale(Path directory, String component) {
         for (Path socket : sockets(directory)) {
             if (component(socket).equals(component) && isStale(socket)) {

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Collects and briefly caches this machine's status: its system metrics and the reports of its processes. Thread-safe. */
+/**
+ * Collects and briefly caches this machine's status: its system metrics and the reports of its
+ * processes. Thread-safe.
+ */
 public final class LocalStatusCache {
 
     /** Cache lifetime; viewers poll once a second. */
@@ -19,7 +22,9 @@ public final class LocalStatusCache {
     private @Nullable MachineStatus last;
     private long lastNs;
 
-    /** @param name the machine's name @param environment locates its processes */
+    /**
+     * @param name the machine's name @param environment locates its processes
+     */
     public LocalStatusCache(String name, Map<String, String> environment) {
         this.name = name;
         this.sockets = new ControlSocketDirectory(environment);

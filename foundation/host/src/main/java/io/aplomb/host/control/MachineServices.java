@@ -8,10 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Immutable registry of a machine's RPC services, which dispatches on the first argument of a request. */
+/**
+ * Immutable registry of a machine's RPC services, which dispatches on the first argument of a
+ * request.
+ */
 public final class MachineServices {
 
-    /** The service that executes an action on the machine's processes. Arguments: the action as JSON, then the user name. The response is an {@link ActionOutcome}, or empty if the action applies to nothing there. */
+    /**
+     * The service that executes an action on the machine's processes. Arguments: the action as
+     * JSON, then the user name. The response is an {@link ActionOutcome}, or empty if the action
+     * applies to nothing there.
+     */
     public static final String ACT = "act";
 
     private final Map<String, MachineService> byName;
@@ -20,7 +27,10 @@ public final class MachineServices {
         this.byName = new LinkedHashMap<>(byName);
     }
 
-    /** Returns the services that need only the control sockets. @param environment locates the control sockets */
+    /**
+     * Returns the services that need only the control sockets. @param environment locates the
+     * control sockets
+     */
     public static MachineServices of(Map<String, String> environment) {
         ControlSocketDirectory sockets = new ControlSocketDirectory(environment);
         return new MachineServices(Map.of(ACT, arguments -> act(sockets, arguments)));
@@ -33,13 +43,17 @@ public final class MachineServices {
         return new MachineServices(more);
     }
 
-    private static String act(ControlSocketDirectory sockets, List<String> arguments) throws IOException {
+    private static String act(ControlSocketDirectory sockets, List<String> arguments)
+            throws IOException {
         Optional<ActionOutcome> outcome =
                 sockets.act(PlatformJson.read(arguments.get(0), Action.class), arguments.get(1));
         return outcome.map(PlatformJson::write).orElse("");
     }
 
-    /** Dispatches a request. @param request the service name, followed by its arguments @throws IOException with a message for the operator */
+    /**
+     * Dispatches a request. @param request the service name, followed by its arguments @throws
+     * IOException with a message for the operator
+     */
     public String handle(List<String> request) throws IOException {
         MachineService service = request.isEmpty() ? null : byName.get(request.getFirst());
         if (service == null) {

@@ -21,7 +21,10 @@ public final class ParallelCalls {
 
     private ParallelCalls() {}
 
-    /** Returns the results in the order of the calls. A result is empty if its call failed or timed out; calls that time out are interrupted. */
+    /**
+     * Returns the results in the order of the calls. A result is empty if its call failed or timed
+     * out; calls that time out are interrupted.
+     */
     public static <T> List<Optional<T>> invokeAll(List<Callable<T>> calls, Duration timeout) {
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         List<Optional<T>> results = new ArrayList<>();

@@ -22,7 +22,10 @@ import java.lang.reflect.Type;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** JSON codec for the platform records exchanged between processes and machines. Components and enum constants are written by name, and actions carry a {@code kind}. Thread-safe. */
+/**
+ * JSON codec for the platform records exchanged between processes and machines. Components and enum
+ * constants are written by name, and actions carry a {@code kind}. Thread-safe.
+ */
 public final class PlatformJson {
 
     private static final String KIND = "kind";
@@ -42,7 +45,10 @@ public final class PlatformJson {
         return GSON.toJson(value, value instanceof Action ? Action.class : value.getClass());
     }
 
-    /** Parses the output of {@link #write}. @throws IOException if the text is invalid, for example because it comes from another version */
+    /**
+     * Parses the output of {@link #write}. @throws IOException if the text is invalid, for example
+     * because it comes from another version
+     */
     public static <T> T read(String text, Class<T> type) throws IOException {
         try {
             T value = GSON.fromJson(text, type);
@@ -58,11 +64,15 @@ public final class PlatformJson {
         } catch (RuntimeException refused) {
             // Gson wraps exceptions thrown by a record's constructor.
             throw new IOException(
-                    "invalid %s: %s".formatted(type.getSimpleName(), refused.getMessage()), refused);
+                    "invalid %s: %s".formatted(type.getSimpleName(), refused.getMessage()),
+                    refused);
         }
     }
 
-    /** Writes an empty optional as an explicit null; if it were omitted, the record would be read back with a null component. */
+    /**
+     * Writes an empty optional as an explicit null; if it were omitted, the record would be read
+     * back with a null component.
+     */
     private static final class OptionalAdapterFactory implements TypeAdapterFactory {
 
         @Override
@@ -101,7 +111,8 @@ public final class PlatformJson {
     }
 
     /** Uses the record's simple name as the action's kind. */
-    private static final class ActionAdapter implements JsonSerializer<Action>, JsonDeserializer<Action> {
+    private static final class ActionAdapter
+            implements JsonSerializer<Action>, JsonDeserializer<Action> {
 
         @Override
         public JsonElement serialize(Action action, Type type, JsonSerializationContext context) {

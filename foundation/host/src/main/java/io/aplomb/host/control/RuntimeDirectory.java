@@ -37,7 +37,11 @@ public final class RuntimeDirectory {
 
     private RuntimeDirectory() {}
 
-    /** Returns the runtime directory for an environment: the value of {@value #VARIABLE}, else {@code desks} in the node's state directory, else the system-wide directory for root and a per-user one for others. @return empty if control sockets are disabled */
+    /**
+     * Returns the runtime directory for an environment: the value of {@value #VARIABLE}, else
+     * {@code desks} in the node's state directory, else the system-wide directory for root and a
+     * per-user one for others. @return empty if control sockets are disabled
+     */
     public static Optional<Path> of(Map<String, String> environment) {
         Optional<Optional<Path>> named = named(environment);
         if (named.isPresent()) {
@@ -63,7 +67,10 @@ public final class RuntimeDirectory {
         return directories;
     }
 
-    /** Returns the directory set by the environment. The outer optional is empty if none is set, the inner one if sockets are disabled. */
+    /**
+     * Returns the directory set by the environment. The outer optional is empty if none is set, the
+     * inner one if sockets are disabled.
+     */
     private static Optional<Optional<Path>> named(Map<String, String> environment) {
         String named = environment.getOrDefault(VARIABLE, "");
         if (!named.isEmpty()) {
@@ -98,7 +105,10 @@ public final class RuntimeDirectory {
         return found;
     }
 
-    /** Creates the directory if it is missing. @throws IOException if that fails, or if other users could place sockets in it; in /tmp another user may have created it first */
+    /**
+     * Creates the directory if it is missing. @throws IOException if that fails, or if other users
+     * could place sockets in it; in /tmp another user may have created it first
+     */
     static void create(Path directory) throws IOException {
         if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             Path parent = directory.getParent();
@@ -112,7 +122,8 @@ public final class RuntimeDirectory {
                             PosixFilePermissions.fromString(permissions)));
         }
         PosixFileAttributes attributes =
-                Files.readAttributes(directory, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+                Files.readAttributes(
+                        directory, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         Set<PosixFilePermission> open = attributes.permissions();
         String owner = attributes.owner().getName();
         boolean own = owner.equals(System.getProperty("user.name", "")) || owner.equals("root");

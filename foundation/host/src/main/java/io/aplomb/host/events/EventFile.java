@@ -15,7 +15,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An event log made of two alternating files: when the current one is full, the other is truncated and reused. Both are opened at the start, so that a process can keep writing after it drops privileges. Not thread-safe. <p>A lock on a third file excludes other processes. Nothing else in this process may open that file, because closing it would release the lock (fcntl(2)). */
+/**
+ * An event log made of two alternating files: when the current one is full, the other is truncated
+ * and reused. Both are opened at the start, so that a process can keep writing after it drops
+ * privileges. Not thread-safe.
+ *
+ * <p>A lock on a third file excludes other processes. Nothing else in this process may open that
+ * file, because closing it would release the lock (fcntl(2)).
+ */
 final class EventFile implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.events");
@@ -33,14 +40,19 @@ final class EventFile implements Closeable {
     private int current;
     private boolean partialLine;
 
-    /** @param current the index of the file written last */
+    /**
+     * @param current the index of the file written last
+     */
     private EventFile(FileChannel lock, List<FileChannel> files, int current) {
         this.lock = lock;
         this.files = files;
         this.current = current;
     }
 
-    /** Opens the first free pair of files for a component. @throws IOException if the directory cannot be created or written, or all pairs are taken */
+    /**
+     * Opens the first free pair of files for a component. @throws IOException if the directory
+     * cannot be created or written, or all pairs are taken
+     */
     static EventFile open(Path directory, String component) throws IOException {
         Path _ = Files.createDirectories(directory);
         for (int i = 1; i <= MAX_PROCESSES; i++) {
@@ -59,7 +71,8 @@ final class EventFile implements Closeable {
                 return new EventFile(lock, files, newer);
             }
         }
-        throw new IOException(directory + ": " + MAX_PROCESSES + " processes are already writing there");
+        throw new IOException(
+                directory + ": " + MAX_PROCESSES + " processes are already writing there");
     }
 
     private static FileChannel append(Path file) throws IOException {
@@ -83,7 +96,10 @@ final class EventFile implements Closeable {
         return channel;
     }
 
-    /** Appends a terminated line. After a partial write, the next event starts on a new line, so readers skip the fragment. */
+    /**
+     * Appends a terminated line. After a partial write, the next event starts on a new line, so
+     * readers skip the fragment.
+     */
     void append(String event) throws IOException {
         if (files.get(current).size() >= MAX_BYTES) {
             current = 1 - current;

@@ -21,7 +21,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Records the events of one process. Callers neither lock nor wait for the disk: a dedicated thread writes from a bounded queue. Events that do not fit are dropped and counted, and the count is recorded later. Thread-safe. */
+/**
+ * Records the events of one process. Callers neither lock nor wait for the disk: a dedicated thread
+ * writes from a bounded queue. Events that do not fit are dropped and counted, and the count is
+ * recorded later. Thread-safe.
+ */
 public final class EventJournal implements EventSink, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.events");
@@ -45,7 +49,9 @@ public final class EventJournal implements EventSink, AutoCloseable {
     private final @Nullable Thread writer;
     private volatile boolean closed;
 
-    /** @param file null to discard all events */
+    /**
+     * @param file null to discard all events
+     */
     private EventJournal(@Nullable EventFile file, String node, String component) {
         this.node = node;
         this.component = component;
@@ -55,7 +61,11 @@ public final class EventJournal implements EventSink, AutoCloseable {
                         : Thread.ofPlatform().daemon().name("events").start(() -> write(file));
     }
 
-    /** Starts recording in the directory given by the environment. If that fails, the process keeps running without a timeline. @param component the kind of process, such as {@code proxy} or {@code vrrp} */
+    /**
+     * Starts recording in the directory given by the environment. If that fails, the process keeps
+     * running without a timeline. @param component the kind of process, such as {@code proxy} or
+     * {@code vrrp}
+     */
     public static EventJournal open(Map<String, String> environment, String component) {
         EventFile file = null;
         try {
@@ -83,19 +93,31 @@ public final class EventJournal implements EventSink, AutoCloseable {
     }
 
     @Override
-    public void emit(EventKind kind, String subject, String text, Map<Measurement, Long> measurements) {
+    public void emit(
+            EventKind kind, String subject, String text, Map<Measurement, Long> measurements) {
         emit(System.nanoTime(), kind, subject, text, measurements);
     }
 
     @Override
     public void emitPast(
-            Duration ago, EventKind kind, String subject, String text, Map<Measurement, Long> measurements) {
+            Duration ago,
+            EventKind kind,
+            String subject,
+            String text,
+            Map<Measurement, Long> measurements) {
         emit(System.nanoTime() - ago.toNanos(), kind, subject, text, measurements);
     }
 
-    /** Emits an event that happened earlier. @param atNs its time according to {@link System#nanoTime} */
+    /**
+     * Emits an event that happened earlier. @param atNs its time according to {@link
+     * System#nanoTime}
+     */
     public void emit(
-            long atNs, EventKind kind, String subject, String text, Map<Measurement, Long> measurements) {
+            long atNs,
+            EventKind kind,
+            String subject,
+            String text,
+            Map<Measurement, Long> measurements) {
         if (writer == null) {
             return;
         }
@@ -109,7 +131,11 @@ public final class EventJournal implements EventSink, AutoCloseable {
     }
 
     private Event event(
-            long atNs, EventKind kind, String subject, String text, Map<Measurement, Long> measurements) {
+            long atNs,
+            EventKind kind,
+            String subject,
+            String text,
+            Map<Measurement, Long> measurements) {
         long agoMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - atNs);
         EventTime at = new EventTime(System.currentTimeMillis() - agoMs, atNs, boot);
         return new Event(at, node, component, kind, subject, text, measurements);

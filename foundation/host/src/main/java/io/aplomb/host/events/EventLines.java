@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Codec for events as JSON (RFC 8259), one object per line. Enum constants are written as in {@code server-down}. */
+/**
+ * Codec for events as JSON (RFC 8259), one object per line. Enum constants are written as in {@code
+ * server-down}.
+ */
 public final class EventLines {
 
     private static final String TIME = "time";
@@ -83,7 +86,8 @@ public final class EventLines {
                 named.asMap()
                         .forEach(
                                 (name, value) ->
-                                        measurements.put(constant(Measurement.class, name), number(value)));
+                                        measurements.put(
+                                                constant(Measurement.class, name), number(value)));
             }
             return Optional.of(
                     new Event(

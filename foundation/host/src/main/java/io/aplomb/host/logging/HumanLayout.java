@@ -8,7 +8,10 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import org.slf4j.event.KeyValuePair;
 
-/** Log layout with one line per event, in local time: {@code 2026-11-21 14:03:05.120 WARN aplomb.proxy: server down name=web1}. */
+/**
+ * Log layout with one line per event, in local time: {@code 2026-11-21 14:03:05.120 WARN
+ * aplomb.proxy: server down name=web1}.
+ */
 final class HumanLayout extends LayoutBase<ILoggingEvent> {
     private static final String RESET = "\u001b[0m";
 

@@ -6,7 +6,11 @@ import ch.qos.logback.core.LayoutBase;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.KeyValuePair;
 
-/** Log layout with one JSON object per line: {@code timestamp} (RFC 3339, UTC), {@code level}, {@code logger}, {@code thread}, {@code message}, {@code fields} (key-value pairs and diagnostic context, if any) and {@code exception}. */
+/**
+ * Log layout with one JSON object per line: {@code timestamp} (RFC 3339, UTC), {@code level},
+ * {@code logger}, {@code thread}, {@code message}, {@code fields} (key-value pairs and diagnostic
+ * context, if any) and {@code exception}.
+ */
 final class JsonLayout extends LayoutBase<ILoggingEvent> {
     private static final String HEX = "0123456789abcdef";
 

@@ -18,23 +18,38 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/** Configures logging to standard error, syslog or both. The configuration is programmatic, which avoids a file lookup and an XML parser at startup. <p>Logback loads this class as its configurator service, so logging is initialized only once. */
+/**
+ * Configures logging to standard error, syslog or both. The configuration is programmatic, which
+ * avoids a file lookup and an XML parser at startup.
+ *
+ * <p>Logback loads this class as its configurator service, so logging is initialized only once.
+ */
 public final class Logging extends ContextAwareBase implements Configurator {
 
     private static volatile Setup current =
             new Setup(LogFormat.HUMAN, Optional.empty(), true, false);
 
-    /** The logging settings. @param syslog empty to disable syslog @param console whether to log to standard error @param details whether to log debug messages */
+    /**
+     * The logging settings. @param syslog empty to disable syslog @param console whether to log to
+     * standard error @param details whether to log debug messages
+     */
     private record Setup(
             LogFormat format, Optional<Syslog> syslog, boolean console, boolean details) {}
 
-    /** Sets the format for standard error. May be called before the first logger is used, or at any later time. */
+    /**
+     * Sets the format for standard error. May be called before the first logger is used, or at any
+     * later time.
+     */
     public static void use(LogFormat format) {
         Setup previous = current;
         apply(new Setup(format, previous.syslog(), previous.console(), previous.details()));
     }
 
-    /** Sets the destinations and verbosity. May be called at any time. @param syslog empty to disable syslog @param console whether to log to standard error @param details whether to log debug messages */
+    /**
+     * Sets the destinations and verbosity. May be called at any time. @param syslog empty to
+     * disable syslog @param console whether to log to standard error @param details whether to log
+     * debug messages
+     */
     public static void use(Optional<Syslog> syslog, boolean console, boolean details) {
         apply(new Setup(current.format(), syslog, console, details));
     }
@@ -103,7 +118,10 @@ public final class Logging extends ContextAwareBase implements Configurator {
         return console;
     }
 
-    /** Returns whether to use colour: standard error is a terminal and colour is not disabled (no-color.org). */
+    /**
+     * Returns whether to use colour: standard error is a terminal and colour is not disabled
+     * (no-color.org).
+     */
     private static boolean colourful() {
         if (System.getenv("NO_COLOR") != null || "dumb".equals(System.getenv("TERM"))) {
             return false;

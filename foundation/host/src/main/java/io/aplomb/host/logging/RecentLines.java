@@ -5,7 +5,10 @@ import ch.qos.logback.core.AppenderBase;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** Ring buffer of this process's latest log lines, independent of the log destination, for queries from other machines. Thread-safe. */
+/**
+ * Ring buffer of this process's latest log lines, independent of the log destination, for queries
+ * from other machines. Thread-safe.
+ */
 public final class RecentLines {
 
     /** A few hours of a quiet process, in a few hundred kilobytes. */

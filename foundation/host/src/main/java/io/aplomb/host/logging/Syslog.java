@@ -6,7 +6,10 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A syslog destination. @param socket the unix datagram socket of the local syslog daemon @param facility the facility number of syslog(3), 0 to 23 @param tag the program name in each line */
+/**
+ * A syslog destination. @param socket the unix datagram socket of the local syslog daemon @param
+ * facility the facility number of syslog(3), 0 to 23 @param tag the program name in each line
+ */
 public record Syslog(Path socket, int facility, String tag) {
 
     /** The standard syslog socket on Linux. */
@@ -18,7 +21,10 @@ public record Syslog(Path socket, int facility, String tag) {
     private static final int LOCAL0 = 16;
     private static final Pattern LOCAL = Pattern.compile("(?:local)?([0-7])");
 
-    /** Parses a facility as keepalived's {@code -S} does: {@code 0} to {@code 7}, {@code local0} to {@code local7}, {@code user} or {@code daemon}. Returns empty for anything else. */
+    /**
+     * Parses a facility as keepalived's {@code -S} does: {@code 0} to {@code 7}, {@code local0} to
+     * {@code local7}, {@code user} or {@code daemon}. Returns empty for anything else.
+     */
     public static OptionalInt facility(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         Matcher local = LOCAL.matcher(lower);

@@ -15,7 +15,15 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Appender for the local syslog, in the format of syslog(3) (RFC 3164, section 4.1, without the host): {@code <30>Nov 21 14:03:05 aplomb-vrrp[42]: VI_1: BACKUP -> MASTER}. <p>It never blocks, because the threads that log also send VRRP adverts. Lines that syslog does not accept, because its queue is full or it is not running, are dropped and counted; the count is logged before the next successful line. The socket is unconnected, so a restarted syslog receives the next line. */
+/**
+ * Appender for the local syslog, in the format of syslog(3) (RFC 3164, section 4.1, without the
+ * host): {@code <30>Nov 21 14:03:05 aplomb-vrrp[42]: VI_1: BACKUP -> MASTER}.
+ *
+ * <p>It never blocks, because the threads that log also send VRRP adverts. Lines that syslog does
+ * not accept, because its queue is full or it is not running, are dropped and counted; the count is
+ * logged before the next successful line. The socket is unconnected, so a restarted syslog receives
+ * the next line.
+ */
 final class SyslogAppender extends AppenderBase<ILoggingEvent> {
 
     /** Longer lines are truncated; syslog daemons accept at least 8 KiB. */

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads Aplomb's log lines from the systemd journal, which retains those of exited processes. Returns nothing on machines without journald. */
+/**
+ * Reads Aplomb's log lines from the systemd journal, which retains those of exited processes.
+ * Returns nothing on machines without journald.
+ */
 public final class SystemdJournal {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.logs");
@@ -42,7 +45,10 @@ public final class SystemdJournal {
 
     private SystemdJournal() {}
 
-    /** Returns the latest lines, oldest first. @param excludedPids the PIDs to exclude, of processes that return their own log lines */
+    /**
+     * Returns the latest lines, oldest first. @param excludedPids the PIDs to exclude, of processes
+     * that return their own log lines
+     */
     public static List<LogLine> lines(int maxLines, Set<Long> excludedPids) {
         List<LogLine> lines = new ArrayList<>();
         List<String> command = new ArrayList<>(COMMAND);
@@ -75,7 +81,9 @@ public final class SystemdJournal {
         }
     }
 
-    /** Parses one entry of {@code journalctl --output=json}; empty if it is excluded or malformed. */
+    /**
+     * Parses one entry of {@code journalctl --output=json}; empty if it is excluded or malformed.
+     */
     static Optional<LogLine> line(String json, Set<Long> excludedPids) {
         try {
             JsonObject entry = JsonParser.parseString(json).getAsJsonObject();
@@ -95,7 +103,9 @@ public final class SystemdJournal {
         }
     }
 
-    /** Decodes a field. Values that are not valid UTF-8 arrive as an array of bytes (journalctl(1)). */
+    /**
+     * Decodes a field. Values that are not valid UTF-8 arrive as an array of bytes (journalctl(1)).
+     */
     private static String text(@Nullable JsonElement value) {
         if (value instanceof JsonArray numbers) {
             byte[] bytes = new byte[numbers.size()];

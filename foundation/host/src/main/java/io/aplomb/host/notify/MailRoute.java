@@ -2,7 +2,12 @@ package io.aplomb.host.notify;
 
 import org.jspecify.annotations.Nullable;
 
-/** SMTP server settings and sender identity. @param user the login name, or null for no authentication @param password the user's password @param from the sender's address @param helo the HELO name, or null for this machine's name @param timeoutMs timeout for connecting and for each reply */
+/**
+ * SMTP server settings and sender identity. @param user the login name, or null for no
+ * authentication @param password the user's password @param from the sender's address @param helo
+ * the HELO name, or null for this machine's name @param timeoutMs timeout for connecting and for
+ * each reply
+ */
 public record MailRoute(
         String host,
         int port,

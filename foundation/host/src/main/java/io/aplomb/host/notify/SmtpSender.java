@@ -43,13 +43,20 @@ public final class SmtpSender {
         }
     }
 
-    /** Sends a message and waits until the server accepts it. Rejected recipients are only logged if at least one is accepted. @throws MessagingException if it is accepted for no recipient */
+    /**
+     * Sends a message and waits until the server accepts it. Rejected recipients are only logged if
+     * at least one is accepted. @throws MessagingException if it is accepted for no recipient
+     */
     public static void send(MailRoute route, List<String> recipients, Content content)
             throws MessagingException {
         send(route, recipients, content, null);
     }
 
-    /** Sends a message with custom TLS trust. @param sockets factory for TLS connections, which verifies the server's certificate, or null for the JVM's default trust @throws MessagingException if it is accepted for no recipient */
+    /**
+     * Sends a message with custom TLS trust. @param sockets factory for TLS connections, which
+     * verifies the server's certificate, or null for the JVM's default trust @throws
+     * MessagingException if it is accepted for no recipient
+     */
     public static void send(
             MailRoute route,
             List<String> recipients,
@@ -72,10 +79,14 @@ public final class SmtpSender {
         try {
             Transport.send(message);
         } catch (SendFailedException partial) {
-            if (partial.getValidSentAddresses() == null || partial.getValidSentAddresses().length == 0) {
+            if (partial.getValidSentAddresses() == null
+                    || partial.getValidSentAddresses().length == 0) {
                 throw partial;
             }
-            LOG.warn("e-mail via {}: some recipients were rejected: {}", route.host(), partial.getMessage());
+            LOG.warn(
+                    "e-mail via {}: some recipients were rejected: {}",
+                    route.host(),
+                    partial.getMessage());
         }
     }
 

@@ -10,9 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs the process in the background, for {@code -D} and {@code daemon}. <p>HAProxy forks, which the JVM cannot do. Instead, the parent starts the same executable with the same arguments in a new session and waits on a pipe. The child opens everything, writes the pid file and then sends {@code ready}. Only then does the parent exit, so exit code 0 means that the proxy is serving. Inherited descriptors are passed on under the same numbers. The child keeps the parent's standard streams until it is ready, so that its errors are visible. */
+/**
+ * Runs the process in the background, for {@code -D} and {@code daemon}.
+ *
+ * <p>HAProxy forks, which the JVM cannot do. Instead, the parent starts the same executable with
+ * the same arguments in a new session and waits on a pipe. The child opens everything, writes the
+ * pid file and then sends {@code ready}. Only then does the parent exit, so exit code 0 means that
+ * the proxy is serving. Inherited descriptors are passed on under the same numbers. The child keeps
+ * the parent's standard streams until it is ready, so that its errors are visible.
+ */
 public final class Daemon {
-    /** The environment variable that passes the pipe's descriptor to the child. Its presence identifies the child. */
+    /**
+     * The environment variable that passes the pipe's descriptor to the child. Its presence
+     * identifies the child.
+     */
     static final String MARKER = "APLOMB_DAEMON_PIPE";
 
     private static final String READY = "ready";
@@ -25,7 +36,10 @@ public final class Daemon {
         /** The child is serving. */
         record Ready(int pid) implements LaunchResult {}
 
-        /** The child exited or gave up before serving. {@code reason} is empty if it printed the reason itself. */
+        /**
+         * The child exited or gave up before serving. {@code reason} is empty if it printed the
+         * reason itself.
+         */
         record Failed(String reason) implements LaunchResult {}
     }
 
@@ -77,7 +91,9 @@ public final class Daemon {
             Descriptors.close(pipe.writeFd());
         }
         String message = readAll(pipe.readFd());
-        return message.equals(READY) ? new LaunchResult.Ready(pid) : new LaunchResult.Failed(message);
+        return message.equals(READY)
+                ? new LaunchResult.Ready(pid)
+                : new LaunchResult.Failed(message);
     }
 
     private static String readAll(int fd) throws SystemCallException {

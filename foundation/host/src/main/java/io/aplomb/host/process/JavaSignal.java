@@ -2,13 +2,19 @@ package io.aplomb.host.process;
 
 import java.lang.reflect.Proxy;
 
-/** Wrapper for {@code sun.misc.Signal} (module jdk.unsupported), the JDK's only signal API. It uses reflection, because direct use causes compiler warnings that cannot be suppressed. */
+/**
+ * Wrapper for {@code sun.misc.Signal} (module jdk.unsupported), the JDK's only signal API. It uses
+ * reflection, because direct use causes compiler warnings that cannot be suppressed.
+ */
 final class JavaSignal {
     private static final String HANDLER = "sun.misc.SignalHandler";
 
     private JavaSignal() {}
 
-    /** Runs {@code action} on a new thread each time the signal arrives. @param name the name without SIG, such as {@code "TERM"} */
+    /**
+     * Runs {@code action} on a new thread each time the signal arrives. @param name the name
+     * without SIG, such as {@code "TERM"}
+     */
     static void handle(String name, Runnable action) {
         try {
             Class<?> handler = Class.forName(HANDLER);
@@ -29,7 +35,9 @@ final class JavaSignal {
         }
     }
 
-    /** Removes the JVM's handler and restores the default action. An ignored signal stays ignored. */
+    /**
+     * Removes the JVM's handler and restores the default action. An ignored signal stays ignored.
+     */
     static void restoreDefault(String name) {
         try {
             set(name, Class.forName(HANDLER).getField("SIG_DFL").get(null));
@@ -47,7 +55,6 @@ final class JavaSignal {
     }
 
     private static IllegalStateException unsupported(String name, Exception cause) {
-        return new IllegalStateException(
-                "this JVM does not allow a handler for SIG" + name, cause);
+        return new IllegalStateException("this JVM does not allow a handler for SIG" + name, cause);
     }
 }

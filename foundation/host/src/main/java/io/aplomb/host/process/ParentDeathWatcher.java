@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
 
-/** Exits this process when its standard input closes, if the parent requested that. This ensures that no process outlives a demo, however the demo is killed. */
+/**
+ * Exits this process when its standard input closes, if the parent requested that. This ensures
+ * that no process outlives a demo, however the demo is killed.
+ */
 public final class ParentDeathWatcher {
 
     /** Environment variable that makes a process exit when its standard input closes. */
@@ -23,7 +26,11 @@ public final class ParentDeathWatcher {
 
     /** Starts watching standard input. Child processes do not inherit this. */
     public static void watch() {
-        Thread _ = Thread.ofPlatform().daemon().name("tether").start(ParentDeathWatcher::exitOnEndOfInput);
+        Thread _ =
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("tether")
+                        .start(ParentDeathWatcher::exitOnEndOfInput);
     }
 
     private static void exitOnEndOfInput() {

@@ -15,7 +15,10 @@ public final class PidFile {
         var _ = Files.write(file, content());
     }
 
-    /** Removes the file on exit, as keepalived does, since the PID may be reused. A file written by a successor is kept. */
+    /**
+     * Removes the file on exit, as keepalived does, since the PID may be reused. A file written by
+     * a successor is kept.
+     */
     public static void remove(Path file) throws IOException {
         if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content())) {
             Files.delete(file);

@@ -9,7 +9,11 @@ import java.util.Arrays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sets the name under which {@code ps}, {@code pidof}, {@code killall -0 haproxy} in a {@code vrrp_script}, and {@code vrrp_track_process} find this process. Otherwise it would be {@code java}. */
+/**
+ * Sets the name under which {@code ps}, {@code pidof}, {@code killall -0 haproxy} in a {@code
+ * vrrp_script}, and {@code vrrp_track_process} find this process. Otherwise it would be {@code
+ * java}.
+ */
 public final class ProcessName {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessName.class);
@@ -25,7 +29,11 @@ public final class ProcessName {
 
     private ProcessName() {}
 
-    /** Adopts the name under which the program was invoked, if the launcher passed one; the kernel keeps 15 bytes. A proxy calls this only once it is serving, because health checks take the name as proof of that. */
+    /**
+     * Adopts the name under which the program was invoked, if the launcher passed one; the kernel
+     * keeps 15 bytes. A proxy calls this only once it is serving, because health checks take the
+     * name as proof of that.
+     */
     public static void apply() {
         String name = System.getProperty(NAME_PROPERTY, "");
         if (name.isEmpty()) {
@@ -39,7 +47,11 @@ public final class ProcessName {
         }
     }
 
-    /** Overwrites argv[0]. {@code pidof} matches argv[0], the path of java, and falls back to the process name only if argv[0] contains a space. The length is preserved, because the other arguments are read again later. */
+    /**
+     * Overwrites argv[0]. {@code pidof} matches argv[0], the path of java, and falls back to the
+     * process name only if argv[0] contains a space. The length is preserved, because the other
+     * arguments are read again later.
+     */
     private static void overwriteFirstArgument(byte[] name) throws IOException {
         int length = ofSelf("cmdline").indexOf(0);
         String status = ofSelf("stat");

@@ -4,15 +4,32 @@ import io.aplomb.linux.SignalDisposition;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Translates signals into a queue of requests for a running server. Thread-safe. <p>As in HAProxy (management.txt section 4), SIGINT and SIGTERM stop the process at once, and SIGUSR1 lets it finish its connections first. SIGHUP and SIGUSR2 reload, since there is no separate master process to do so. As in keepalived(8), VRRP dumps files on SIGUSR1 and SIGUSR2 and reloads on SIGHUP. <p>A process that fails to stop is halted with {@link #exitCode} after a grace period: {@value #STOP_GRACE_MS} ms by default, {@value #VRRP_STOP_GRACE_MS} ms for VRRP's scripts, {@value #CLUSTER_STOP_GRACE_MS} ms for a cluster node's resources, and {@value #MON_STOP_GRACE_MS} ms for the monitor's alerts. */
+/**
+ * Translates signals into a queue of requests for a running server. Thread-safe.
+ *
+ * <p>As in HAProxy (management.txt section 4), SIGINT and SIGTERM stop the process at once, and
+ * SIGUSR1 lets it finish its connections first. SIGHUP and SIGUSR2 reload, since there is no
+ * separate master process to do so. As in keepalived(8), VRRP dumps files on SIGUSR1 and SIGUSR2
+ * and reloads on SIGHUP.
+ *
+ * <p>A process that fails to stop is halted with {@link #exitCode} after a grace period: {@value
+ * #STOP_GRACE_MS} ms by default, {@value #VRRP_STOP_GRACE_MS} ms for VRRP's scripts, {@value
+ * #CLUSTER_STOP_GRACE_MS} ms for a cluster node's resources, and {@value #MON_STOP_GRACE_MS} ms for
+ * the monitor's alerts.
+ */
 public final class ProcessSignals {
     /** Callers allow a proxy 2 s to stop; the remainder covers the JVM's own exit. */
     static final int STOP_GRACE_MS = 1_500;
 
-    /** The addresses are released at once; this time is for {@code notify_stop} scripts and mail. It is below systemd's 90 s kill timeout. */
+    /**
+     * The addresses are released at once; this time is for {@code notify_stop} scripts and mail. It
+     * is below systemd's 90 s kill timeout.
+     */
     static final int VRRP_STOP_GRACE_MS = 80_000;
 
-    /** Time to move resources to other nodes. It is below the timeout of the daemon's systemd unit. */
+    /**
+     * Time to move resources to other nodes. It is below the timeout of the daemon's systemd unit.
+     */
     static final int CLUSTER_STOP_GRACE_MS = 170_000;
 
     /** Time for pending alerts to be delivered. */
@@ -32,7 +49,10 @@ public final class ProcessSignals {
     private volatile int stopSignal;
     private volatile boolean master;
 
-    /** @param stopGraceMs the time after a stop request at which the process is halted; {@link #NO_GRACE} for never */
+    /**
+     * @param stopGraceMs the time after a stop request at which the process is halted; {@link
+     *     #NO_GRACE} for never
+     */
     private ProcessSignals(int stopGraceMs) {
         this.stopGraceMs = stopGraceMs;
     }
@@ -57,12 +77,18 @@ public final class ProcessSignals {
         ENDED
     }
 
-    /** Lets SIGINT kill the process until handlers are installed, as with HAProxy. The JVM would exit with 130, which callers treat as a failure. */
+    /**
+     * Lets SIGINT kill the process until handlers are installed, as with HAProxy. The JVM would
+     * exit with 130, which callers treat as a failure.
+     */
     public static void useDefaultSigint() {
         JavaSignal.restoreDefault("INT");
     }
 
-    /** Installs handlers with HAProxy's semantics, including for signals that were ignored at startup. */
+    /**
+     * Installs handlers with HAProxy's semantics, including for signals that were ignored at
+     * startup.
+     */
     public static ProcessSignals install() {
         return install(STOP_GRACE_MS, Request.DRAIN, Request.RELOAD);
     }
@@ -100,7 +126,10 @@ public final class ProcessSignals {
         return signals;
     }
 
-    /** Returns a queue that is fed only by {@link #request}, for a proxy embedded in another program. A stop request does not halt the JVM. */
+    /**
+     * Returns a queue that is fed only by {@link #request}, for a proxy embedded in another
+     * program. A stop request does not halt the JVM.
+     */
     public static ProcessSignals detached() {
         return new ProcessSignals(NO_GRACE);
     }
@@ -145,7 +174,10 @@ public final class ProcessSignals {
                 });
     }
 
-    /** Halts the JVM after the grace period. Uses a dedicated thread, because any shared one may be what is stuck. */
+    /**
+     * Halts the JVM after the grace period. Uses a dedicated thread, because any shared one may be
+     * what is stuck.
+     */
     private void haltAfterGrace() {
         Thread.ofPlatform()
                 .daemon()

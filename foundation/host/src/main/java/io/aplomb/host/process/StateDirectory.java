@@ -3,7 +3,10 @@ package io.aplomb.host.process;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The directory of a node's persistent state. Each node on a machine has its own. @param path an absolute path */
+/**
+ * The directory of a node's persistent state. Each node on a machine has its own. @param path an
+ * absolute path
+ */
 public record StateDirectory(Path path) {
     /** The default location. */
     public static final Path DEFAULT = Path.of("/var/lib/aplomb/cluster");

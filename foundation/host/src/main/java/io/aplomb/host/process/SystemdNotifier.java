@@ -47,7 +47,10 @@ public final class SystemdNotifier {
         }
     }
 
-    /** Returns the socket address. A name that starts with {@code @} is abstract and starts with a zero byte (unix(7)). */
+    /**
+     * Returns the socket address. A name that starts with {@code @} is abstract and starts with a
+     * zero byte (unix(7)).
+     */
     private byte[] address() {
         byte[] path = socket.getBytes(StandardCharsets.UTF_8);
         ByteBuffer address =

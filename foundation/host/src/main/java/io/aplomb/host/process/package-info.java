@@ -1,4 +1,7 @@
-/** Operating system integration for server processes: signals, pid files, privileges and running in the background. */
+/**
+ * Operating system integration for server processes: signals, pid files, privileges and running in
+ * the background.
+ */
 @NullMarked
 package io.aplomb.host.process;
 

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Daemon side of one admin connection: reads the command line, runs it and streams the output back. */
+/**
+ * Daemon side of one admin connection: reads the command line, runs it and streams the output back.
+ */
 final class AdminCall {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.admin");
     private static final int BUFFER_BYTES = 16 << 10;
@@ -28,9 +30,12 @@ final class AdminCall {
     private final OutputStream toCaller;
 
     /** Sentinel that marks the end of the stream in the reply queue. */
-    private static final Frame DISCONNECTED = Frame.of(Frame.Kind.FAILED, "the client has disconnected");
+    private static final Frame DISCONNECTED =
+            Frame.of(Frame.Kind.FAILED, "the client has disconnected");
 
-    /** Replies from the client. Requests are sent one at a time, so at most one reply is pending. */
+    /**
+     * Replies from the client. Requests are sent one at a time, so at most one reply is pending.
+     */
     private final BlockingQueue<Frame> replies = new ArrayBlockingQueue<>(2);
 
     AdminCall(SocketChannel channel, AdminHandler handler) {

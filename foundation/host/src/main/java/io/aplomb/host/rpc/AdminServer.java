@@ -21,7 +21,12 @@ import jdk.net.UnixDomainPrincipal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Server for the admin socket, used by the daemon and by every other process that speaks the same protocol. Each connection runs on its own virtual thread. <p>Thread-safe. */
+/**
+ * Server for the admin socket, used by the daemon and by every other process that speaks the same
+ * protocol. Each connection runs on its own virtual thread.
+ *
+ * <p>Thread-safe.
+ */
 public final class AdminServer implements AutoCloseable {
     /** Maximum length of a unix socket path (unix(7): {@code sun_path}). */
     private static final int MAX_PATH_BYTES = 107;
@@ -30,7 +35,10 @@ public final class AdminServer implements AutoCloseable {
 
     private static final int BACKLOG = 64;
 
-    /** Limit on concurrent connections; further clients wait. It is high because the agents of many resources may call at once. */
+    /**
+     * Limit on concurrent connections; further clients wait. It is high because the agents of many
+     * resources may call at once.
+     */
     private static final int MAX_CALLERS = 256;
 
     private static final long ACCEPT_RETRY_NS = 100_000_000;
@@ -42,7 +50,10 @@ public final class AdminServer implements AutoCloseable {
     private final ServerSocketChannel listener;
     private final AdminHandler handler;
 
-    /** Resolved at startup, because the process may later switch user and lose access to the socket file. */
+    /**
+     * Resolved at startup, because the process may later switch user and lose access to the socket
+     * file.
+     */
     private final Set<UserPrincipal> authorizedUsers;
 
     private final Semaphore permits = new Semaphore(MAX_CALLERS);
@@ -59,7 +70,10 @@ public final class AdminServer implements AutoCloseable {
         this.handler = handler;
     }
 
-    /** Binds the socket and starts accepting connections. @throws IOException if binding fails or another process is listening on the path; the message is suitable for the operator */
+    /**
+     * Binds the socket and starts accepting connections. @throws IOException if binding fails or
+     * another process is listening on the path; the message is suitable for the operator
+     */
     public static AdminServer open(Path path, AdminHandler handler) throws IOException {
         if (path.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8).length
                 > MAX_PATH_BYTES) {
@@ -97,7 +111,9 @@ public final class AdminServer implements AutoCloseable {
         }
     }
 
-    /** Deletes a socket left by a killed process, which is recognized by its refusing connections. */
+    /**
+     * Deletes a socket left by a killed process, which is recognized by its refusing connections.
+     */
     private static void removeStaleSocket(Path path) throws IOException {
         try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
             throw new SocketInUseException(path);
@@ -111,7 +127,10 @@ public final class AdminServer implements AutoCloseable {
             try {
                 permits.acquire();
                 SocketChannel caller = listener.accept();
-                Thread call = Thread.ofVirtual().name("admin-call").unstarted(() -> handleConnection(caller));
+                Thread call =
+                        Thread.ofVirtual()
+                                .name("admin-call")
+                                .unstarted(() -> handleConnection(caller));
                 callers.put(caller, call);
                 call.start();
             } catch (IOException failure) {
@@ -145,7 +164,10 @@ public final class AdminServer implements AutoCloseable {
 
     private static final java.nio.charset.Charset UTF_8 = java.nio.charset.StandardCharsets.UTF_8;
 
-    /** Checks the peer's credentials, because not every system enforces the permissions of a socket file. */
+    /**
+     * Checks the peer's credentials, because not every system enforces the permissions of a socket
+     * file.
+     */
     private boolean isAuthorized(SocketChannel caller) throws IOException {
         UnixDomainPrincipal peer = caller.getOption(ExtendedSocketOptions.SO_PEERCRED);
         return authorizedUsers.contains(peer.user());

@@ -4,7 +4,11 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Optional;
 
-/** The client that issued a command line, giving access to its output streams, files and terminal. <p>Not thread-safe. */
+/**
+ * The client that issued a command line, giving access to its output streams, files and terminal.
+ *
+ * <p>Not thread-safe.
+ */
 public interface Caller {
     /** Returns the command line. */
     AdminRequest request();
@@ -15,15 +19,28 @@ public interface Caller {
     /** Returns the client's standard error. */
     PrintStream err();
 
-    /** Reads a file with the client's permissions. @param path a path, resolved against the client's working directory, or {@code -} for standard input @throws IOException if the file cannot be read; the message gives the reason without the path */
+    /**
+     * Reads a file with the client's permissions. @param path a path, resolved against the client's
+     * working directory, or {@code -} for standard input @throws IOException if the file cannot be
+     * read; the message gives the reason without the path
+     */
     byte[] readFile(String path) throws IOException;
 
-    /** Writes a file atomically with the client's permissions. @throws IOException if the file cannot be written; the message gives the reason without the path */
+    /**
+     * Writes a file atomically with the client's permissions. @throws IOException if the file
+     * cannot be written; the message gives the reason without the path
+     */
     void writeFile(String path, byte[] content) throws IOException;
 
-    /** Prompts the user for one line of input. @param secret whether to hide the typed characters @return the line, or empty if the user cannot be prompted */
+    /**
+     * Prompts the user for one line of input. @param secret whether to hide the typed
+     * characters @return the line, or empty if the user cannot be prompted
+     */
     Optional<String> ask(String prompt, boolean secret) throws IOException;
 
-    /** Waits up to {@code waitMs} for a key press, for use by live views. @return the key, or empty on timeout */
+    /**
+     * Waits up to {@code waitMs} for a key press, for use by live views. @return the key, or empty
+     * on timeout
+     */
     Optional<Character> key(long waitMs) throws IOException;
 }

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 /** One message on the admin socket: kind (1 byte), length (4 bytes) and content. */
 record Frame(Kind kind, byte[] content) {
 
-    /** Limit on the content size. It leaves ample room for a whole configuration and bounds memory use. */
+    /**
+     * Limit on the content size. It leaves ample room for a whole configuration and bounds memory
+     * use.
+     */
     static final int MAX_BYTES = 32 << 20;
 
     /** Protocol version. Change it whenever the meaning of a frame changes. */
@@ -39,7 +42,10 @@ record Frame(Kind kind, byte[] content) {
         EXIT,
         /** Server to client: the path of a file to read. */
         READ,
-        /** Server to client: the path of a file to write. The data follows in a {@link #CONTENT} frame. */
+        /**
+         * Server to client: the path of a file to write. The data follows in a {@link #CONTENT}
+         * frame.
+         */
         WRITE,
         /** Either direction: the content of a file, or other requested text. */
         CONTENT,
@@ -69,7 +75,10 @@ record Frame(Kind kind, byte[] content) {
         out.flush();
     }
 
-    /** Reads the next frame, or returns null at the end of the stream. @throws IOException if the frame is malformed or truncated */
+    /**
+     * Reads the next frame, or returns null at the end of the stream. @throws IOException if the
+     * frame is malformed or truncated
+     */
     static @Nullable Frame read(InputStream in) throws IOException {
         int kind = in.read();
         if (kind < 0) {

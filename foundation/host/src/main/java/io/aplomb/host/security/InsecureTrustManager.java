@@ -5,7 +5,11 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trust manager that accepts every certificate, so that a handshake proves only possession of the key. For callers that decide on trust after the handshake, or that only check whether a server responds. */
+/**
+ * Trust manager that accepts every certificate, so that a handshake proves only possession of the
+ * key. For callers that decide on trust after the handshake, or that only check whether a server
+ * responds.
+ */
 public final class InsecureTrustManager extends X509ExtendedTrustManager {
 
     @Override

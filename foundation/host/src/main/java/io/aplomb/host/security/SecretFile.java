@@ -10,7 +10,12 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Atomic writes of files that only their owner can read. A reader sees either the old or the new content, even after a power failure. <p>Thread-safe. Of two concurrent writes to one file, one wins. */
+/**
+ * Atomic writes of files that only their owner can read. A reader sees either the old or the new
+ * content, even after a power failure.
+ *
+ * <p>Thread-safe. Of two concurrent writes to one file, one wins.
+ */
 public final class SecretFile {
 
     private static final String FILE_MODE = "rw-------";

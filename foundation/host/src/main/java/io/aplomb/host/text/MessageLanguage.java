@@ -28,7 +28,10 @@ public final class MessageLanguage {
         return Optional.ofNullable(command.matchedOptionValue(OPTION, null));
     }
 
-    /** Returns whether to use French, according to {@code --lang} or else the first locale variable that is set (locale(7)). @param requested the value of {@code --lang} */
+    /**
+     * Returns whether to use French, according to {@code --lang} or else the first locale variable
+     * that is set (locale(7)). @param requested the value of {@code --lang}
+     */
     public static boolean isFrench(Optional<String> requested, Map<String, String> environment) {
         return isFrench(
                 requested.orElseGet(

@@ -63,9 +63,13 @@ class ControlSocketTest {
 
     @Test
     void processes_ofOneMachine_areFoundAndHandleTheirActions() throws IOException {
-        try (ControlSocket _ = ControlSocket.open(environment, "vrrp", new FakeService("vrrp", "VI_1"));
-                ControlSocket _ = ControlSocket.open(environment, "vrrp", new FakeService("vrrp", "VI_2"));
-                ControlSocket _ = ControlSocket.open(environment, "proxy", new FakeService("proxy", "none"))) {
+        try (ControlSocket _ =
+                        ControlSocket.open(environment, "vrrp", new FakeService("vrrp", "VI_1"));
+                ControlSocket _ =
+                        ControlSocket.open(environment, "vrrp", new FakeService("vrrp", "VI_2"));
+                ControlSocket _ =
+                        ControlSocket.open(
+                                environment, "proxy", new FakeService("proxy", "none"))) {
             ControlSocketDirectory sockets = new ControlSocketDirectory(environment);
 
             assertThat(sockets.statuses())
@@ -74,7 +78,8 @@ class ControlSocketTest {
             assertThat(sockets.act(new Action.HandOver("VI_2"), "anna"))
                     .contains(new ActionOutcome(true, "VI_2 handed over by anna"));
             assertThat(sockets.act(new Action.HandOver("VI_3"), "anna")).isEmpty();
-            assertThat(sockets.reload(OWN)).isEqualTo(new ActionOutcome(false, "line 3: unknown word"));
+            assertThat(sockets.reload(OWN))
+                    .isEqualTo(new ActionOutcome(false, "line 3: unknown word"));
             assertThat(sockets.check(OWN, Path.of("/a b"), new byte[] {'\n', (byte) 0xe9}))
                     .isEqualTo(new ActionOutcome(true, "/a b of 2"));
             assertThatThrownBy(() -> sockets.reload(1)).hasMessageContaining("no process 1");
@@ -85,8 +90,11 @@ class ControlSocketTest {
 
     @Test
     void action_thatFails_isReportedAsNotDone() {
-        try (ControlSocket _ = ControlSocket.open(environment, "vrrp", new FakeService("vrrp", ""))) {
-            assertThat(new ControlSocketDirectory(environment).act(new Action.HandOver("VI_1"), "anna"))
+        try (ControlSocket _ =
+                ControlSocket.open(environment, "vrrp", new FakeService("vrrp", ""))) {
+            assertThat(
+                            new ControlSocketDirectory(environment)
+                                    .act(new Action.HandOver("VI_1"), "anna"))
                     .contains(new ActionOutcome(false, "the kernel refuses"));
         }
     }
@@ -102,10 +110,12 @@ class ControlSocketTest {
         }
         assertThat(left).exists();
 
-        try (ControlSocket _ = ControlSocket.open(environment, "vrrp", new FakeService("vrrp", "VI_1"))) {
+        try (ControlSocket _ =
+                ControlSocket.open(environment, "vrrp", new FakeService("vrrp", "VI_1"))) {
             assertThat(new ControlSocketDirectory(environment).dead()).containsExactly("proxy");
         }
-        try (ControlSocket _ = ControlSocket.open(environment, "proxy", new FakeService("proxy", "VI_1"))) {
+        try (ControlSocket _ =
+                ControlSocket.open(environment, "proxy", new FakeService("proxy", "VI_1"))) {
             assertThat(new ControlSocketDirectory(environment).dead()).isEmpty();
             assertThat(left).doesNotExist();
             assertThat(new ControlSocketDirectory(environment).statuses()).hasSize(1);
@@ -117,7 +127,8 @@ class ControlSocketTest {
         Files.createDirectory(folder);
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
 
-        try (ControlSocket _ = ControlSocket.open(environment, "vrrp", new FakeService("vrrp", "VI_1"))) {
+        try (ControlSocket _ =
+                ControlSocket.open(environment, "vrrp", new FakeService("vrrp", "VI_1"))) {
             assertThat(folder).isEmptyDirectory();
         }
     }

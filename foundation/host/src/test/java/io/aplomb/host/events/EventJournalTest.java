@@ -46,7 +46,8 @@ class EventJournalTest {
                             assertThat(event.kind()).isEqualTo(EventKind.MASTER_LOST);
                             assertThat(event.subject()).isEqualTo("VI_1");
                             assertThat(event.text()).isEqualTo("10.0.0.1 \"é\"\n");
-                            assertThat(event.measurements()).isEqualTo(Map.of(Measurement.SILENT_MS, 310L));
+                            assertThat(event.measurements())
+                                    .isEqualTo(Map.of(Measurement.SILENT_MS, 310L));
                             assertThat(event.at().boot()).isNotEmpty();
                             assertThat(event.at().monotonicNs()).isLessThan(System.nanoTime());
                         });

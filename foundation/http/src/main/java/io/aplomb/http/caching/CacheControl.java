@@ -31,17 +31,26 @@ public final class CacheControl {
         }
     }
 
-    /** Returns whether the directive with this lower-case name is present, with or without an argument. */
+    /**
+     * Returns whether the directive with this lower-case name is present, with or without an
+     * argument.
+     */
     public boolean has(String name) {
         return directives.containsKey(name);
     }
 
-    /** Returns whether a shared cache may store this response and reuse it without validation (section 3). */
+    /**
+     * Returns whether a shared cache may store this response and reuse it without validation
+     * (section 3).
+     */
     public boolean allowsSharing() {
         return !has("no-store") && !has("private") && !has("no-cache");
     }
 
-    /** Returns the argument of a directive, or 0 if it is not a number, which makes the response stale. */
+    /**
+     * Returns the argument of a directive, or 0 if it is not a number, which makes the response
+     * stale.
+     */
     OptionalLong seconds(String name) {
         String argument = directives.get(name);
         return argument == null

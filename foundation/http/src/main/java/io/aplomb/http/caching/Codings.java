@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Bit sets of content codings (RFC 9110 section 8.4.1), with one bit per coding in the IANA registry. */
+/**
+ * Bit sets of content codings (RFC 9110 section 8.4.1), with one bit per coding in the IANA
+ * registry.
+ */
 final class Codings {
 
     private static final List<String> REGISTERED =
@@ -44,7 +47,10 @@ final class Codings {
         return codings == 0 ? IDENTITY : codings;
     }
 
-    /** Returns the codings that a request accepts (RFC 9110 section 12.5.3), or none if it lists too many. */
+    /**
+     * Returns the codings that a request accepts (RFC 9110 section 12.5.3), or none if it lists too
+     * many.
+     */
     static int accepted(HttpHead request) {
         if (!request.contains(FieldName.ACCEPT_ENCODING)) {
             return ALL;

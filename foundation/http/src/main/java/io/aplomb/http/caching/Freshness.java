@@ -7,10 +7,18 @@ import io.aplomb.http.ListValue;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Period for which a shared cache may reuse a response (RFC 9111 section 4.2). The Date field is ignored, so a server with a slow clock still gets its full {@code max-age}. @param lifetimeSeconds the age at which the response becomes stale @param initialAgeSeconds its age when it was received */
+/**
+ * Period for which a shared cache may reuse a response (RFC 9111 section 4.2). The Date field is
+ * ignored, so a server with a slow clock still gets its full {@code max-age}. @param
+ * lifetimeSeconds the age at which the response becomes stale @param initialAgeSeconds its age when
+ * it was received
+ */
 public record Freshness(long lifetimeSeconds, long initialAgeSeconds) {
 
-    /** Computes the freshness of a response received now. @param heuristicSeconds the lifetime of a response that has a validator but no explicit lifetime (section 4.2.2) */
+    /**
+     * Computes the freshness of a response received now. @param heuristicSeconds the lifetime of a
+     * response that has a validator but no explicit lifetime (section 4.2.2)
+     */
     public static Freshness of(HttpHead response, long nowEpochSecond, long heuristicSeconds) {
         List<String> ages = ListValue.of(response, FieldName.AGE);
         OptionalLong age =
@@ -24,7 +32,8 @@ public record Freshness(long lifetimeSeconds, long initialAgeSeconds) {
         // stored.
         long heuristicLifetime = hasValidator && age.getAsLong() == 0 ? heuristicSeconds : 0;
         return new Freshness(
-                explicitLifetime(response, nowEpochSecond).orElse(heuristicLifetime), age.getAsLong());
+                explicitLifetime(response, nowEpochSecond).orElse(heuristicLifetime),
+                age.getAsLong());
     }
 
     /** Returns how long the response stays fresh after arrival, or 0 if it arrived stale. */

@@ -49,7 +49,10 @@ public final class StoredHead {
         return sizeBytes;
     }
 
-    /** Fills a head with this response and an Age field (section 4). Returns false if it does not fit. */
+    /**
+     * Fills a head with this response and an Age field (section 4). Returns false if it does not
+     * fit.
+     */
     public boolean copyTo(HttpHead head, long ageSeconds) {
         head.startResponse(minorVersion, status, "");
         boolean fits = head.setStatus(status, reason);

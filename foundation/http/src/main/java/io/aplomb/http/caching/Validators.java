@@ -6,7 +6,11 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.ListValue;
 import java.util.OptionalLong;
 
-/** Validators of a stored response, for evaluating conditional requests (RFC 9111 section 4.3.2). @param opaqueTag the quoted entity tag without its weakness prefix, or empty @param modifiedEpochSecond Last-Modified, or else Date, or else the time of receipt */
+/**
+ * Validators of a stored response, for evaluating conditional requests (RFC 9111 section
+ * 4.3.2). @param opaqueTag the quoted entity tag without its weakness prefix, or empty @param
+ * modifiedEpochSecond Last-Modified, or else Date, or else the time of receipt
+ */
 public record Validators(String opaqueTag, long modifiedEpochSecond) {
 
     private static final FieldName IF_NONE_MATCH = FieldName.of("If-None-Match");
@@ -23,7 +27,10 @@ public record Validators(String opaqueTag, long modifiedEpochSecond) {
                                                 .orElse(nowEpochSecond)));
     }
 
-    /** Returns whether a GET or HEAD request should get a 304 (RFC 9110 section 13.2.2, steps 3 and 4). */
+    /**
+     * Returns whether a GET or HEAD request should get a 304 (RFC 9110 section 13.2.2, steps 3 and
+     * 4).
+     */
     public boolean isNotModified(HttpHead request, long nowEpochSecond) {
         if (request.contains(IF_NONE_MATCH)) {
             return ListValue.of(request, IF_NONE_MATCH).stream().anyMatch(this::matchesWeakly);

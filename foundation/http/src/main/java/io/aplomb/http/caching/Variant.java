@@ -8,14 +8,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Secondary cache key, which selects the requests for a URI that a stored response satisfies (RFC 9111 section 4.1). @param codings the codings that a request must accept; empty unless the response varies on Accept-Encoding @param values the values that a request must have in the other fields named by Vary */
+/**
+ * Secondary cache key, which selects the requests for a URI that a stored response satisfies (RFC
+ * 9111 section 4.1). @param codings the codings that a request must accept; empty unless the
+ * response varies on Accept-Encoding @param values the values that a request must have in the other
+ * fields named by Vary
+ */
 public record Variant(int codings, Map<FieldName, List<String>> values) {
 
     public Variant {
         values = Map.copyOf(values);
     }
 
-    /** Returns the variant of a response, or empty if it varies on an unsupported field or coding. */
+    /**
+     * Returns the variant of a response, or empty if it varies on an unsupported field or coding.
+     */
     public static Optional<Variant> of(HttpHead response, SelectingFields request) {
         int codings = 0;
         Map<FieldName, List<String>> values = new HashMap<>();

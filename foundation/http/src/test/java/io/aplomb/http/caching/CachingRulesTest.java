@@ -72,7 +72,8 @@ class CachingRulesTest {
     Vary: accept-encoding & Content-Encoding: gzip, br | Accept-Encoding: br | false
     Vary: accept-encoding & Content-Encoding: new | Accept-Encoding: new | false
     """)
-    void variant_storedForOneRequest_matchesEquivalentRequests(String stored, String requested, boolean matches) {
+    void variant_storedForOneRequest_matchesEquivalentRequests(
+            String stored, String requested, boolean matches) {
         assertThat(
                         Variant.of(response(stored), selecting("Referer: first"))
                                 .filter(variant -> variant.matches(selecting(requested)))

@@ -26,7 +26,10 @@ final class GenericFamily {
                 .attribute(FAMILY_NAME, name);
     }
 
-    /** Returns the family ID. The kernel loads the corresponding module if it can. @throws SystemCallException with ENOENT if the family does not exist */
+    /**
+     * Returns the family ID. The kernel loads the corresponding module if it can. @throws
+     * SystemCallException with ENOENT if the family does not exist
+     */
     static int resolve(NetlinkSocket socket, String name) throws SystemCallException {
         for (NetlinkReply reply : socket.request(request(name))) {
             byte[] number =

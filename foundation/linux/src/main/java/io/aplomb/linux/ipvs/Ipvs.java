@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Client for the kernel's IPVS table of virtual services and real servers. Each call waits for the kernel's reply, which is immediate. Not thread-safe. Requires CAP_NET_ADMIN. */
+/**
+ * Client for the kernel's IPVS table of virtual services and real servers. Each call waits for the
+ * kernel's reply, which is immediate. Not thread-safe. Requires CAP_NET_ADMIN.
+ */
 public final class Ipvs implements Closeable {
 
     private static final String NAME = "IPVS";
@@ -81,12 +84,17 @@ public final class Ipvs implements Closeable {
     }
 
     /** Updates a real server. Fails with ENOENT if it does not exist. */
-    public void change(IpvsService service, IpvsDestination destination) throws SystemCallException {
+    public void change(IpvsService service, IpvsDestination destination)
+            throws SystemCallException {
         execute(codec.destination(IpvsCodec.SET_DESTINATION, service, destination));
     }
 
-    /** Removes a real server, which stops forwarding for its connections. Fails with ENOENT if it does not exist. */
-    public void remove(IpvsService service, IpvsDestination destination) throws SystemCallException {
+    /**
+     * Removes a real server, which stops forwarding for its connections. Fails with ENOENT if it
+     * does not exist.
+     */
+    public void remove(IpvsService service, IpvsDestination destination)
+            throws SystemCallException {
         execute(codec.destination(IpvsCodec.DELETE_DESTINATION, service, destination));
     }
 

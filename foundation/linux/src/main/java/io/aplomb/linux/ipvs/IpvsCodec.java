@@ -9,7 +9,10 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Codec for messages of the IPVS generic netlink family, byte for byte as keepalived sends them. Numbers are in host byte order; addresses, ports and IPv4 masks are in network order. */
+/**
+ * Codec for messages of the IPVS generic netlink family, byte for byte as keepalived sends them.
+ * Numbers are in host byte order; addresses, ports and IPv4 masks are in network order.
+ */
 final class IpvsCodec {
 
     static final int NEW_SERVICE = 1;
@@ -183,7 +186,10 @@ final class IpvsCodec {
         return attributes.number(SERVICE_MASK).map(Integer::bitCount).orElse(V4_BITS);
     }
 
-    /** Decodes a destination from a kernel reply. @param v6 the service's family, used because old kernels omit the destination's */
+    /**
+     * Decodes a destination from a kernel reply. @param v6 the service's family, used because old
+     * kernels omit the destination's
+     */
     static Optional<IpvsDestination> readDestination(Attributes message, boolean v6) {
         return message.nested(DESTINATION).map(attributes -> destination(attributes, v6));
     }
@@ -208,7 +214,8 @@ final class IpvsCodec {
     }
 
     private static int shortNumber(Attributes attributes, int attribute) {
-        return attributes.bytes(attribute)
+        return attributes
+                .bytes(attribute)
                 .filter(bytes -> bytes.length >= 2)
                 .map(bytes -> ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder()).getShort())
                 .map(Short::toUnsignedInt)
@@ -216,7 +223,8 @@ final class IpvsCodec {
     }
 
     private static int portOf(Attributes attributes, int attribute) {
-        return attributes.bytes(attribute)
+        return attributes
+                .bytes(attribute)
                 .filter(bytes -> bytes.length >= 2)
                 .map(bytes -> Short.toUnsignedInt(ByteBuffer.wrap(bytes).getShort()))
                 .orElse(0);

@@ -5,7 +5,14 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Options for adding an interface address (ip-address(8)). @param scope 0 for global, 253 for link, 254 for host; the kernel derives it for IPv6 @param label interface alias such as {@code eth0:1}, or empty; IPv4 only @param broadcast the broadcast address, or null; IPv4 only @param peer the remote end of a point-to-point link, to which the prefix length then applies, or null @param preferredS seconds for which the address may be selected as a source address: 0 for never, or {@link #FOREVER}; IPv6 only */
+/**
+ * Options for adding an interface address (ip-address(8)). @param scope 0 for global, 253 for link,
+ * 254 for host; the kernel derives it for IPv6 @param label interface alias such as {@code eth0:1},
+ * or empty; IPv4 only @param broadcast the broadcast address, or null; IPv4 only @param peer the
+ * remote end of a point-to-point link, to which the prefix length then applies, or null @param
+ * preferredS seconds for which the address may be selected as a source address: 0 for never, or
+ * {@link #FOREVER}; IPv6 only
+ */
 public record AddressOptions(
         int scope,
         String label,
@@ -41,7 +48,10 @@ public record AddressOptions(
         NODAD(0x02),
         /** The home address of Mobile IPv6. */
         HOME(0x10),
-        /** The kernel derives temporary addresses from this one (RFC 8981). Requires a 64-bit prefix. */
+        /**
+         * The kernel derives temporary addresses from this one (RFC 8981). Requires a 64-bit
+         * prefix.
+         */
         MANAGE_TEMPORARY(0x100),
         /** The kernel adds no route for the address's prefix. */
         NO_PREFIX_ROUTE(0x200),
@@ -55,7 +65,10 @@ public record AddressOptions(
         }
     }
 
-    /** Returns the IFA_FLAGS value. Always disables duplicate address detection for IPv6, because another node used the address until now. */
+    /**
+     * Returns the IFA_FLAGS value. Always disables duplicate address detection for IPv6, because
+     * another node used the address until now.
+     */
     int bits(boolean v6) {
         Set<Flag> all = EnumSet.noneOf(Flag.class);
         all.addAll(flags);

@@ -4,7 +4,10 @@ import io.aplomb.linux.SystemCallException;
 import java.io.Closeable;
 import java.util.function.Predicate;
 
-/** Client for the kernel's connection tracking table. Each call waits for the kernel's reply. Not thread-safe. Requires CAP_NET_ADMIN. */
+/**
+ * Client for the kernel's connection tracking table. Each call waits for the kernel's reply. Not
+ * thread-safe. Requires CAP_NET_ADMIN.
+ */
 public final class ConntrackTable implements Closeable {
 
     private static final int NETLINK_NETFILTER = 12;
@@ -15,12 +18,19 @@ public final class ConntrackTable implements Closeable {
         this.socket = socket;
     }
 
-    /** Opens a ctnetlink socket. @throws SystemCallException with EPROTONOSUPPORT if the kernel lacks netfilter */
+    /**
+     * Opens a ctnetlink socket. @throws SystemCallException with EPROTONOSUPPORT if the kernel
+     * lacks netfilter
+     */
     public static ConntrackTable open() throws SystemCallException {
         return new ConntrackTable(NetlinkSocket.open(NETLINK_NETFILTER));
     }
 
-    /** Deletes the matching entries, so that their next packets count as new connections. @return the number of entries deleted @throws SystemCallException with EOPNOTSUPP or EINVAL if the kernel cannot list entries */
+    /**
+     * Deletes the matching entries, so that their next packets count as new connections. @return
+     * the number of entries deleted @throws SystemCallException with EOPNOTSUPP or EINVAL if the
+     * kernel cannot list entries
+     */
     public int delete(boolean v6, Predicate<Flow> filter) throws SystemCallException {
         int deleted = 0;
         for (NetlinkReply reply : socket.request(FlowCodec.dump(v6))) {

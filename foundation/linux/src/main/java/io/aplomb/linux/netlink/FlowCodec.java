@@ -7,7 +7,10 @@ import io.aplomb.linux.netlink.NetlinkReply.Body;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Stateless codec for ctnetlink connection tracking messages ({@code <linux/netfilter/nfnetlink_conntrack.h>}). Ports are in network order. */
+/**
+ * Stateless codec for ctnetlink connection tracking messages ({@code
+ * <linux/netfilter/nfnetlink_conntrack.h>}). Ports are in network order.
+ */
 final class FlowCodec {
 
     /** {@code struct nfgenmsg}. */
@@ -37,7 +40,10 @@ final class FlowCodec {
         return new NetlinkMessage(GET, Rtnetlink.NLM_F_DUMP, header(v6));
     }
 
-    /** Encodes a request to delete a dumped entry. Includes its ID, so that a newer connection with the same addresses is not deleted. */
+    /**
+     * Encodes a request to delete a dumped entry. Includes its ID, so that a newer connection with
+     * the same addresses is not deleted.
+     */
     static NetlinkMessage delete(boolean v6, Body entry) {
         Attributes attributes = entry.attributes(HEADER_BYTES);
         NetlinkMessage message =

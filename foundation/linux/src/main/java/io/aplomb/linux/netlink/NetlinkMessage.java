@@ -5,7 +5,11 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Builder for one netlink message (netlink(7), {@code struct nlmsghdr}): a fixed part followed by attributes, each padded to four bytes. Numbers are in host byte order. Internal to this module. Not thread-safe. */
+/**
+ * Builder for one netlink message (netlink(7), {@code struct nlmsghdr}): a fixed part followed by
+ * attributes, each padded to four bytes. Numbers are in host byte order. Internal to this module.
+ * Not thread-safe.
+ */
 public final class NetlinkMessage {
 
     /** Flag in an attribute type that marks a nested attribute. */
@@ -20,7 +24,10 @@ public final class NetlinkMessage {
 
     private ByteBuffer out = ByteBuffer.allocate(INITIAL_BYTES).order(ByteOrder.nativeOrder());
 
-    /** Starts a message. @param type a message type such as RTM_NEWADDR @param flags NLM_F_* flags; NLM_F_REQUEST is always added @param fixed the struct that precedes the attributes */
+    /**
+     * Starts a message. @param type a message type such as RTM_NEWADDR @param flags NLM_F_* flags;
+     * NLM_F_REQUEST is always added @param fixed the struct that precedes the attributes
+     */
     public NetlinkMessage(int type, int flags, byte[] fixed) {
         reserve(HEADER_BYTES + fixed.length);
         out.putInt(0).putShort((short) type).putShort((short) (flags | Rtnetlink.NLM_F_REQUEST));

@@ -10,7 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Netlink message from the kernel, with its type, sequence number and payload. <p>Internal to this module. @param body the payload, which must not be modified */
+/**
+ * Netlink message from the kernel, with its type, sequence number and payload.
+ *
+ * <p>Internal to this module. @param body the payload, which must not be modified
+ */
 public record NetlinkReply(int type, int sequence, Body body) {
 
     private static final int ALIGNMENT = 4;
@@ -80,8 +84,7 @@ public record NetlinkReply(int type, int sequence, Body body) {
             int at = fixedBytes;
             while (at + NetlinkMessage.ATTRIBUTE_HEADER_BYTES <= bytes.limit()) {
                 int length = shortAt(at);
-                if (length < NetlinkMessage.ATTRIBUTE_HEADER_BYTES
-                        || at + length > bytes.limit()) {
+                if (length < NetlinkMessage.ATTRIBUTE_HEADER_BYTES || at + length > bytes.limit()) {
                     break;
                 }
                 byte[] value = new byte[length - NetlinkMessage.ATTRIBUTE_HEADER_BYTES];
@@ -98,8 +101,7 @@ public record NetlinkReply(int type, int sequence, Body body) {
             int at = fixedBytes;
             while (at + NetlinkMessage.ATTRIBUTE_HEADER_BYTES <= bytes.limit()) {
                 int length = shortAt(at);
-                if (length < NetlinkMessage.ATTRIBUTE_HEADER_BYTES
-                        || at + length > bytes.limit()) {
+                if (length < NetlinkMessage.ATTRIBUTE_HEADER_BYTES || at + length > bytes.limit()) {
                     break;
                 }
                 byte[] value = new byte[length - NetlinkMessage.ATTRIBUTE_HEADER_BYTES];

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Request-reply socket for one netlink family (netlink(7)). Each request waits for the kernel's reply, which is immediate. Internal to this module. Not thread-safe. */
+/**
+ * Request-reply socket for one netlink family (netlink(7)). Each request waits for the kernel's
+ * reply, which is immediate. Internal to this module. Not thread-safe.
+ */
 public final class NetlinkSocket implements Closeable {
 
     /** Reply timeout, far longer than the kernel needs. */
@@ -38,7 +41,10 @@ public final class NetlinkSocket implements Closeable {
         }
     }
 
-    /** Sends a request and returns all its replies. @param message a message that requests a dump or an acknowledgement @throws SystemCallException with the errno from the kernel's reply */
+    /**
+     * Sends a request and returns all its replies. @param message a message that requests a dump or
+     * an acknowledgement @throws SystemCallException with the errno from the kernel's reply
+     */
     public List<NetlinkReply> request(NetlinkMessage message) throws SystemCallException {
         sequence++;
         socket.send(message.encode(sequence), SocketAddresses.netlink(0));

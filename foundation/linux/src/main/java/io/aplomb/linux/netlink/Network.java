@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Client for listing and changing links and addresses (rtnetlink(7)). Each call waits for the kernel's reply, which is immediate. Not thread-safe. Changes require CAP_NET_ADMIN. */
+/**
+ * Client for listing and changing links and addresses (rtnetlink(7)). Each call waits for the
+ * kernel's reply, which is immediate. Not thread-safe. Changes require CAP_NET_ADMIN.
+ */
 public final class Network implements Closeable {
 
     private final NetlinkSocket socket;
@@ -59,7 +62,11 @@ public final class Network implements Closeable {
         return addresses;
     }
 
-    /** Adds an address or renews an existing one. @param lifetimeS seconds after which the kernel removes the address, or 0 for never @throws SystemCallException with ENODEV, EPERM or EADDRNOTAVAIL, among others */
+    /**
+     * Adds an address or renews an existing one. @param lifetimeS seconds after which the kernel
+     * removes the address, or 0 for never @throws SystemCallException with ENODEV, EPERM or
+     * EADDRNOTAVAIL, among others
+     */
     public void setAddress(InterfaceAddress address, AddressOptions options, long lifetimeS)
             throws SystemCallException {
         List<NetlinkReply> _ = execute(AddressCodec.set(address, options, lifetimeS));
@@ -77,7 +84,9 @@ public final class Network implements Closeable {
         }
     }
 
-    /** Creates a macvlan interface with its own MAC address on a base interface, and brings it up. */
+    /**
+     * Creates a macvlan interface with its own MAC address on a base interface, and brings it up.
+     */
     public void addMacvlan(String name, int baseIndex, byte[] mac) throws SystemCallException {
         NetlinkMessage message =
                 new NetlinkMessage(

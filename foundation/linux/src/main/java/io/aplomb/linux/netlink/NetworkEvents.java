@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Subscription to kernel events for links, addresses and the routes of one protocol. Not thread-safe. */
+/**
+ * Subscription to kernel events for links, addresses and the routes of one protocol. Not
+ * thread-safe.
+ */
 public final class NetworkEvents implements Closeable {
 
     private final RawSocket socket;
@@ -20,7 +23,10 @@ public final class NetworkEvents implements Closeable {
         this.socket = socket;
     }
 
-    /** Subscribes to events. Requires no capability. @param routeProtocol the protocol whose route deletions are reported; the kernel filters out all other route events */
+    /**
+     * Subscribes to events. Requires no capability. @param routeProtocol the protocol whose route
+     * deletions are reported; the kernel filters out all other route events
+     */
     public static NetworkEvents open(int routeProtocol) throws SystemCallException {
         int groups =
                 Rtnetlink.RTMGRP_LINK
@@ -41,7 +47,10 @@ public final class NetworkEvents implements Closeable {
         return new NetworkEvents(socket);
     }
 
-    /** Filters route events in the kernel, because an Internet router may have a million unrelated routes. */
+    /**
+     * Filters route events in the kernel, because an Internet router may have a million unrelated
+     * routes.
+     */
     private static BpfProgram routesOf(int protocol) {
         return BpfProgram.excludeTypes(
                 NetlinkMessage.TYPE_OFFSET,

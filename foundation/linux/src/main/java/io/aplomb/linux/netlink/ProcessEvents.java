@@ -15,7 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Subscription to fork, exec and exit events from the kernel's process connector ({@code <linux/cn_proc.h>}, Documentation/driver-api/connector.rst). The connector exists only in the initial network, PID and user namespaces. Not thread-safe. <p>An event is a netlink message with a {@code struct cn_msg} and a {@code struct proc_event}. A socket filter drops thread events in the kernel. */
+/**
+ * Subscription to fork, exec and exit events from the kernel's process connector ({@code
+ * <linux/cn_proc.h>}, Documentation/driver-api/connector.rst). The connector exists only in the
+ * initial network, PID and user namespaces. Not thread-safe.
+ *
+ * <p>An event is a netlink message with a {@code struct cn_msg} and a {@code struct proc_event}. A
+ * socket filter drops thread events in the kernel.
+ */
 public final class ProcessEvents implements Closeable {
 
     private static final int NETLINK_CONNECTOR = 11;
@@ -27,7 +34,9 @@ public final class ProcessEvents implements Closeable {
     private static final int CONNECTOR_BYTES = 20;
     private static final int EVENT_OFFSET = CONNECTOR_BYTES;
 
-    /** Offset of the event-specific data, after {@code what}, {@code cpu} and {@code timestamp_ns}. */
+    /**
+     * Offset of the event-specific data, after {@code what}, {@code cpu} and {@code timestamp_ns}.
+     */
     private static final int DATA_OFFSET = EVENT_OFFSET + 16;
 
     private static final int EVENT_BYTES = DATA_OFFSET + 8;
@@ -55,7 +64,11 @@ public final class ProcessEvents implements Closeable {
         this.socket = socket;
     }
 
-    /** Subscribes to events. @throws SystemCallException with EPERM if CAP_NET_ADMIN is missing; with ECONNREFUSED, EPROTONOSUPPORT or EAGAIN outside the initial namespaces or if the kernel lacks the connector */
+    /**
+     * Subscribes to events. @throws SystemCallException with EPERM if CAP_NET_ADMIN is missing;
+     * with ECONNREFUSED, EPROTONOSUPPORT or EAGAIN outside the initial namespaces or if the kernel
+     * lacks the connector
+     */
     public static ProcessEvents open() throws SystemCallException {
         RawSocket socket =
                 RawSocket.open(SocketAddresses.AF_NETLINK, RawSocket.SOCK_DGRAM, NETLINK_CONNECTOR);
@@ -80,7 +93,10 @@ public final class ProcessEvents implements Closeable {
         }
     }
 
-    /** Returns a filter for events whose thread ID equals the process ID, which excludes secondary threads. */
+    /**
+     * Returns a filter for events whose thread ID equals the process ID, which excludes secondary
+     * threads.
+     */
     private static BpfProgram processesOnly() {
         int header = NetlinkMessage.HEADER_BYTES;
         return BpfProgram.equalPairs(
@@ -105,7 +121,10 @@ public final class ProcessEvents implements Closeable {
         return new NetlinkMessage(Rtnetlink.NLMSG_DONE, 0, body.array()).encode(0);
     }
 
-    /** Waits for the acknowledgement, which the kernel never sends outside the initial PID namespace. */
+    /**
+     * Waits for the acknowledgement, which the kernel never sends outside the initial PID
+     * namespace.
+     */
     private static void awaitAck(RawSocket socket) throws SystemCallException {
         long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         try (Poller poller = Poller.open()) {
@@ -170,7 +189,10 @@ public final class ProcessEvents implements Closeable {
         };
     }
 
-    /** Unsubscribes and closes. Before Linux 6.6 the kernel counts listeners and generates events until each has unsubscribed. */
+    /**
+     * Unsubscribes and closes. Before Linux 6.6 the kernel counts listeners and generates events
+     * until each has unsubscribed.
+     */
     @Override
     public void close() {
         try {

@@ -87,7 +87,8 @@ final class RouteCodec {
     private static byte[] hops(Route route) {
         int maxHopBytes = Rtnetlink.NEXT_HOP_BYTES + NetlinkMessage.ATTRIBUTE_HEADER_BYTES + 16;
         ByteBuffer out =
-                ByteBuffer.allocate(maxHopBytes * route.hops().size()).order(ByteOrder.nativeOrder());
+                ByteBuffer.allocate(maxHopBytes * route.hops().size())
+                        .order(ByteOrder.nativeOrder());
         for (Route.Hop hop : route.hops()) {
             int start = out.position();
             out.putShort((short) 0);

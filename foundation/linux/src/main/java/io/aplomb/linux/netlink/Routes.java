@@ -6,7 +6,10 @@ import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Client for listing and changing routes (rtnetlink(7)). Each call waits for the kernel's reply, which is immediate. Not thread-safe. Changes require CAP_NET_ADMIN. */
+/**
+ * Client for listing and changing routes (rtnetlink(7)). Each call waits for the kernel's reply,
+ * which is immediate. Not thread-safe. Changes require CAP_NET_ADMIN.
+ */
 public final class Routes implements Closeable {
 
     private static final int SCOPE_ANY = 255;
@@ -22,7 +25,11 @@ public final class Routes implements Closeable {
         return new Routes(NetlinkSocket.open(Rtnetlink.NETLINK_ROUTE));
     }
 
-    /** Adds a route ahead of existing routes to the same destination. @param append whether to add it after them instead @return false if an identical route exists @throws SystemCallException with ENETUNREACH, ENETDOWN, ENODEV or EINVAL, among others */
+    /**
+     * Adds a route ahead of existing routes to the same destination. @param append whether to add
+     * it after them instead @return false if an identical route exists @throws SystemCallException
+     * with ENETUNREACH, ENETDOWN, ENODEV or EINVAL, among others
+     */
     public boolean add(Route route, boolean append) throws SystemCallException {
         int flags =
                 Rtnetlink.NLM_F_ACK
@@ -47,8 +54,7 @@ public final class Routes implements Closeable {
                     socket.request(
                             RouteCodec.message(Rtnetlink.RTM_DELROUTE, Rtnetlink.NLM_F_ACK, route));
         } catch (SystemCallException e) {
-            if (e.errno() != SystemCallException.ESRCH
-                    && e.errno() != SystemCallException.ENODEV) {
+            if (e.errno() != SystemCallException.ESRCH && e.errno() != SystemCallException.ENODEV) {
                 throw e;
             }
         }

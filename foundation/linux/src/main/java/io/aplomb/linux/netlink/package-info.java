@@ -1,4 +1,7 @@
-/** Netlink clients for links, addresses and routes (rtnetlink(7)), connection tracking and process events. */
+/**
+ * Netlink clients for links, addresses and routes (rtnetlink(7)), connection tracking and process
+ * events.
+ */
 @NullMarked
 package io.aplomb.linux.netlink;
 

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Ordered list of nftables changes that the kernel applies atomically: a packet sees either the old or the new ruleset. The encoding is the same as that of nft(8). Not thread-safe. */
+/**
+ * Ordered list of nftables changes that the kernel applies atomically: a packet sees either the old
+ * or the new ruleset. The encoding is the same as that of nft(8). Not thread-safe.
+ */
 public final class Batch {
 
     private static final int BATCH_BEGIN = 16;
@@ -41,7 +44,10 @@ public final class Batch {
     /** NFT_SET_ELEM_INTERVAL_END. */
     private static final int RANGE_END = 1;
 
-    /** Maximum elements per message. An attribute holds at most 65535 bytes, and an element takes about 80. */
+    /**
+     * Maximum elements per message. An attribute holds at most 65535 bytes, and an element takes
+     * about 80.
+     */
     private static final int ELEMENTS_PER_MESSAGE = 400;
 
     private final List<Change> changes = new ArrayList<>();
@@ -60,7 +66,11 @@ public final class Batch {
                         .attribute(2, ExpressionCodec.number(0)));
     }
 
-    /** Adds a table owned by the {@link NfTables} that applies the batch. The kernel removes the table when that socket is closed or its process dies. Before Linux 5.12 the batch fails with EOPNOTSUPP. */
+    /**
+     * Adds a table owned by the {@link NfTables} that applies the batch. The kernel removes the
+     * table when that socket is closed or its process dies. Before Linux 5.12 the batch fails with
+     * EOPNOTSUPP.
+     */
     public Batch addOwnedTable(Family family, String table) {
         return add(
                 "table " + table,
@@ -69,7 +79,10 @@ public final class Batch {
                         .attribute(2, ExpressionCodec.number(TABLE_OWNER)));
     }
 
-    /** Deletes a table and its content. Unlike with {@link #removeTable}, the batch fails with ENOENT if the table does not exist. */
+    /**
+     * Deletes a table and its content. Unlike with {@link #removeTable}, the batch fails with
+     * ENOENT if the table does not exist.
+     */
     public Batch deleteTable(Family family, String table) {
         return add("delete table " + table, message(DELETE_TABLE, 0, family).attribute(1, table));
     }
@@ -84,7 +97,10 @@ public final class Batch {
         return addTable(family, table).deleteTable(family, table);
     }
 
-    /** Adds a chain. @param hook the hook of a base chain, or null for a chain that is only a jump target */
+    /**
+     * Adds a chain. @param hook the hook of a base chain, or null for a chain that is only a jump
+     * target
+     */
     public Batch addChain(Family family, String table, String chain, @Nullable Hook hook) {
         NetlinkMessage message =
                 message(NEW_CHAIN, CREATE, family).attribute(1, table).attribute(3, chain);
@@ -115,7 +131,9 @@ public final class Batch {
                 message(DELETE_RULE, 0, family).attribute(1, table).attribute(2, chain));
     }
 
-    /** Appends a rule to a chain. Sets that it references must exist or come earlier in this batch. */
+    /**
+     * Appends a rule to a chain. Sets that it references must exist or come earlier in this batch.
+     */
     public Batch addRule(Family family, String table, String chain, List<Expression> expressions) {
         List<Expression> steps = List.copyOf(expressions);
         NetlinkMessage message =

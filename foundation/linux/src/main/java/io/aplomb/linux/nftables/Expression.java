@@ -3,7 +3,11 @@ package io.aplomb.linux.nftables;
 import io.aplomb.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** One step of an nftables rule. Expressions run in order; a failed comparison or lookup ends the rule, and evaluation continues with the next rule. {@code nft --debug=netlink} prints the expressions of any rule. */
+/**
+ * One step of an nftables rule. Expressions run in order; a failed comparison or lookup ends the
+ * rule, and evaluation continues with the next rule. {@code nft --debug=netlink} prints the
+ * expressions of any rule.
+ */
 public sealed interface Expression {
 
     /** Loads bytes from the packet. */
@@ -41,7 +45,10 @@ public sealed interface Expression {
     /** Loads connection tracking data. */
     record Conntrack(ConntrackKey key, Register to) implements Expression {}
 
-    /** Keys of {@code enum nft_ct_keys}. {@code STATE} is a bit mask: 2 established, 4 related, 8 new. */
+    /**
+     * Keys of {@code enum nft_ct_keys}. {@code STATE} is a bit mask: 2 established, 4 related, 8
+     * new.
+     */
     enum ConntrackKey {
         STATE,
         DIRECTION,
@@ -53,7 +60,10 @@ public sealed interface Expression {
         }
     }
 
-    /** Loads the routing table's address type for the destination, in host byte order ({@code fib daddr . mark type}). {@link #LOCAL} denotes an address of this machine. */
+    /**
+     * Loads the routing table's address type for the destination, in host byte order ({@code fib
+     * daddr . mark type}). {@link #LOCAL} denotes an address of this machine.
+     */
     record DestinationType(Register to) implements Expression {
 
         /** RTN_LOCAL. */
@@ -86,7 +96,11 @@ public sealed interface Expression {
     /** Issues a verdict for the packet. */
     record Decide(Verdict verdict) implements Expression {}
 
-    /** Looks up an element and ends the rule if it is absent or, when inverted, present. @param to destination of a map's value; null for sets and verdict maps @param verdicts whether the set is a verdict map, whose verdict is then issued */
+    /**
+     * Looks up an element and ends the rule if it is absent or, when inverted, present. @param to
+     * destination of a map's value; null for sets and verdict maps @param verdicts whether the set
+     * is a verdict map, whose verdict is then issued
+     */
     record Lookup(
             String set, Register key, @Nullable Register to, boolean verdicts, boolean inverted)
             implements Expression {
@@ -107,11 +121,22 @@ public sealed interface Expression {
         }
     }
 
-    /** Modifies a dynamic set. @param value the value for a map, or null for a set @param timeoutMs the element's timeout, or 0 for the set's default */
-    record DynamicSet(DynamicSetOperation kind, String set, Register key, @Nullable Register value, long timeoutMs)
+    /**
+     * Modifies a dynamic set. @param value the value for a map, or null for a set @param timeoutMs
+     * the element's timeout, or 0 for the set's default
+     */
+    record DynamicSet(
+            DynamicSetOperation kind,
+            String set,
+            Register key,
+            @Nullable Register value,
+            long timeoutMs)
             implements Expression {}
 
-    /** Operations of {@code enum nft_dynset_ops}. {@code UPDATE} adds an element, or only renews it if it exists. */
+    /**
+     * Operations of {@code enum nft_dynset_ops}. {@code UPDATE} adds an element, or only renews it
+     * if it exists.
+     */
     enum DynamicSetOperation {
         ADD,
         UPDATE,
@@ -142,7 +167,10 @@ public sealed interface Expression {
     /** Converts a 32-bit number from host to network byte order. */
     record ToNetworkOrder(Register from, Register to) implements Expression {}
 
-    /** Applies destination NAT to the connection and ends the chain. @param port null to keep the port */
+    /**
+     * Applies destination NAT to the connection and ends the chain. @param port null to keep the
+     * port
+     */
     record DestinationNat(Family family, Register address, @Nullable Register port)
             implements Expression {}
 

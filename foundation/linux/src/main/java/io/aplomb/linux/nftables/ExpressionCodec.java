@@ -4,7 +4,11 @@ import io.aplomb.linux.netlink.NetlinkMessage;
 import java.nio.ByteBuffer;
 import java.util.Map;
 
-/** Encoder of expressions as netlink attributes, with the attribute numbers of {@code <linux/netfilter/nf_tables.h>} in the order that nft(8) uses. Numbers are in network order, except for data that the packet path uses. */
+/**
+ * Encoder of expressions as netlink attributes, with the attribute numbers of {@code
+ * <linux/netfilter/nf_tables.h>} in the order that nft(8) uses. Numbers are in network order,
+ * except for data that the packet path uses.
+ */
 final class ExpressionCodec {
 
     private static final int EXPRESSION_NAME = 1;

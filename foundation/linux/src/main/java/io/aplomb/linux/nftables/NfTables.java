@@ -8,7 +8,10 @@ import io.aplomb.linux.netlink.NetlinkReply;
 import java.io.Closeable;
 import java.util.Optional;
 
-/** Client that applies changes to the kernel's nftables ruleset. The kernel processes each batch synchronously. Not thread-safe. Requires CAP_NET_ADMIN. */
+/**
+ * Client that applies changes to the kernel's nftables ruleset. The kernel processes each batch
+ * synchronously. Not thread-safe. Requires CAP_NET_ADMIN.
+ */
 public final class NfTables implements Closeable {
 
     private static final int NETLINK_NETFILTER = 12;
@@ -31,7 +34,10 @@ public final class NfTables implements Closeable {
         this.socket = socket;
     }
 
-    /** Opens a netfilter netlink socket. @throws SystemCallException with EPROTONOSUPPORT if the kernel lacks netfilter */
+    /**
+     * Opens a netfilter netlink socket. @throws SystemCallException with EPROTONOSUPPORT if the
+     * kernel lacks netfilter
+     */
     public static NfTables open() throws SystemCallException {
         RawSocket socket =
                 RawSocket.open(SocketAddresses.AF_NETLINK, RawSocket.SOCK_RAW, NETLINK_NETFILTER);
@@ -46,7 +52,11 @@ public final class NfTables implements Closeable {
         }
     }
 
-    /** Applies a batch atomically. @throws SystemCallException naming the first rejected change: ENOENT for a missing object, EOPNOTSUPP for an unsupported expression, EPERM if CAP_NET_ADMIN is missing */
+    /**
+     * Applies a batch atomically. @throws SystemCallException naming the first rejected change:
+     * ENOENT for a missing object, EOPNOTSUPP for an unsupported expression, EPERM if CAP_NET_ADMIN
+     * is missing
+     */
     public void apply(Batch batch) throws SystemCallException {
         if (batch.isEmpty()) {
             return;

@@ -3,7 +3,13 @@ package io.aplomb.linux.nftables;
 import io.aplomb.base.Check;
 import org.jspecify.annotations.Nullable;
 
-/** Definition of an nftables set or map. @param key the key type @param value the value type of a map, or null for a set @param interval whether the elements are starts and ends of ranges @param dynamic whether rules add elements from the packet path; requires {@code sizeLimit} @param timeoutMs default lifetime of an element, or 0 for no timeouts; if set, a rule may override it @param sizeLimit maximum number of elements, or 0 for no limit */
+/**
+ * Definition of an nftables set or map. @param key the key type @param value the value type of a
+ * map, or null for a set @param interval whether the elements are starts and ends of ranges @param
+ * dynamic whether rules add elements from the packet path; requires {@code sizeLimit} @param
+ * timeoutMs default lifetime of an element, or 0 for no timeouts; if set, a rule may override
+ * it @param sizeLimit maximum number of elements, or 0 for no limit
+ */
 public record SetSpec(
         String name,
         Type key,
@@ -27,7 +33,11 @@ public record SetSpec(
         return new SetSpec(name, key, value, false, false, 0, 0);
     }
 
-    /** Data type of a key or value. The kernel uses only the length; nft(8) uses the type number for printing. @param number nft's type number; in a concatenation each part takes six bits @param bytes the length; in a concatenation each part is padded to a multiple of four */
+    /**
+     * Data type of a key or value. The kernel uses only the length; nft(8) uses the type number for
+     * printing. @param number nft's type number; in a concatenation each part takes six bits @param
+     * bytes the length; in a concatenation each part is padded to a multiple of four
+     */
     public record Type(int number, int bytes) {
 
         /** Value type of a verdict map. */

@@ -76,8 +76,11 @@ class IpvsCodecTest {
 
     @Test
     void destinations_allKinds_matchKeepalived() {
-        assertSameBytes("add 192.168.0.1", CODEC.destination(IpvsCodec.NEW_DESTINATION, PLAIN, LIMITED));
-        assertSameBytes("remove 192.168.0.1", CODEC.destination(IpvsCodec.DELETE_DESTINATION, PLAIN, LIMITED));
+        assertSameBytes(
+                "add 192.168.0.1", CODEC.destination(IpvsCodec.NEW_DESTINATION, PLAIN, LIMITED));
+        assertSameBytes(
+                "remove 192.168.0.1",
+                CODEC.destination(IpvsCodec.DELETE_DESTINATION, PLAIN, LIMITED));
         assertSameBytes(
                 "192.168.0.2 to weight 0",
                 CODEC.destination(

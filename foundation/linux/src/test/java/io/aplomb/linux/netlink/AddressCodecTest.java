@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the encoding matches {@code <linux/if_addr.h>} and {@code <linux/netlink.h>} byte for byte. */
+/**
+ * Tests that the encoding matches {@code <linux/if_addr.h>} and {@code <linux/netlink.h>} byte for
+ * byte.
+ */
 class AddressCodecTest {
 
     private static final String PROTOCOL = "05000b00ba000000";

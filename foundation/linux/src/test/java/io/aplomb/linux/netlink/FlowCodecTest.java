@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests with an entry captured from Linux 6.18: a UDP flow to 192.168.1.99:7070, translated to 192.168.1.12:7071. */
+/**
+ * Tests with an entry captured from Linux 6.18: a UDP flow to 192.168.1.99:7070, translated to
+ * 192.168.1.12:7071.
+ */
 class FlowCodecTest {
 
     private static final String ORIGINAL =

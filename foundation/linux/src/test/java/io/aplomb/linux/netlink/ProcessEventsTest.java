@@ -50,7 +50,8 @@ class ProcessEventsTest {
     void reports_ofOtherKinds_areRead() {
         assertThat(ProcessEvents.event(report(0x2))).contains(new ProcessEvent.Changed(4711));
         assertThat(ProcessEvents.event(report(0x200))).contains(new ProcessEvent.Changed(4711));
-        assertThat(ProcessEvents.event(report(0x8000_0000))).contains(new ProcessEvent.Exited(4711));
+        assertThat(ProcessEvents.event(report(0x8000_0000)))
+                .contains(new ProcessEvent.Exited(4711));
         assertThat(ProcessEvents.event(report(0x4))).as("another user").isEmpty();
         assertThat(ProcessEvents.event(new Body(new byte[30]))).as("cut short").isEmpty();
     }

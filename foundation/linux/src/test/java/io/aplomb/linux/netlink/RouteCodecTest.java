@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Compares the encoding with the messages that keepalived 2.2.7 sends for the same routes, captured with strace(1). */
+/**
+ * Compares the encoding with the messages that keepalived 2.2.7 sends for the same routes, captured
+ * with strace(1).
+ */
 class RouteCodecTest {
 
     private static final int KEEPALIVED = 18;

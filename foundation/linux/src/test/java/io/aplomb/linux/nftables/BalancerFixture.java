@@ -106,7 +106,9 @@ final class BalancerFixture {
 
     private static void web(Batch batch) {
         for (Expression.DynamicSetOperation kind :
-                List.of(Expression.DynamicSetOperation.UPDATE, Expression.DynamicSetOperation.DELETE)) {
+                List.of(
+                        Expression.DynamicSetOperation.UPDATE,
+                        Expression.DynamicSetOperation.DELETE)) {
             long timeoutMs = kind == Expression.DynamicSetOperation.UPDATE ? 50_000 : 0;
             batch.addRule(
                     IP,

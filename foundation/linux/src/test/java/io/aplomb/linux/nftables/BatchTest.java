@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the encoding matches byte for byte what nft(8) sends for the same table, captured with strace(1). */
+/**
+ * Tests that the encoding matches byte for byte what nft(8) sends for the same table, captured with
+ * strace(1).
+ */
 class BatchTest {
 
     @Test

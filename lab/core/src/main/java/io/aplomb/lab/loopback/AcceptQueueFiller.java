@@ -8,7 +8,10 @@ import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Fills the accept queues of a suspended program, so that further connection attempts time out as if its cable were unplugged. */
+/**
+ * Fills the accept queues of a suspended program, so that further connection attempts time out as
+ * if its cable were unplugged.
+ */
 public final class AcceptQueueFiller implements Closeable {
     /** Loopback connections complete at once unless the host is busy. */
     private static final int CONNECT_TIMEOUT_MS = 100;

@@ -12,7 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reservation of loopback address blocks (127.20.0.0/16 and up), one per network, that no other lab on this host uses. A block is held by listening on its last address, so a killed lab releases it automatically. */
+/**
+ * Reservation of loopback address blocks (127.20.0.0/16 and up), one per network, that no other lab
+ * on this host uses. A block is held by listening on its last address, so a killed lab releases it
+ * automatically.
+ */
 public final class LoopbackBlocks implements Closeable {
     /** Avoids 127.0 and 127.1, which are in common use. */
     private static final int FIRST = 20;
@@ -70,7 +74,8 @@ public final class LoopbackBlocks implements Closeable {
     /** Returns the lowest port that this user may bind, probed on one of this lab's addresses. */
     private int lowestPort() {
         try (ServerSocket _ =
-                new ServerSocket(HIGHEST_PRIVILEGED_PORT, 1, reservations.getFirst().getInetAddress())) {
+                new ServerSocket(
+                        HIGHEST_PRIVILEGED_PORT, 1, reservations.getFirst().getInetAddress())) {
             return 1;
         } catch (IOException refused) {
             return HIGHEST_PRIVILEGED_PORT + 1;

@@ -17,7 +17,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Rewrites configurations and commands written for a machine with its own network and file system so that they work on loopback addresses. Has no side effects. It rewrites: <ul> <li>the lab's addresses, dotted names and URLs, with their ports; 0.0.0.0 and 127.0.0.1 become the machine's own address, because all machines share the real ones; <li>wildcard listeners ({@code :80}, {@code *:80} and nginx's {@code listen 80;}), which also get the machine's own address; <li>paths of the machine's private files, which move into its directory. </ul> */
+/**
+ * Rewrites configurations and commands written for a machine with its own network and file system
+ * so that they work on loopback addresses. Has no side effects. It rewrites:
+ *
+ * <ul>
+ *   <li>the lab's addresses, dotted names and URLs, with their ports; 0.0.0.0 and 127.0.0.1 become
+ *       the machine's own address, because all machines share the real ones;
+ *   <li>wildcard listeners ({@code :80}, {@code *:80} and nginx's {@code listen 80;}), which also
+ *       get the machine's own address;
+ *   <li>paths of the machine's private files, which move into its directory.
+ * </ul>
+ */
 public final class LoopbackRewriter {
     private static final IpAddress ALL = IpAddress.v4(0);
     private static final int HTTP = 80;
@@ -45,7 +56,10 @@ public final class LoopbackRewriter {
     private final Map<String, IpAddress> names = new HashMap<>();
     private final Pattern endpointPattern;
 
-    /** @param topology the original topology @param root the directory that serves as the machine's {@code /} */
+    /**
+     * @param topology the original topology @param root the directory that serves as the machine's
+     *     {@code /}
+     */
     public LoopbackRewriter(LoopbackMap map, Topology topology, MachinePlan machine, Path root) {
         this.map = map;
         this.root = root;
@@ -106,7 +120,8 @@ public final class LoopbackRewriter {
     public String rewrite(String text) {
         String mapped = endpointPattern.matcher(text).replaceAll(this::rewriteEndpoint);
         String listening =
-                WILDCARD_LISTENER.matcher(NGINX_LISTEN_PORT.matcher(mapped).replaceAll("$1*:$2"))
+                WILDCARD_LISTENER
+                        .matcher(NGINX_LISTEN_PORT.matcher(mapped).replaceAll("$1*:$2"))
                         .replaceAll(found -> own + ":" + map.port(port(found.group(1))));
         return PATH.matcher(listening).replaceAll(this::path);
     }
@@ -127,7 +142,8 @@ public final class LoopbackRewriter {
             endpoint.append(':').append(map.port(port(port)));
         } else if (scheme != null) {
             int defaultPort = scheme.equals("https") ? HTTPS : HTTP;
-            endpoint.append(map.port(defaultPort) == defaultPort ? "" : ":" + map.port(defaultPort));
+            endpoint.append(
+                    map.port(defaultPort) == defaultPort ? "" : ":" + map.port(defaultPort));
         }
         return endpoint.toString();
     }

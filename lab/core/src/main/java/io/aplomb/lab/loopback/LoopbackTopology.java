@@ -25,12 +25,17 @@ public final class LoopbackTopology {
         this.map = map;
     }
 
-    /** Returns the topology with loopback addresses and without the unsupported services. @param reason a message explaining why there are no networks */
+    /**
+     * Returns the topology with loopback addresses and without the unsupported services. @param
+     * reason a message explaining why there are no networks
+     */
     public Topology adapted(String reason) {
         Map<String, IpAddress> hosts = new LinkedHashMap<>();
         original.hosts().forEach((name, address) -> hosts.put(name, map.address(address)));
         List<LeftOut> leftOut = new ArrayList<>();
-        leftOut.add(new LeftOut("networks, and therefore delays and cuts between two machines", reason));
+        leftOut.add(
+                new LeftOut(
+                        "networks, and therefore delays and cuts between two machines", reason));
         leftOut.addAll(servicesLeftOut());
         leftOut.addAll(original.leftOut());
         return new Topology(
@@ -91,7 +96,10 @@ public final class LoopbackTopology {
                 .toList();
     }
 
-    /** A virtual IP that the lab emulates in place of the omitted services that would manage it. @param machines the addresses of the candidate machines by name, in order of preference */
+    /**
+     * A virtual IP that the lab emulates in place of the omitted services that would manage
+     * it. @param machines the addresses of the candidate machines by name, in order of preference
+     */
     public record Shared(IpAddress address, Set<Integer> ports, Map<String, IpAddress> machines) {
 
         public Shared {

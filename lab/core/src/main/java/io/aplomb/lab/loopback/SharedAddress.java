@@ -15,11 +15,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Emulates a VRRP virtual IP in loopback mode by relaying each connection to the first candidate machine that accepts it. Thread-safe. */
+/**
+ * Emulates a VRRP virtual IP in loopback mode by relaying each connection to the first candidate
+ * machine that accepts it. Thread-safe.
+ */
 public final class SharedAddress implements Closeable {
     private static final int BACKLOG = 128;
 
-    /** Loopback connections complete at once, even to a suspended machine, unless its accept queue is full. */
+    /**
+     * Loopback connections complete at once, even to a suspended machine, unless its accept queue
+     * is full.
+     */
     private static final int CONNECT_LIMIT_MS = 1_000;
 
     private final Shared plan;
@@ -31,7 +37,10 @@ public final class SharedAddress implements Closeable {
         this.alive = alive;
     }
 
-    /** Listens on all ports of the virtual IP. @param alive whether the named machine would be able to send VRRP adverts */
+    /**
+     * Listens on all ports of the virtual IP. @param alive whether the named machine would be able
+     * to send VRRP adverts
+     */
     public static SharedAddress open(Shared plan, Predicate<String> alive) throws IOException {
         SharedAddress shared = new SharedAddress(plan, alive);
         try {

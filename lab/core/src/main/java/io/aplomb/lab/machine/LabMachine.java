@@ -19,7 +19,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-/** A simulated machine that can boot, run programs and lose power; its directory persists across boots. It has its own network, mount, PID and UTS namespaces or, where those are denied, loopback addresses and a marker on its processes. Thread-safe. */
+/**
+ * A simulated machine that can boot, run programs and lose power; its directory persists across
+ * boots. It has its own network, mount, PID and UTS namespaces or, where those are denied, loopback
+ * addresses and a marker on its processes. Thread-safe.
+ */
 public final class LabMachine {
     /** Generous even for a busy host; only failures take this long. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -49,7 +53,12 @@ public final class LabMachine {
     private volatile long init;
     private volatile boolean frozen;
 
-    /** Creates a powered-off machine. @param number unique among the machines on these cables @param directory its disk: written files go to {@code root}, with logs beside it @param layers directories whose {@code etc}, {@code usr} and so on are overlaid on the host's @param addresses one per network, with prefix length; an empty string if it is not on that network */
+    /**
+     * Creates a powered-off machine. @param number unique among the machines on these cables @param
+     * directory its disk: written files go to {@code root}, with logs beside it @param layers
+     * directories whose {@code etc}, {@code usr} and so on are overlaid on the host's @param
+     * addresses one per network, with prefix length; an empty string if it is not on that network
+     */
     public LabMachine(
             String name,
             int number,
@@ -84,12 +93,20 @@ public final class LabMachine {
         return "-XX:TieredStopAtLevel=1 " + System.getenv().getOrDefault(JAVA_OPTIONS, "");
     }
 
-    /** Creates a powered-off machine that uses loopback addresses. @param text rewrites its files and commands @param addresses as for the constructor, but loopback addresses */
+    /**
+     * Creates a powered-off machine that uses loopback addresses. @param text rewrites its files
+     * and commands @param addresses as for the constructor, but loopback addresses
+     */
     public static LabMachine onLoopback(
-            String name, int number, Path directory, LoopbackRewriter text, List<String> addresses) {
+            String name,
+            int number,
+            Path directory,
+            LoopbackRewriter text,
+            List<String> addresses) {
         String address = addresses.stream().filter(each -> !each.isEmpty()).findFirst().orElse("/");
         Sandbox sandbox =
-                new LoopbackSandbox(name, directory, text, address.substring(0, address.indexOf('/')));
+                new LoopbackSandbox(
+                        name, directory, text, address.substring(0, address.indexOf('/')));
         LabMachine machine = new LabMachine(name, number, directory, addresses, sandbox);
         Path root = directory.resolve("root");
         machine.setVariable("PATH", path(root + "/usr/local/bin:" + STANDARD_PATH));
@@ -158,7 +175,10 @@ public final class LabMachine {
         return init;
     }
 
-    /** Boots the machine and returns once its addresses are configured and its services started. @throws IOException with the boot output, if booting fails */
+    /**
+     * Boots the machine and returns once its addresses are configured and its services
+     * started. @throws IOException with the boot output, if booting fails
+     */
     public synchronized void boot() throws IOException {
         Files.createDirectories(directory);
         init = sandbox.open();
@@ -239,7 +259,10 @@ public final class LabMachine {
         }
     }
 
-    /** Runs a program that must succeed. @return its output @throws IOException with its output, if it fails */
+    /**
+     * Runs a program that must succeed. @return its output @throws IOException with its output, if
+     * it fails
+     */
     public String runChecked(String... arguments) throws IOException {
         ProgramResult outcome = run(arguments);
         if (outcome.exitCode() != 0) {
@@ -276,7 +299,10 @@ public final class LabMachine {
         return new LabProcess(launcher, sandbox.entersByChild(), log);
     }
 
-    /** Returns the command prefix that enters the machine, to be followed by a program's adapted arguments. @param options additional nsenter(1) options */
+    /**
+     * Returns the command prefix that enters the machine, to be followed by a program's adapted
+     * arguments. @param options additional nsenter(1) options
+     */
     public List<String> enterCommand(List<String> options) {
         List<String> command = new ArrayList<>(sandbox.enterCommand(options));
         if (!command.getFirst().equals("env")) {
@@ -296,7 +322,10 @@ public final class LabMachine {
         return Files.exists(sandbox.file(file));
     }
 
-    /** Returns the addresses of all its interfaces, including those that are down. @throws IOException if the machine is off */
+    /**
+     * Returns the addresses of all its interfaces, including those that are down. @throws
+     * IOException if the machine is off
+     */
     public Set<IpAddress> addresses() throws IOException {
         return call(
                 () -> {

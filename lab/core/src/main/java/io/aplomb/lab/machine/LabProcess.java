@@ -26,7 +26,9 @@ public final class LabProcess {
     private final boolean isParent;
     private final Path log;
 
-    /** @param isParent whether the program is a child of that process rather than the process itself */
+    /**
+     * @param isParent whether the program is a child of that process rather than the process itself
+     */
     LabProcess(Process launcher, boolean isParent, Path log) {
         this.launcher = launcher;
         this.isParent = isParent;
@@ -125,7 +127,8 @@ public final class LabProcess {
             throw new IOException(impossible.getCause());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new java.io.InterruptedIOException("interrupted while waiting for a program to exit");
+            throw new java.io.InterruptedIOException(
+                    "interrupted while waiting for a program to exit");
         }
     }
 }

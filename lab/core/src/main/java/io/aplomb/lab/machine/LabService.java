@@ -55,10 +55,14 @@ public final class LabService {
         return !plan.once() && process().isPresent() && !isAlive();
     }
 
-    /** Starts the service. Waits for a one-shot service to finish. @throws IOException if it is already running, or a one-shot service fails */
+    /**
+     * Starts the service. Waits for a one-shot service to finish. @throws IOException if it is
+     * already running, or a one-shot service fails
+     */
     public synchronized void start() throws IOException {
         if (isAlive()) {
-            throw new IOException("%s/%s is already running".formatted(machine.name(), plan.name()));
+            throw new IOException(
+                    "%s/%s is already running".formatted(machine.name(), plan.name()));
         }
         LabProcess started = machine.start(List.of("sh", "-c", plan.command()), logFile());
         process = started;
@@ -74,7 +78,10 @@ public final class LabService {
         }
     }
 
-    /** Waits until the service accepts connections on its readiness endpoint. @throws IOException with the end of its log, if it exits or takes longer than two minutes */
+    /**
+     * Waits until the service accepts connections on its readiness endpoint. @throws IOException
+     * with the end of its log, if it exits or takes longer than two minutes
+     */
     public void awaitReady() throws IOException {
         if (plan.once()) {
             return;

@@ -26,7 +26,10 @@ public final class LabServices {
         return List.copyOf(all);
     }
 
-    /** Returns the named service. @throws IllegalArgumentException with a suggestion, if there is none */
+    /**
+     * Returns the named service. @throws IllegalArgumentException with a suggestion, if there is
+     * none
+     */
     public LabService named(String name) {
         List<String> names = all.stream().map(each -> each.plan().name()).toList();
         int index = names.indexOf(name);
@@ -47,7 +50,9 @@ public final class LabServices {
         }
     }
 
-    /** Describes the other services that have exited, since they may be the cause of the failure. */
+    /**
+     * Describes the other services that have exited, since they may be the cause of the failure.
+     */
     private String describeExited(LabService failed) throws IOException {
         StringBuilder report = new StringBuilder();
         for (LabService each : all) {

@@ -21,12 +21,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Sandbox without namespaces. Programs run directly on the host, an environment variable marks the machine they belong to, and {@link LoopbackRewriter} maps its addresses and files. */
+/**
+ * Sandbox without namespaces. Programs run directly on the host, an environment variable marks the
+ * machine they belong to, and {@link LoopbackRewriter} maps its addresses and files.
+ */
 final class LoopbackSandbox implements Sandbox {
     /** Inherited by every process of a machine. Its value is the machine's directory. */
     private static final String MARKER_VARIABLE = "APLOMB_MACHINE";
 
-    /** Programs that would see or affect the whole host; a wrapper script confines them to the machine. */
+    /**
+     * Programs that would see or affect the whole host; a wrapper script confines them to the
+     * machine.
+     */
     private static final List<String> WRAPPED_PROGRAMS =
             List.of("hostname", "pkill", "pgrep", "killall");
 
@@ -46,7 +52,9 @@ final class LoopbackSandbox implements Sandbox {
     /** Kills the machine's remaining processes if this process dies. */
     private @Nullable Process cleanupProcess;
 
-    /** @param directory the machine's directory, whose {@code root} serves as its {@code /} */
+    /**
+     * @param directory the machine's directory, whose {@code root} serves as its {@code /}
+     */
     LoopbackSandbox(String name, Path directory, LoopbackRewriter rewriter, String address) {
         this.name = name;
         this.directory = directory;
@@ -166,7 +174,11 @@ final class LoopbackSandbox implements Sandbox {
         return false;
     }
 
-    /** Returns the marked processes and all members of their sessions, since a program may overwrite its environment. Sessions led by an unmarked process, such as the terminal of {@code lab exec}, are excluded. */
+    /**
+     * Returns the marked processes and all members of their sessions, since a program may overwrite
+     * its environment. Sessions led by an unmarked process, such as the terminal of {@code lab
+     * exec}, are excluded.
+     */
     @Override
     public List<Long> processes() throws IOException {
         List<ProcessStatus> running =

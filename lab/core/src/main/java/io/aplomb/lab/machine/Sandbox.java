@@ -5,10 +5,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** The isolated environment of a machine, from boot to shutdown. Its {@link LabMachine} serializes the calls that open and close it; the other methods are thread-safe. */
+/**
+ * The isolated environment of a machine, from boot to shutdown. Its {@link LabMachine} serializes
+ * the calls that open and close it; the other methods are thread-safe.
+ */
 sealed interface Sandbox permits NamespaceSandbox, LoopbackSandbox {
 
-    /** Creates the sandbox with its addresses. @return the host PID of its init process @throws IOException if creation fails; nothing is left behind */
+    /**
+     * Creates the sandbox with its addresses. @return the host PID of its init process @throws
+     * IOException if creation fails; nothing is left behind
+     */
     long open() throws IOException;
 
     /** Blocks all traffic that its programs send from now on. */
@@ -20,7 +26,10 @@ sealed interface Sandbox permits NamespaceSandbox, LoopbackSandbox {
     /** Runs a task whose sockets belong to the machine. */
     <T> T call(Callable<T> work) throws IOException;
 
-    /** Returns the command prefix that enters the sandbox, to be followed by env(1) arguments. @param options additional nsenter(1) options */
+    /**
+     * Returns the command prefix that enters the sandbox, to be followed by env(1)
+     * arguments. @param options additional nsenter(1) options
+     */
     List<String> enterCommand(List<String> options);
 
     /** Adapts a program's arguments to the sandbox. */

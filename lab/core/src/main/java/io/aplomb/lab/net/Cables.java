@@ -10,7 +10,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The networks of a lab, one bridge each, in a dedicated namespace that no packet can leave. Cables can be unplugged or delayed, and frames can be dropped in one direction between two machines (nftables, bridge family). Networks and machines are identified by number. Thread-safe. */
+/**
+ * The networks of a lab, one bridge each, in a dedicated namespace that no packet can leave. Cables
+ * can be unplugged or delayed, and frames can be dropped in one direction between two machines
+ * (nftables, bridge family). Networks and machines are identified by number. Thread-safe.
+ */
 public final class Cables implements AutoCloseable {
     /** A machine's attachment point on a network. Each boot connects a new veth pair to it. */
     private record Attachment(int network, int machine) {}
@@ -33,7 +37,10 @@ public final class Cables implements AutoCloseable {
         this.bridges = bridges;
     }
 
-    /** Creates the given number of networks. @throws IOException if privileges or the {@code ip} program are missing */
+    /**
+     * Creates the given number of networks. @throws IOException if privileges or the {@code ip}
+     * program are missing
+     */
     public static Cables create(int networks) throws IOException {
         Cables cables = new Cables(NetworkNamespace.start("cables"));
         try {
@@ -51,7 +58,10 @@ public final class Cables implements AutoCloseable {
         return cables;
     }
 
-    /** Connects a process's network namespace, where the interface is named eth0, eth1 and so on. An unplugged cable stays unplugged. */
+    /**
+     * Connects a process's network namespace, where the interface is named eth0, eth1 and so on. An
+     * unplugged cable stays unplugged.
+     */
     public synchronized void connect(int network, int machine, long pid) throws IOException {
         Attachment attachment = new Attachment(network, machine);
         String port = "p%d-%d-%d".formatted(network, machine, ++cableCount);
@@ -63,7 +73,9 @@ public final class Cables implements AutoCloseable {
                                 .formatted(port, network, mac, pid),
                         "link set %s master br%d %s"
                                 .formatted(
-                                        port, network, unplugged.contains(attachment) ? "down" : "up")));
+                                        port,
+                                        network,
+                                        unplugged.contains(attachment) ? "down" : "up")));
         ports.put(attachment, port);
         Duration delay = delays.get(attachment);
         if (delay != null) {
@@ -82,7 +94,9 @@ public final class Cables implements AutoCloseable {
         }
     }
 
-    /** Detaches the cable from the bridge and routes it through a delay line and a second veth pair. */
+    /**
+     * Detaches the cable from the bridge and routes it through a delay line and a second veth pair.
+     */
     private void insertDelayLine(Attachment attachment, Duration delay) throws IOException {
         String port = port(attachment.network(), attachment.machine());
         String wire = "w" + port.substring(1);
@@ -151,7 +165,9 @@ public final class Cables implements AutoCloseable {
         return port;
     }
 
-    /** Drops frames from one machine to another on one network. The reverse direction is unaffected. */
+    /**
+     * Drops frames from one machine to another on one network. The reverse direction is unaffected.
+     */
     public synchronized void dropFrames(int network, int from, int to) throws IOException {
         losses.add(new Loss(new Attachment(network, from), new Attachment(network, to)));
         updateDropRules();

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 
-/** Forwards frames between two interfaces with a fixed delay, using packet(7) sockets. It replaces netem, which not every kernel provides. */
+/**
+ * Forwards frames between two interfaces with a fixed delay, using packet(7) sockets. It replaces
+ * netem, which not every kernel provides.
+ */
 final class DelayLine implements AutoCloseable {
     private static final int SOL_PACKET = 263;
     private static final int PACKET_VNET_HDR = 15;
@@ -41,10 +44,14 @@ final class DelayLine implements AutoCloseable {
         this.right = right;
         this.delayNs = delay.toNanos();
         this.poller = poller;
-        this.forwarder = Thread.ofPlatform().daemon().name("slow-wire").unstarted(this::forwardLoop);
+        this.forwarder =
+                Thread.ofPlatform().daemon().name("slow-wire").unstarted(this::forwardLoop);
     }
 
-    /** Starts forwarding. The calling thread must be in the namespace of both interfaces. @throws SystemCallException EPERM without CAP_NET_RAW */
+    /**
+     * Starts forwarding. The calling thread must be in the namespace of both interfaces. @throws
+     * SystemCallException EPERM without CAP_NET_RAW
+     */
     static DelayLine between(String left, String right, Duration delay) throws IOException {
         End one = open(left);
         DelayLine wire = new DelayLine(one, open(right), delay, Poller.open());
@@ -105,7 +112,8 @@ final class DelayLine implements AutoCloseable {
                 return;
             }
             if (end.waiting().size() < QUEUE_FRAMES) {
-                end.waiting().add(new DelayedFrame(frame.get().bytes(), System.nanoTime() + delayNs));
+                end.waiting()
+                        .add(new DelayedFrame(frame.get().bytes(), System.nanoTime() + delayNs));
             }
         }
     }

@@ -8,7 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** A network namespace, held by one thread, in which sockets can be opened and programs started. It disappears when this object is closed or the process exits. Thread-safe; tasks run sequentially. <p>Requires CAP_SYS_ADMIN and CAP_NET_ADMIN, at least in a user namespace, and the {@code ip} program. */
+/**
+ * A network namespace, held by one thread, in which sockets can be opened and programs started. It
+ * disappears when this object is closed or the process exits. Thread-safe; tasks run sequentially.
+ *
+ * <p>Requires CAP_SYS_ADMIN and CAP_NET_ADMIN, at least in a user namespace, and the {@code ip}
+ * program.
+ */
 public final class NetworkNamespace implements AutoCloseable {
 
     private final String name;
@@ -23,7 +29,10 @@ public final class NetworkNamespace implements AutoCloseable {
         this.anchor = anchor;
     }
 
-    /** Creates a namespace with only a loopback interface. @throws SystemCallException EPERM if privileges are missing */
+    /**
+     * Creates a namespace with only a loopback interface. @throws SystemCallException EPERM if
+     * privileges are missing
+     */
     public static NetworkNamespace start(String name) throws IOException {
         NetworkThread inside =
                 new NetworkThread(
@@ -33,7 +42,8 @@ public final class NetworkNamespace implements AutoCloseable {
                             return name;
                         });
         NetworkNamespace machine =
-                new NetworkNamespace(name, inside, inside.call(() -> new ProcessBuilder("cat").start()));
+                new NetworkNamespace(
+                        name, inside, inside.call(() -> new ProcessBuilder("cat").start()));
         machine.ip("link set lo up");
         return machine;
     }
@@ -57,19 +67,28 @@ public final class NetworkNamespace implements AutoCloseable {
         return call(program::start);
     }
 
-    /** Runs {@code ip} in the namespace. @param arguments separated by single spaces @throws IOException with its output, if it fails */
+    /**
+     * Runs {@code ip} in the namespace. @param arguments separated by single spaces @throws
+     * IOException with its output, if it fails
+     */
     public void ip(String arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("ip"));
         command.addAll(List.of(arguments.split(" ")));
         run(command, "");
     }
 
-    /** Runs a batch of {@code ip} commands in the namespace. @throws IOException with the output of the first that fails */
+    /**
+     * Runs a batch of {@code ip} commands in the namespace. @throws IOException with the output of
+     * the first that fails
+     */
     void ip(List<String> lines) throws IOException {
         run(List.of("ip", "-batch", "-"), String.join("\n", lines) + "\n");
     }
 
-    /** Runs a program in the namespace to completion. @throws IOException with its output, if it fails */
+    /**
+     * Runs a program in the namespace to completion. @throws IOException with its output, if it
+     * fails
+     */
     void run(List<String> command, String input) throws IOException {
         Process process = start(new ProcessBuilder(command).redirectErrorStream(true));
         try (var stdin = process.outputWriter(StandardCharsets.UTF_8)) {

@@ -8,7 +8,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A thread in a different network namespace from the rest of the process; the sockets it opens and the programs it starts belong to that namespace. Thread-safe; tasks run sequentially. */
+/**
+ * A thread in a different network namespace from the rest of the process; the sockets it opens and
+ * the programs it starts belong to that namespace. Thread-safe; tasks run sequentially.
+ */
 public final class NetworkThread implements AutoCloseable {
     private final ExecutorService executor;
 

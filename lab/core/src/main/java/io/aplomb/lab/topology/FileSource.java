@@ -21,7 +21,11 @@ public sealed interface FileSource {
     /** A bundled resource, named as for {@link Class#getResourceAsStream}. */
     record Resource(String name) implements FileSource {}
 
-    /** Copies the source to the target, creating parent directories. A file that starts with {@code #!} is made executable. @throws IOException if the source is missing or the target cannot be written */
+    /**
+     * Copies the source to the target, creating parent directories. A file that starts with {@code
+     * #!} is made executable. @throws IOException if the source is missing or the target cannot be
+     * written
+     */
     default void copyTo(Path target) throws IOException {
         Files.createDirectories(target.toAbsolutePath().getParent());
         switch (this) {

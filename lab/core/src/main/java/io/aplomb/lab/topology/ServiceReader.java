@@ -48,7 +48,8 @@ final class ServiceReader {
         Entry ready = fields.get("ready");
         Entry run = fields.get("run");
         if (run == null) {
-            yaml.error(entry.key(), "a service needs 'run'", "write: run: command and its arguments");
+            yaml.error(
+                    entry.key(), "a service needs 'run'", "write: run: command and its arguments");
         }
         return new ServicePlan(
                 entry.name(),

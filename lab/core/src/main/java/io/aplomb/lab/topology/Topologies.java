@@ -32,7 +32,10 @@ public final class Topologies {
         }
     }
 
-    /** Loads a topology. @param nameOrPath the name of a bundled topology, or a file path @throws InvalidTopology with all errors found */
+    /**
+     * Loads a topology. @param nameOrPath the name of a bundled topology, or a file path @throws
+     * InvalidTopology with all errors found
+     */
     public static Topology load(String nameOrPath) throws IOException {
         if (SHIPPED.contains(nameOrPath)) {
             return shipped(nameOrPath);
@@ -60,7 +63,8 @@ public final class Topologies {
     private static String nameOf(Path file) {
         String fileName = file.getFileName().toString().toLowerCase(Locale.ROOT);
         int dot = fileName.indexOf('.');
-        String name = (dot > 0 ? fileName.substring(0, dot) : fileName).replaceAll("[^a-z0-9-]", "-");
+        String name =
+                (dot > 0 ? fileName.substring(0, dot) : fileName).replaceAll("[^a-z0-9-]", "-");
         return TopologyReader.NAME.matcher(name).matches() ? name : "lab";
     }
 

@@ -36,7 +36,10 @@ final class TopologyReader {
     private final Map<String, IpNetwork> networks = new LinkedHashMap<>();
     private final Map<IpAddress, String> owners = new HashMap<>();
 
-    /** @param file the file name to use in diagnostics @param resolver resolves the files that the topology refers to */
+    /**
+     * @param file the file name to use in diagnostics @param resolver resolves the files that the
+     *     topology refers to
+     */
     TopologyReader(
             String file, Function<String, Optional<FileSource>> resolver, Diagnostics findings) {
         this.yaml = new YamlReader(file, findings);
@@ -44,7 +47,10 @@ final class TopologyReader {
         this.resolver = resolver;
     }
 
-    /** Parses the text and reports errors to the diagnostics. The result is valid only if there are none. */
+    /**
+     * Parses the text and reports errors to the diagnostics. The result is valid only if there are
+     * none.
+     */
     Optional<Topology> read(String name, String text) {
         return yaml.parse(text).map(root -> topology(name, root));
     }
@@ -183,7 +189,8 @@ final class TopologyReader {
         }
         String owner = owners.putIfAbsent(address.get(), machine);
         if (owner != null) {
-            yaml.error(entry.value(), "%s is already assigned to %s".formatted(address.get(), owner));
+            yaml.error(
+                    entry.value(), "%s is already assigned to %s".formatted(address.get(), owner));
         }
         addresses.put(entry.name(), address.get());
     }

@@ -20,7 +20,9 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** Typed access to a YAML document. Errors are recorded with their position, and parsing continues. */
+/**
+ * Typed access to a YAML document. Errors are recorded with their position, and parsing continues.
+ */
 final class YamlReader {
     private final String file;
     private final Diagnostics findings;

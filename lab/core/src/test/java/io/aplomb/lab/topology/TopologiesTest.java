@@ -19,7 +19,8 @@ final class TopologiesTest {
     @TempDir private Path directory;
 
     private Topology load(String text) throws IOException {
-        return Topologies.load(Files.writeString(directory.resolve("My Lab.yaml"), text).toString());
+        return Topologies.load(
+                Files.writeString(directory.resolve("My Lab.yaml"), text).toString());
     }
 
     @Test
@@ -96,7 +97,8 @@ final class TopologiesTest {
                 .hasMessageContaining("did you mean 'addresses'?")
                 .hasMessageContaining(":6:17: error: there is no network 'lna'")
                 .hasMessageContaining(":8:22: error: 10.5.2.13 is not in the network 'lan'")
-                .hasMessageContaining(":9:13: error: '/tmp/x' is not an allowed path for a machine's file")
+                .hasMessageContaining(
+                        ":9:13: error: '/tmp/x' is not an allowed path for a machine's file")
                 .hasMessageContaining(":9:40: error: there is no file 'missing'")
                 .hasMessageContaining(":10:37: error: 'http' is not a port");
     }

@@ -61,7 +61,8 @@ public final class LabCommand {
     /** Runs a lab until it is asked to stop. */
     public int supervise(ParseResult command) {
         List<String> arguments = command.matchedPositionalValue(0, List.of());
-        return new LabSupervisor(Path.of(arguments.get(0)), IsolationMode.valueOf(arguments.get(1)), out)
+        return new LabSupervisor(
+                        Path.of(arguments.get(0)), IsolationMode.valueOf(arguments.get(1)), out)
                 .run(arguments.get(2), Path.of(System.getProperty(LAUNCHER, "aplomb")));
     }
 
@@ -91,7 +92,8 @@ public final class LabCommand {
                                     arguments.getFirst(),
                                     command.matchedOptionValue(LabSpec.NAME, ""),
                                     command.hasMatchedOption(LabSpec.LOOPBACK));
-            case "down" -> down(labs, selectLab(labs, arguments.isEmpty() ? "" : arguments.getFirst()));
+            case "down" ->
+                    down(labs, selectLab(labs, arguments.isEmpty() ? "" : arguments.getFirst()));
             case "status" -> status(labs, arguments, command.hasMatchedOption(LabSpec.JSON));
             default -> runOnLab(labs.directory(selectLab(labs, lab(command))), command, arguments);
         };
@@ -101,7 +103,8 @@ public final class LabCommand {
         return command.matchedOptionValue(LabSpec.LAB, "");
     }
 
-    private int runOnLab(Path directory, ParseResult command, List<String> arguments) throws IOException {
+    private int runOnLab(Path directory, ParseResult command, List<String> arguments)
+            throws IOException {
         String request = command.commandSpec().name();
         return switch (request) {
             case "exec" -> exec(directory, arguments);
@@ -125,8 +128,14 @@ public final class LabCommand {
                                     arguments.getFirst(),
                                     LabSpec.DELAY,
                                     command.matchedOptionValue(LabSpec.DELAY, "100ms")));
-            case "cut" -> print(LabControlProtocol.ask(LabDirectories.socket(directory), cut(command, arguments)));
-            default -> print(LabControlProtocol.ask(LabDirectories.socket(directory), request(request, arguments)));
+            case "cut" ->
+                    print(
+                            LabControlProtocol.ask(
+                                    LabDirectories.socket(directory), cut(command, arguments)));
+            default ->
+                    print(
+                            LabControlProtocol.ask(
+                                    LabDirectories.socket(directory), request(request, arguments)));
         };
     }
 
@@ -157,14 +166,19 @@ public final class LabCommand {
         return LabControlProtocol.ask(LabDirectories.socket(directory), List.of(arguments));
     }
 
-    private int status(LabDirectories labs, List<String> arguments, boolean json) throws IOException {
-        List<String> selected = arguments.isEmpty() ? labs.up() : List.of(selectLab(labs, arguments.getFirst()));
+    private int status(LabDirectories labs, List<String> arguments, boolean json)
+            throws IOException {
+        List<String> selected =
+                arguments.isEmpty() ? labs.up() : List.of(selectLab(labs, arguments.getFirst()));
         if (selected.isEmpty() && !json) {
             out.println("no lab is up; `aplomb lab up tp5` starts one");
         }
         int worst = OK;
         for (String lab : selected) {
-            worst = Math.max(worst, print(ask(labs.directory(lab), json ? "status-json" : "status")));
+            worst =
+                    Math.max(
+                            worst,
+                            print(ask(labs.directory(lab), json ? "status-json" : "status")));
         }
         return worst;
     }
@@ -193,7 +207,10 @@ public final class LabCommand {
         return named.isEmpty() ? up.getFirst() : named;
     }
 
-    /** Replaces this process with the program, which thereby owns the terminal, signals and exit code. */
+    /**
+     * Replaces this process with the program, which thereby owns the terminal, signals and exit
+     * code.
+     */
     private int exec(Path directory, List<String> arguments) throws IOException {
         List<String> request = request("enter", arguments);
         if (arguments.size() == 1) {

@@ -32,7 +32,10 @@ public final class LabConsole implements Closeable {
         this.statusLines = statusLines;
     }
 
-    /** Starts the console if any machine runs a daemon. @param directory the lab's directory, which also holds the console's files */
+    /**
+     * Starts the console if any machine runs a daemon. @param directory the lab's directory, which
+     * also holds the console's files
+     */
     public static LabConsole open(Lab lab, Path directory) throws IOException {
         if (!lab.hasNetworks() || running(lab).stream().noneMatch(LabNodeView::hasDaemon)) {
             return new LabConsole(Optional.empty(), List.of());

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
-/** Client and server of a lab's control protocol. A request is a list of NUL-terminated arguments; the reply is the exit code on one line, followed by a message. */
+/**
+ * Client and server of a lab's control protocol. A request is a list of NUL-terminated arguments;
+ * the reply is the exit code on one line, followed by a message.
+ */
 final class LabControlProtocol {
     private static final int MAX_REQUEST_BYTES = 64 << 10;
 
@@ -67,7 +70,10 @@ final class LabControlProtocol {
             if (arguments.endsWith("\0")) {
                 LabReply reply =
                         handler.apply(
-                                List.of(arguments.substring(0, arguments.length() - 1).split("\0", -1)));
+                                List.of(
+                                        arguments
+                                                .substring(0, arguments.length() - 1)
+                                                .split("\0", -1)));
                 Channels.newOutputStream(channel)
                         .write(
                                 (reply.exitCode() + "\n" + reply.text())

@@ -25,7 +25,10 @@ final class LabDirectories {
         this.root = root;
     }
 
-    /** Returns this user's labs. The directory need not exist yet. @throws IOException if it belongs to another user */
+    /**
+     * Returns this user's labs. The directory need not exist yet. @throws IOException if it belongs
+     * to another user
+     */
     static LabDirectories of(Map<String, String> environment) throws IOException {
         int user = Processes.getuid();
         Path root =
@@ -37,7 +40,8 @@ final class LabDirectories {
             return new LabDirectories(root);
         }
         if (!Integer.valueOf(user).equals(Files.getAttribute(root, "unix:uid"))) {
-            throw new IOException(root + " belongs to another user; set a directory of your own in " + VARIABLE);
+            throw new IOException(
+                    root + " belongs to another user; set a directory of your own in " + VARIABLE);
         }
         return new LabDirectories(root.toRealPath());
     }
@@ -75,7 +79,8 @@ final class LabDirectories {
         }
         List<String> names = new ArrayList<>();
         try (Stream<Path> directories = Files.list(root)) {
-            directories.map(directory -> directory.getFileName().toString())
+            directories
+                    .map(directory -> directory.getFileName().toString())
                     .sorted()
                     .filter(this::isUp)
                     .forEach(names::add);

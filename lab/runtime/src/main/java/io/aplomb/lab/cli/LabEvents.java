@@ -29,7 +29,8 @@ public final class LabEvents {
     }
 
     /** Returns the event directories of each running lab of this user. */
-    public static List<List<Path>> ofRunningLabs(Map<String, String> environment) throws IOException {
+    public static List<List<Path>> ofRunningLabs(Map<String, String> environment)
+            throws IOException {
         LabDirectories labs = LabDirectories.of(environment);
         List<List<Path>> all = new ArrayList<>();
         for (String lab : labs.up()) {

@@ -28,8 +28,16 @@ final class LabRequestHandler {
     private final EventJournal journal;
     private final CountDownLatch end;
 
-    /** @param journal records the injected faults @param end counted down when the lab is asked to stop */
-    LabRequestHandler(Lab lab, IsolationMode mode, LabStatusFormatter status, EventJournal journal, CountDownLatch end) {
+    /**
+     * @param journal records the injected faults @param end counted down when the lab is asked to
+     *     stop
+     */
+    LabRequestHandler(
+            Lab lab,
+            IsolationMode mode,
+            LabStatusFormatter status,
+            EventJournal journal,
+            CountDownLatch end) {
         this.lab = lab;
         this.mode = mode;
         this.status = status;
@@ -67,7 +75,8 @@ final class LabRequestHandler {
                     case "slow" -> slow(lab.machine(arguments.getFirst()), arguments.getLast());
                     default -> onTarget(request, arguments.getFirst());
                 };
-        String commandLine = "aplomb lab %s %s".formatted(request, String.join(" ", arguments)).strip();
+        String commandLine =
+                "aplomb lab %s %s".formatted(request, String.join(" ", arguments)).strip();
         journal.emit(startNs, EventKind.ACT, commandLine, "", Map.of());
         return done;
     }
@@ -92,7 +101,8 @@ final class LabRequestHandler {
 
     private String slow(LabMachine machine, String arguments) throws IOException {
         Matcher delay = DELAY.matcher(arguments);
-        Check.argument(delay.matches(), "'%s' is not a delay; write 100ms or 2s".formatted(arguments));
+        Check.argument(
+                delay.matches(), "'%s' is not a delay; write 100ms or 2s".formatted(arguments));
         long count = Long.parseLong(delay.group(1));
         Duration each =
                 delay.group(2).equals("s") ? Duration.ofSeconds(count) : Duration.ofMillis(count);

@@ -41,7 +41,11 @@ final class LabSpec {
         exec.parser().stopAtPositional(true);
         add(lab, exec.addOption(labOption()));
         CommandSpec logs =
-                command("logs", "Print the output of a machine's services.", "1", "MACHINE[/SERVICE]");
+                command(
+                        "logs",
+                        "Print the output of a machine's services.",
+                        "1",
+                        "MACHINE[/SERVICE]");
         add(
                 lab,
                 logs.addOption(CliOptions.flag("-f", FOLLOW, "Keep printing new output."))
@@ -62,26 +66,22 @@ final class LabSpec {
 
     private static CommandSpec slow() {
         CommandSpec slow =
-                command(
-                        "slow",
-                        "Delay every frame to and from a machine.",
-                        "1",
-                        "MACHINE");
+                command("slow", "Delay every frame to and from a machine.", "1", "MACHINE");
         slow.addOption(
-                CliOptions.text(DELAY, "100ms|2s", "The delay in each direction (default: 100ms)."));
+                CliOptions.text(
+                        DELAY, "100ms|2s", "The delay in each direction (default: 100ms)."));
         return slow.addOption(labOption());
     }
 
     private static CommandSpec up() {
-        CommandSpec up =
-                command("up", "Start a lab and wait until it is ready.", "1", "TOPOLOGY");
+        CommandSpec up = command("up", "Start a lab and wait until it is ready.", "1", "TOPOLOGY");
         up.addOption(
                 CliOptions.text(NAME, "NAME", "The lab's name (default: that of its topology)."));
         return up.addOption(
                 CliOptions.flag(
                         LOOPBACK,
                         "Use loopback addresses, as when network namespaces are not"
- + " permitted: real programs, but no cables and no virtual IPs."));
+                                + " permitted: real programs, but no cables and no virtual IPs."));
     }
 
     private static CommandSpec cut() {
@@ -93,7 +93,8 @@ final class LabSpec {
                         "MACHINE [MACHINE]");
         cut.addOption(
                 CliOptions.flag(ONE_WAY, "Drop only frames from the first machine to the second."));
-        cut.addOption(CliOptions.text(NETWORK, "NETWORK", "On this network only (default: on all)."));
+        cut.addOption(
+                CliOptions.text(NETWORK, "NETWORK", "On this network only (default: on all)."));
         return cut.addOption(labOption());
     }
 

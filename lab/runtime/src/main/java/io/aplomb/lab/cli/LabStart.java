@@ -34,7 +34,11 @@ final class LabStart {
         this.err = err;
     }
 
-    /** Starts a lab and waits until it is ready, or has failed and been removed. @param name the lab's name; empty to use the topology's @param loopback whether to use loopback addresses even if networks are available @return the exit code */
+    /**
+     * Starts a lab and waits until it is ready, or has failed and been removed. @param name the
+     * lab's name; empty to use the topology's @param loopback whether to use loopback addresses
+     * even if networks are available @return the exit code
+     */
     int start(String topologyName, String name, boolean loopback) throws IOException {
         Topology topology = Topologies.load(topologyName);
         String lab = name.isEmpty() ? topology.name() : name;
@@ -49,7 +53,11 @@ final class LabStart {
                             .formatted(lab, lab));
         }
         Path directory = labs.create().directory(lab);
-        Process supervisor = startSupervisor(directory, loopback ? IsolationMode.LOOPBACK : IsolationMode.best(), topologyName);
+        Process supervisor =
+                startSupervisor(
+                        directory,
+                        loopback ? IsolationMode.LOOPBACK : IsolationMode.best(),
+                        topologyName);
         try (BufferedReader lines = supervisor.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.equals(LabSupervisor.READY)) {
@@ -66,7 +74,8 @@ final class LabStart {
         }
     }
 
-    private static Process startSupervisor(Path directory, IsolationMode mode, String topology) throws IOException {
+    private static Process startSupervisor(Path directory, IsolationMode mode, String topology)
+            throws IOException {
         List<String> command = new ArrayList<>(List.of("setsid"));
         List<String> program = new ArrayList<>(SelfCommand.command());
         program.addAll(List.of(LabCommand.SUPERVISOR, directory.toString(), mode.name(), topology));

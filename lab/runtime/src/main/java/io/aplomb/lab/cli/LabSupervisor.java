@@ -19,7 +19,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-/** The background process that runs a lab. It reports startup on standard output: progress lines, error lines prefixed with {@link #ERROR_PREFIX}, and finally {@link #READY}. After that, its output goes to a log file in the lab's directory. */
+/**
+ * The background process that runs a lab. It reports startup on standard output: progress lines,
+ * error lines prefixed with {@link #ERROR_PREFIX}, and finally {@link #READY}. After that, its
+ * output goes to a log file in the lab's directory.
+ */
 final class LabSupervisor {
     static final String READY = "\u0004";
     static final String ERROR_PREFIX = "\u0015";
@@ -40,17 +44,23 @@ final class LabSupervisor {
     int run(String topology, Path aplomb) {
         CountDownLatch stopRequested = new CountDownLatch(1);
         CountDownLatch ended = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> shutDown(stopRequested, ended)));
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        Thread.ofPlatform().unstarted(() -> shutDown(stopRequested, ended)));
         AtomicReference<Function<List<String>, LabReply>> handler =
                 new AtomicReference<>(_ -> new LabReply(1, "the lab is starting"));
         Settings settings = new Settings(directory, aplomb, List.of(), this::report);
         // Open the socket first, so that a second start with this name fails at once.
-        try (var _ = LabControlProtocol.serve(LabDirectories.socket(directory), request -> handler.get().apply(request));
+        try (var _ =
+                        LabControlProtocol.serve(
+                                LabDirectories.socket(directory),
+                                request -> handler.get().apply(request));
                 Lab lab = lab(Topologies.load(topology), settings);
                 PublishedPorts ports = PublishedPorts.open(lab);
                 LabConsole console = LabConsole.open(lab, directory);
                 EventJournal journal = journal()) {
-            LabStatusFormatter status = new LabStatusFormatter(directory.getFileName().toString(), lab, ports, console);
+            LabStatusFormatter status =
+                    new LabStatusFormatter(directory.getFileName().toString(), lab, ports, console);
             handler.set(new LabRequestHandler(lab, mode, status, journal, stopRequested)::handle);
             report(status.text());
             report(READY);
@@ -58,7 +68,9 @@ final class LabSupervisor {
             stopRequested.await();
             return 0;
         } catch (IOException failure) {
-            String.valueOf(failure.getMessage()).lines().forEach(line -> report(ERROR_PREFIX + line));
+            String.valueOf(failure.getMessage())
+                    .lines()
+                    .forEach(line -> report(ERROR_PREFIX + line));
             return 1;
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -80,7 +92,8 @@ final class LabSupervisor {
 
     private Lab lab(Topology topology, Settings settings) throws IOException {
         return mode == IsolationMode.LOOPBACK
-                ? Lab.onLoopback(topology, settings, IsolationMode.whyNoNetworks().orElse(REQUESTED_REASON))
+                ? Lab.onLoopback(
+                        topology, settings, IsolationMode.whyNoNetworks().orElse(REQUESTED_REASON))
                 : Lab.up(topology, settings);
     }
 

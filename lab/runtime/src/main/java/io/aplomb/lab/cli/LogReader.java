@@ -25,7 +25,10 @@ final class LogReader {
         this.out = out;
     }
 
-    /** Prints the files. @param follow whether to keep printing until the files are removed with their lab */
+    /**
+     * Prints the files. @param follow whether to keep printing until the files are removed with
+     * their lab
+     */
     void read(boolean follow) throws IOException {
         boolean exists = printNew();
         while (follow && exists && !out.checkError()) {

@@ -5,7 +5,10 @@ import io.aplomb.lab.machine.LabService;
 import io.aplomb.lab.machine.Signal;
 import java.io.IOException;
 
-/** Implements the lab commands {@code start}, {@code stop}, {@code kill}, {@code pause} and {@code resume}. */
+/**
+ * Implements the lab commands {@code start}, {@code stop}, {@code kill}, {@code pause} and {@code
+ * resume}.
+ */
 final class PowerCommands {
     private PowerCommands() {}
 
@@ -53,7 +56,8 @@ final class PowerCommands {
             return name + " runs and is ready";
         }
         if (!service.isAlive()) {
-            throw new IOException(name + " does not run; `aplomb lab start " + name + "` starts it");
+            throw new IOException(
+                    name + " does not run; `aplomb lab start " + name + "` starts it");
         }
         var process = service.process().orElseThrow();
         return switch (command) {

@@ -15,7 +15,10 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Forwards ports on the host's 127.0.0.1 to lab machines. This process relays the bytes, so no packet ever leaves the lab. */
+/**
+ * Forwards ports on the host's 127.0.0.1 to lab machines. This process relays the bytes, so no
+ * packet ever leaves the lab.
+ */
 public final class PublishedPorts implements Closeable {
     private static final int BACKLOG = 128;
     private static final int CONNECT_LIMIT_MS = 5_000;
@@ -36,7 +39,9 @@ public final class PublishedPorts implements Closeable {
 
     private final List<Port> ports = new ArrayList<>();
 
-    /** Opens all ports that the topology publishes, substituting a free port for any that is taken. */
+    /**
+     * Opens all ports that the topology publishes, substituting a free port for any that is taken.
+     */
     public static PublishedPorts open(Lab lab) throws IOException {
         PublishedPorts all = new PublishedPorts();
         try {

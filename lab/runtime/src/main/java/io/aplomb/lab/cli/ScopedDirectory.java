@@ -4,9 +4,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs a program with a temporary directory that is removed when the program exits, even if it is killed. */
+/**
+ * Runs a program with a temporary directory that is removed when the program exits, even if it is
+ * killed.
+ */
 public final class ScopedDirectory {
-    /** The shell discards its own output, because reporting a killed program on a closed pipe could kill it. Exiting processes may still write files, so it retries the removal for ten seconds. */
+    /**
+     * The shell discards its own output, because reporting a killed program on a closed pipe could
+     * kill it. Exiting processes may still write files, so it retries the removal for ten seconds.
+     */
     private static final String WRAPPER_SCRIPT =
             """
             exec 3>&1 4>&2 >/dev/null 2>&1
@@ -23,9 +29,13 @@ public final class ScopedDirectory {
 
     private ScopedDirectory() {}
 
-    /** Returns the command that creates the empty directory and runs the program. @param directory any existing content is removed first */
+    /**
+     * Returns the command that creates the empty directory and runs the program. @param directory
+     * any existing content is removed first
+     */
     public static List<String> command(Path directory, List<String> program) {
-        List<String> command = new ArrayList<>(List.of("sh", "-c", WRAPPER_SCRIPT, directory.toString()));
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", WRAPPER_SCRIPT, directory.toString()));
         command.addAll(program);
         return command;
     }

@@ -1,4 +1,7 @@
-/** {@code aplomb lab}: simulated machines on one host, with a background supervisor process for each lab. */
+/**
+ * {@code aplomb lab}: simulated machines on one host, with a background supervisor process for each
+ * lab.
+ */
 @NullMarked
 package io.aplomb.lab.cli;
 

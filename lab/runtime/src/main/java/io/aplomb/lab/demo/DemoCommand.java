@@ -40,8 +40,8 @@ public final class DemoCommand {
         command.usageMessage()
                 .description(
                         "Starts a whole platform on this machine (load balancers, application"
- + " servers, a database), injects failures while students register, and"
- + " reports the impact of each.");
+                                + " servers, a database), injects failures while students register, and"
+                                + " reports the impact of each.");
         command.addOption(
                 CliOptions.flag(
                         ONCE, "Run once and exit: 0 if everything went as expected, otherwise 1."));
@@ -81,7 +81,8 @@ public final class DemoCommand {
     public int runInLab(ParseResult command) {
         List<String> arguments = command.matchedPositionalValue(0, List.of());
         try {
-            return PlatformDemo.run(Path.of(arguments.get(0)), Boolean.parseBoolean(arguments.get(1)), out)
+            return PlatformDemo.run(
+                            Path.of(arguments.get(0)), Boolean.parseBoolean(arguments.get(1)), out)
                     ? OK
                     : FAILED;
         } catch (IOException failure) {

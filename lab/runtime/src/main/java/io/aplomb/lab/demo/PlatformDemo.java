@@ -31,7 +31,10 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** The full demo: the PROGRES platform in a lab. It runs in a child process, which can have the namespace privileges that this one lacks, and which exits whenever this one does. */
+/**
+ * The full demo: the PROGRES platform in a lab. It runs in a child process, which can have the
+ * namespace privileges that this one lacks, and which exits whenever this one does.
+ */
 final class PlatformDemo {
 
     private static final String TOPOLOGY = "progres";
@@ -64,11 +67,15 @@ final class PlatformDemo {
         return launcher().resolveSibling("examples").resolve("progres");
     }
 
-    /** Runs the demo in a child process and returns its exit code. @param once whether to exit after the last scenario */
+    /**
+     * Runs the demo in a child process and returns its exit code. @param once whether to exit after
+     * the last scenario
+     */
     static int start(boolean once) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("aplomb-demo-");
         List<String> program = new ArrayList<>(SelfCommand.command());
-        program.addAll(List.of(DemoCommands.PLATFORM, directory.toString(), Boolean.toString(once)));
+        program.addAll(
+                List.of(DemoCommands.PLATFORM, directory.toString(), Boolean.toString(once)));
         // Use a separate session: Ctrl-C reaches only this process, which then stops the child
         // gracefully.
         List<String> command = new ArrayList<>(List.of("setsid", "--wait"));
@@ -82,7 +89,10 @@ final class PlatformDemo {
         return demo.waitFor();
     }
 
-    /** Stops the child by closing its standard input, and waits until it has exited and removed its directory. */
+    /**
+     * Stops the child by closing its standard input, and waits until it has exited and removed its
+     * directory.
+     */
     private static void stop(Process demo) {
         try {
             demo.getOutputStream().close();
@@ -125,7 +135,8 @@ final class PlatformDemo {
             LabProcess probe = lab.machine("student").start(PROBE);
             boolean good = demo.run();
             probe.stop(PROBE_LIMIT);
-            story.chapter("The most severe incidents, across all layers and machines (aplomb timeline)");
+            story.chapter(
+                    "The most severe incidents, across all layers and machines (aplomb timeline)");
             Timelines.worstIncident(LabEvents.directories(directory), startMs, false)
                     .lines()
                     .forEach(story::note);

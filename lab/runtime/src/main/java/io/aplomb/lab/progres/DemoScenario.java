@@ -2,12 +2,17 @@ package io.aplomb.lab.progres;
 
 import java.io.IOException;
 
-/** One scenario of the demo: a fault or a repair, and the expected reaction. @param title describes the action @param outcome describes the expected result */
+/**
+ * One scenario of the demo: a fault or a repair, and the expected reaction. @param title describes
+ * the action @param outcome describes the expected result
+ */
 record DemoScenario(String title, String outcome, Trigger trigger) {
 
     /** The action of a scenario. */
     interface Trigger {
-        /** Performs the action and returns the condition that holds once the platform has reacted. */
+        /**
+         * Performs the action and returns the condition that holds once the platform has reacted.
+         */
         Condition perform(ProgresLab stage) throws IOException;
     }
 

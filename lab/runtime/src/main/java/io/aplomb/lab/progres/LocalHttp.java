@@ -21,7 +21,8 @@ final class LocalHttp {
         try (SocketChannel channel = machine.call(SocketChannel::open);
                 Socket socket = channel.socket()) {
             socket.setSoTimeout(TIMEOUT_MS);
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MS);
+            socket.connect(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MS);
             String request = "GET %s HTTP/1.0\r\n\r\n".formatted(path);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             String response =

@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs the demo's failure scenarios while simulated students register, and reports the impact of each. */
+/**
+ * Runs the demo's failure scenarios while simulated students register, and reports the impact of
+ * each.
+ */
 public final class ProgresDemo {
 
     /** Generous even for a busy host; only failures take this long. */
@@ -25,7 +28,11 @@ public final class ProgresDemo {
     private final Story story;
     private final Consumer<String> faultListener;
 
-    /** @param lab a running lab with the {@code progres} topology @param example the directory of the built example application @param faultListener notified of each fault immediately before it is injected */
+    /**
+     * @param lab a running lab with the {@code progres} topology @param example the directory of
+     *     the built example application @param faultListener notified of each fault immediately
+     *     before it is injected
+     */
     public ProgresDemo(Lab lab, Path example, Story story, Consumer<String> faultListener) {
         this.stage = new ProgresLab(lab);
         this.example = example;
@@ -40,7 +47,10 @@ public final class ProgresDemo {
         }
     }
 
-    /** Runs all scenarios. @return whether the platform recovered from each, with no registration lost or duplicated */
+    /**
+     * Runs all scenarios. @return whether the platform recovered from each, with no registration
+     * lost or duplicated
+     */
     public boolean run() throws IOException, InterruptedException {
         try (StudentLoad students = StudentLoad.start(stage.machine("student"), example)) {
             students.resetStatistics();
@@ -56,7 +66,8 @@ public final class ProgresDemo {
         }
     }
 
-    private boolean run(DemoScenario scene, StudentLoad students) throws IOException, InterruptedException {
+    private boolean run(DemoScenario scene, StudentLoad students)
+            throws IOException, InterruptedException {
         story.chapter(scene.title());
         students.resetStatistics();
         faultListener.accept(scene.title());

@@ -57,12 +57,17 @@ record ProgresLab(Lab lab) {
         return machine(machine).holds(SITE) && !TomcatServers.up(machine(machine)).isEmpty();
     }
 
-    /** Returns whether the first machine serves the site and the other does not hold its address. */
+    /**
+     * Returns whether the first machine serves the site and the other does not hold its address.
+     */
     boolean isOnlyBalancer(String machine, String other) throws IOException {
         return isBalancer(machine) && !machine(other).holds(SITE);
     }
 
-    /** Returns whether the machine holds the database address and its own Tomcat can use the database. */
+    /**
+     * Returns whether the machine holds the database address and its own Tomcat can use the
+     * database.
+     */
     boolean hasDatabase(String machine) throws IOException {
         return machine(machine).holds(DATABASE)
                 && LocalHttp.fetch(machine(machine), FIRST_TOMCAT, "/health").isPresent();

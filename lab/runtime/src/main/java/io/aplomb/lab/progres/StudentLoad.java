@@ -12,7 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Controls the example application's load generator on a lab machine. The generator replies to each input line with its statistics, and finally verifies that the database holds every registration exactly once. Not thread-safe. */
+/**
+ * Controls the example application's load generator on a lab machine. The generator replies to each
+ * input line with its statistics, and finally verifies that the database holds every registration
+ * exactly once. Not thread-safe.
+ */
 final class StudentLoad implements AutoCloseable {
 
     private static final String SITE = "http://192.168.112.180/";
@@ -29,7 +33,12 @@ final class StudentLoad implements AutoCloseable {
         this.commands = process.outputWriter(StandardCharsets.UTF_8);
     }
 
-    /** Statistics since the last {@link #resetStatistics}. @param failures requests that had to be retried @param longestWaitMs the longest time from a student's first attempt to a successful response @param waiting students who are waiting noticeably, or whose last attempt failed @param registered acknowledged registrations */
+    /**
+     * Statistics since the last {@link #resetStatistics}. @param failures requests that had to be
+     * retried @param longestWaitMs the longest time from a student's first attempt to a successful
+     * response @param waiting students who are waiting noticeably, or whose last attempt
+     * failed @param registered acknowledged registrations
+     */
     record LoadStatistics(
             long requests, long failures, long longestWaitMs, long waiting, long registered) {}
 
@@ -40,7 +49,8 @@ final class StudentLoad implements AutoCloseable {
         List<String> command = new ArrayList<>(machine.enterCommand(List.of()));
         command.addAll(List.of(example.resolve("load").toString(), SITE, DATABASE));
         Path errorLog = machine.directory().resolve("students.log");
-        return new StudentLoad(new ProcessBuilder(command).redirectError(errorLog.toFile()).start());
+        return new StudentLoad(
+                new ProcessBuilder(command).redirectError(errorLog.toFile()).start());
     }
 
     /** Resets the statistics. */

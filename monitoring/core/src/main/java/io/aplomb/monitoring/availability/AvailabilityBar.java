@@ -4,7 +4,10 @@ import io.aplomb.monitoring.watch.AvailabilityState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Builder of the status bar for a time range. Each cell shows its worst state, so that an outage of seconds is visible on the scale of a year. */
+/**
+ * Builder of the status bar for a time range. Each cell shows its worst state, so that an outage of
+ * seconds is visible on the scale of a year.
+ */
 final class AvailabilityBar {
 
     /** Number of cells. More would be narrower than a pixel. */
@@ -13,7 +16,8 @@ final class AvailabilityBar {
     private AvailabilityBar() {}
 
     /** Returns the periods, merging adjacent cells with the same state. */
-    static List<AvailabilityReport.Period> of(List<AvailabilitySegment> segments, long fromMs, long toMs) {
+    static List<AvailabilityReport.Period> of(
+            List<AvailabilitySegment> segments, long fromMs, long toMs) {
         List<AvailabilityReport.Period> periods = new ArrayList<>();
         int next = 0;
         for (int i = 0; i < CELLS; i++) {

@@ -4,7 +4,10 @@ import io.aplomb.monitoring.watch.AvailabilityState;
 import java.util.List;
 import java.util.Optional;
 
-/** Immutable availability report for a time range, given in epoch milliseconds. @param services sorted by name @param layers sorted by name */
+/**
+ * Immutable availability report for a time range, given in epoch milliseconds. @param services
+ * sorted by name @param layers sorted by name
+ */
 public record AvailabilityReport(long fromMs, long toMs, List<Row> services, List<Row> layers) {
 
     public AvailabilityReport {
@@ -12,7 +15,10 @@ public record AvailabilityReport(long fromMs, long toMs, List<Row> services, Lis
         layers = List.copyOf(layers);
     }
 
-    /** Availability of one service or layer. @param group the service's host group, or empty for a layer */
+    /**
+     * Availability of one service or layer. @param group the service's host group, or empty for a
+     * layer
+     */
     public record Row(
             String name,
             String group,
@@ -23,14 +29,19 @@ public record AvailabilityReport(long fromMs, long toMs, List<Row> services, Lis
             periods = List.copyOf(periods);
         }
 
-        /** Returns the best class that the measurement supports. An outage between two checks can go undetected, so a higher class may require a longer measurement. */
+        /**
+         * Returns the best class that the measurement supports. An outage between two checks can go
+         * undetected, so a higher class may require a longer measurement.
+         */
         public Optional<DowntimeClass> downtimeClass() {
             if (metrics.availability().isEmpty()) {
                 return Optional.empty();
             }
             double undetectableShare = (double) expectation.intervalMs() / metrics.measuredMs();
             return DowntimeClass.of(
-                    Math.min(metrics.availability().getAsDouble(), 1 - Math.min(1, undetectableShare)));
+                    Math.min(
+                            metrics.availability().getAsDouble(),
+                            1 - Math.min(1, undetectableShare)));
         }
     }
 

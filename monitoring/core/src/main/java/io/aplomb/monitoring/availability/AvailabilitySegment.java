@@ -3,8 +3,12 @@ package io.aplomb.monitoring.availability;
 import io.aplomb.base.Check;
 import io.aplomb.monitoring.watch.AvailabilityState;
 
-/** Time range with the durations measured in it; any remainder is unmeasured. Times are in epoch milliseconds. @param outages number of outages that start in the range */
-record AvailabilitySegment(long fromMs, long toMs, long upMs, long downMs, long plannedMs, int outages) {
+/**
+ * Time range with the durations measured in it; any remainder is unmeasured. Times are in epoch
+ * milliseconds. @param outages number of outages that start in the range
+ */
+record AvailabilitySegment(
+        long fromMs, long toMs, long upMs, long downMs, long plannedMs, int outages) {
 
     AvailabilitySegment {
         Check.argument(fromMs <= toMs, "segment ends before it starts");
@@ -16,8 +20,12 @@ record AvailabilitySegment(long fromMs, long toMs, long upMs, long downMs, long 
                 "measured durations exceed the segment's length");
     }
 
-    /** Returns a segment with a single state. @param startsOutage whether an outage starts with this segment */
-    static AvailabilitySegment of(long fromMs, long toMs, AvailabilityState presence, boolean startsOutage) {
+    /**
+     * Returns a segment with a single state. @param startsOutage whether an outage starts with this
+     * segment
+     */
+    static AvailabilitySegment of(
+            long fromMs, long toMs, AvailabilityState presence, boolean startsOutage) {
         long ms = toMs - fromMs;
         return switch (presence) {
             case UP -> new AvailabilitySegment(fromMs, toMs, ms, 0, 0, 0);
@@ -31,7 +39,9 @@ record AvailabilitySegment(long fromMs, long toMs, long upMs, long downMs, long 
         return toMs - fromMs;
     }
 
-    /** Returns the part within a range. The durations of a mixed segment are scaled proportionally. */
+    /**
+     * Returns the part within a range. The durations of a mixed segment are scaled proportionally.
+     */
     AvailabilitySegment within(long startMs, long endMs) {
         long from = Math.clamp(startMs, fromMs, toMs);
         long to = Math.clamp(endMs, from, toMs);
@@ -46,12 +56,17 @@ record AvailabilitySegment(long fromMs, long toMs, long upMs, long downMs, long 
         return new AvailabilitySegment(from, to, up, down, planned, scaledOutages);
     }
 
-    /** Scales a value, rounding down so that the parts never exceed the whole. Exact for a segment with a single state. */
+    /**
+     * Scales a value, rounding down so that the parts never exceed the whole. Exact for a segment
+     * with a single state.
+     */
     private long share(long value, long partMs) {
         return value == ms() ? partMs : (long) ((double) value * partMs / ms());
     }
 
-    /** Returns the most significant state in the segment: down, then up, then planned, then unknown. */
+    /**
+     * Returns the most significant state in the segment: down, then up, then planned, then unknown.
+     */
     AvailabilityState worst() {
         if (downMs > 0) {
             return AvailabilityState.DOWN;

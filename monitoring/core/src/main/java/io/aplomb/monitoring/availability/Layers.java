@@ -5,12 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Merges the histories of a layer's services. A layer is down while any of its services is down, and up while all measured services are up. */
+/**
+ * Merges the histories of a layer's services. A layer is down while any of its services is down,
+ * and up while all measured services are up.
+ */
 final class Layers {
 
     private Layers() {}
 
-    static List<AvailabilitySegment> merged(List<List<AvailabilitySegment>> services, long fromMs, long toMs) {
+    static List<AvailabilitySegment> merged(
+            List<List<AvailabilitySegment>> services, long fromMs, long toMs) {
         TreeSet<Long> boundaries = new TreeSet<>(List.of(fromMs, toMs));
         services.stream()
                 .flatMap(List::stream)
@@ -40,13 +44,17 @@ final class Layers {
         return merged;
     }
 
-    private static AvailabilitySegment combine(List<AvailabilitySegment> parts, long fromMs, long toMs, AvailabilityState before) {
+    private static AvailabilitySegment combine(
+            List<AvailabilitySegment> parts, long fromMs, long toMs, AvailabilityState before) {
         long ms = toMs - fromMs;
         boolean summed = parts.stream().anyMatch(part -> part.downMs() > 0 && part.downMs() < ms);
         if (summed) {
             // A daily summary does not show which outages overlapped, so add them up.
             long down = Math.min(ms, parts.stream().mapToLong(AvailabilitySegment::downMs).sum());
-            long up = Math.min(ms - down, parts.stream().mapToLong(AvailabilitySegment::upMs).max().orElse(0));
+            long up =
+                    Math.min(
+                            ms - down,
+                            parts.stream().mapToLong(AvailabilitySegment::upMs).max().orElse(0));
             int outages = parts.stream().mapToInt(AvailabilitySegment::outages).sum();
             return new AvailabilitySegment(fromMs, toMs, up, down, 0, outages);
         }
@@ -56,7 +64,10 @@ final class Layers {
                         .min((one, other) -> Integer.compare(rank(one), rank(other)))
                         .orElse(AvailabilityState.UNKNOWN);
         return AvailabilitySegment.of(
-                fromMs, toMs, presence, presence == AvailabilityState.DOWN && before != AvailabilityState.DOWN);
+                fromMs,
+                toMs,
+                presence,
+                presence == AvailabilityState.DOWN && before != AvailabilityState.DOWN);
     }
 
     private static int rank(AvailabilityState presence) {

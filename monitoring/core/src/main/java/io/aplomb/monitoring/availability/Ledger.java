@@ -14,7 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Long-term availability history. Only state changes are stored, so a stable service takes almost no space, and old data is compacted into daily summaries ({@link #compact}). Gaps between monitoring runs count as unknown. Immutable once read. */
+/**
+ * Long-term availability history. Only state changes are stored, so a stable service takes almost
+ * no space, and old data is compacted into daily summaries ({@link #compact}). Gaps between
+ * monitoring runs count as unknown. Immutable once read.
+ */
 public final class Ledger {
 
     private static final long DAY_MS = 86_400_000;
@@ -25,7 +29,9 @@ public final class Ledger {
         private AvailabilityObjective objective = AvailabilityObjective.NONE;
         private AvailabilityState presence = AvailabilityState.UNKNOWN;
 
-        /** Last state other than unknown, so that a measurement gap does not split an outage in two. */
+        /**
+         * Last state other than unknown, so that a measurement gap does not split an outage in two.
+         */
         private AvailabilityState lastKnown = AvailabilityState.UNKNOWN;
 
         private boolean startsOutage;
@@ -42,7 +48,10 @@ public final class Ledger {
         void change(long atMs, AvailabilityState next, boolean continued) {
             close(atMs);
             sinceMs = Math.max(sinceMs, atMs);
-            startsOutage = next == AvailabilityState.DOWN && lastKnown != AvailabilityState.DOWN && !continued;
+            startsOutage =
+                    next == AvailabilityState.DOWN
+                            && lastKnown != AvailabilityState.DOWN
+                            && !continued;
             presence = next;
             lastKnown = next == AvailabilityState.UNKNOWN ? lastKnown : next;
         }
@@ -86,7 +95,10 @@ public final class Ledger {
         return ledger;
     }
 
-    /** Merges the ledgers of several machines. A service that several machines monitored at once counts as down if any of them recorded it as down. */
+    /**
+     * Merges the ledgers of several machines. A service that several machines monitored at once
+     * counts as down if any of them recorded it as down.
+     */
     public static Ledger merge(List<Ledger> ledgers) {
         Map<ServiceName, List<ServiceHistory>> byService = new TreeMap<>();
         Ledger all = new Ledger();
@@ -129,12 +141,17 @@ public final class Ledger {
     private void apply(LedgerLine read) {
         switch (read) {
             case Changed line ->
-                    historyOf(line.service()).change(line.atMs(), line.presence(), line.continued());
+                    historyOf(line.service())
+                            .change(line.atMs(), line.presence(), line.continued());
             case ObjectiveSet line -> historyOf(line.service()).objective = line.expectation();
             case Summary line -> historyOf(line.service()).add(line.sum());
             case Ended line ->
-                    histories.values()
-                            .forEach(each -> each.change(line.atMs(), AvailabilityState.UNKNOWN, false));
+                    histories
+                            .values()
+                            .forEach(
+                                    each ->
+                                            each.change(
+                                                    line.atMs(), AvailabilityState.UNKNOWN, false));
         }
     }
 
@@ -153,7 +170,8 @@ public final class Ledger {
         Map<String, List<List<AvailabilitySegment>>> layers = new TreeMap<>();
         histories.forEach(
                 (name, history) -> {
-                    AvailabilityMetrics metrics = AvailabilityMetrics.of(history.segments, fromMs, toMs);
+                    AvailabilityMetrics metrics =
+                            AvailabilityMetrics.of(history.segments, fromMs, toMs);
                     if (metrics.unknownMs() < toMs - fromMs) {
                         services.add(
                                 new AvailabilityReport.Row(
@@ -189,7 +207,10 @@ public final class Ledger {
                 AvailabilityBar.of(merged, fromMs, toMs));
     }
 
-    /** Returns the ledger's text, with all data before the given time compacted to one line per service and day. The time is rounded down to the start of its UTC day. */
+    /**
+     * Returns the ledger's text, with all data before the given time compacted to one line per
+     * service and day. The time is rounded down to the start of its UTC day.
+     */
     public String compact(long beforeMs) {
         long boundaryMs = Math.floorDiv(beforeMs, DAY_MS) * DAY_MS;
         List<LedgerLine> lines = new ArrayList<>();
@@ -228,7 +249,8 @@ public final class Ledger {
                 of.fromMs(), of.toMs(), of.upMs(), of.downMs(), of.plannedMs(), of.outages());
     }
 
-    private static List<AvailabilitySegment> days(List<AvailabilitySegment> segments, long boundaryMs) {
+    private static List<AvailabilitySegment> days(
+            List<AvailabilitySegment> segments, long boundaryMs) {
         Map<Long, AvailabilitySegment> days = new TreeMap<>();
         for (AvailabilitySegment segment : segments) {
             long fromMs = segment.fromMs();

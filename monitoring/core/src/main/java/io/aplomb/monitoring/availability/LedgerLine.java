@@ -7,13 +7,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.zip.CRC32;
 
-/** Line of a ledger file: a timestamp, a record and a four-digit checksum. The checksum confines the damage of a truncated or corrupted line to that line. */
+/**
+ * Line of a ledger file: a timestamp, a record and a four-digit checksum. The checksum confines the
+ * damage of a truncated or corrupted line to that line.
+ */
 public sealed interface LedgerLine {
 
     /** Returns the timestamp in epoch milliseconds. */
     long atMs();
 
-    /** The state of a service changed. @param continued whether the state continues from before this line */
+    /**
+     * The state of a service changed. @param continued whether the state continues from before this
+     * line
+     */
     record Changed(long atMs, ServiceName service, AvailabilityState presence, boolean continued)
             implements LedgerLine {}
 

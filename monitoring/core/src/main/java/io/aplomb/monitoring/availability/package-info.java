@@ -1,4 +1,7 @@
-/** Availability history ({@link io.aplomb.monitoring.availability.Ledger}) and the metrics derived from it. Performs no I/O. */
+/**
+ * Availability history ({@link io.aplomb.monitoring.availability.Ledger}) and the metrics derived
+ * from it. Performs no I/O.
+ */
 @NullMarked
 package io.aplomb.monitoring.availability;
 

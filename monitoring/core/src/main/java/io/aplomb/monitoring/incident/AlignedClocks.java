@@ -9,10 +9,21 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/** Merges events from several machines onto one time axis. <p>Events from the same kernel boot keep the order and spacing given by its monotonic clock. The offset from that clock to wall time is the median over those events, which removes the jitter of single readings. When the offset jumps (the time was set, or the machine was suspended), a new segment with its own offset starts. Events from different machines are compared by wall time, so their order is only as accurate as the machines' clock synchronization. */
+/**
+ * Merges events from several machines onto one time axis.
+ *
+ * <p>Events from the same kernel boot keep the order and spacing given by its monotonic clock. The
+ * offset from that clock to wall time is the median over those events, which removes the jitter of
+ * single readings. When the offset jumps (the time was set, or the machine was suspended), a new
+ * segment with its own offset starts. Events from different machines are compared by wall time, so
+ * their order is only as accurate as the machines' clock synchronization.
+ */
 final class AlignedClocks {
 
-    /** Larger offset changes count as a jump: a slewed clock does not drift this far between consecutive events. */
+    /**
+     * Larger offset changes count as a jump: a slewed clock does not drift this far between
+     * consecutive events.
+     */
     private static final long JUMP_NS = 500_000_000;
 
     private static final long NS_PER_MS = 1_000_000;

@@ -13,10 +13,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Groups events into incidents. <p>An event joins the incident whose condition it ends, however long that lasted. Otherwise it joins the latest incident if that is still open, that is, if its last event is recent or something is still in progress. A deliberate action starts a new incident, as does a new failure after clients had recovered. A group with neither a failure nor a service move is not an incident. */
+/**
+ * Groups events into incidents.
+ *
+ * <p>An event joins the incident whose condition it ends, however long that lasted. Otherwise it
+ * joins the latest incident if that is still open, that is, if its last event is recent or
+ * something is still in progress. A deliberate action starts a new incident, as does a new failure
+ * after clients had recovered. A group with neither a failure nor a service move is not an
+ * incident.
+ */
 final class IncidentDetector {
 
-    /** Maximum gap between two events of one failover; allows for checks that run every two seconds. */
+    /**
+     * Maximum gap between two events of one failover; allows for checks that run every two seconds.
+     */
     private static final long MAX_GAP_NS = 5_000_000_000L;
 
     /** Minimum time of good service that separates two outages with distinct causes. */
@@ -38,7 +48,10 @@ final class IncidentDetector {
                     .filter(Objects::nonNull)
                     .collect(Collectors.toUnmodifiableSet());
 
-    /** An ongoing condition. @param node the node that will report its end; empty if any cluster node can */
+    /**
+     * An ongoing condition. @param node the node that will report its end; empty if any cluster
+     * node can
+     */
     private record Condition(EventKind kind, String subject, String node, String component) {
         static Condition of(EventKind kind, Event event) {
             boolean agreed = event.measurements().containsKey(Measurement.AGREED_MS);
@@ -126,7 +139,10 @@ final class IncidentDetector {
             }
         }
 
-        /** Drops the conditions of a process or probe that restarted or stopped, since it will never report their end. */
+        /**
+         * Drops the conditions of a process or probe that restarted or stopped, since it will never
+         * report their end.
+         */
         void dropOrphanedConditions(Event event) {
             boolean process = event.kind() == EventKind.PROCESS_STARTED;
             boolean probe =
@@ -148,20 +164,32 @@ final class IncidentDetector {
                     kind == EventKind.ANSWERS_STOPPED
                             || kind == EventKind.PROCESS_STOPPED
                             || kind == EventKind.SERVER_FAILING;
-            return newFailure && !isInProgress() && recoveredNs > 0 && next.ns() - recoveredNs > MIN_RECOVERY_NS;
+            return newFailure
+                    && !isInProgress()
+                    && recoveredNs > 0
+                    && next.ns() - recoveredNs > MIN_RECOVERY_NS;
         }
 
-        /** Returns whether the action explains an outage that seems to precede it. An outage counts from the start of the first failed request, which may already have been in flight when the action made it fail. */
+        /**
+         * Returns whether the action explains an outage that seems to precede it. An outage counts
+         * from the start of the first failed request, which may already have been in flight when
+         * the action made it fail.
+         */
         boolean interruptsPendingProbe(AlignedEvent action) {
             return events.stream()
                     .filter(each -> each.event().kind().significance() != Significance.ORDINARY)
                     .findFirst()
                     .filter(first -> first.event().kind() == EventKind.ANSWERS_STOPPED)
-                    .filter(first -> recoveredNs == 0 && action.ns() - first.ns() < PROBE_TIMEOUT_NS)
+                    .filter(
+                            first ->
+                                    recoveredNs == 0 && action.ns() - first.ns() < PROBE_TIMEOUT_NS)
                     .isPresent();
         }
 
-        /** Returns whether a condition is still open. Ignores a backend without servers once clients have recovered: that load balancer is isolated, which can last indefinitely. */
+        /**
+         * Returns whether a condition is still open. Ignores a backend without servers once clients
+         * have recovered: that load balancer is isolated, which can last indefinitely.
+         */
         private boolean isInProgress() {
             return openConditions.stream()
                     .anyMatch(each -> each.kind() != EventKind.NO_SERVER || recoveredNs == 0);
@@ -174,13 +202,19 @@ final class IncidentDetector {
             return ns - latestNs > (isInProgress() ? IN_PROGRESS_TIMEOUT_NS : MAX_GAP_NS);
         }
 
-        /** Returns the incident without the ordinary events that precede it; it has no events if this group is not an incident. */
+        /**
+         * Returns the incident without the ordinary events that precede it; it has no events if
+         * this group is not an incident.
+         */
         Incident incident() {
             boolean significant =
                     events.stream()
                             .anyMatch(
                                     each ->
-                                            each.event().kind().significance().compareTo(Significance.MOVE)
+                                            each.event()
+                                                            .kind()
+                                                            .significance()
+                                                            .compareTo(Significance.MOVE)
                                                     >= 0);
             int first = 0;
             while (first < events.size()
@@ -192,7 +226,10 @@ final class IncidentDetector {
                     ongoing());
         }
 
-        /** Returns whether the outage continues. Prefers client measurements to the view of a possibly isolated load balancer. */
+        /**
+         * Returns whether the outage continues. Prefers client measurements to the view of a
+         * possibly isolated load balancer.
+         */
         private boolean ongoing() {
             boolean measured =
                     events.stream()

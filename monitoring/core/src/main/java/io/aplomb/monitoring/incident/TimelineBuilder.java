@@ -34,7 +34,9 @@ final class TimelineBuilder {
     private final AlignedEvent cause;
     private final long startNs;
 
-    /** @param history all known events, used to find recoveries after the incident */
+    /**
+     * @param history all known events, used to find recoveries after the incident
+     */
     TimelineBuilder(IncidentDetector.Incident incident, List<AlignedEvent> history) {
         this.incident = incident;
         this.history = history;
@@ -64,7 +66,10 @@ final class TimelineBuilder {
                 events.stream().map(each -> new Entry(each.ns() - startNs, each.event())).toList());
     }
 
-    /** Returns whether the change was intentional and nothing failed. A resignation alone implies neither. */
+    /**
+     * Returns whether the change was intentional and nothing failed. A resignation alone implies
+     * neither.
+     */
     private boolean isOrderly() {
         return first(each -> each.kind().isIntentional()).isPresent()
                 && first(
@@ -75,12 +80,18 @@ final class TimelineBuilder {
                         .isEmpty();
     }
 
-    /** Returns when the reported condition started: for a silent peer, the time of its last message. */
+    /**
+     * Returns when the reported condition started: for a silent peer, the time of its last message.
+     */
     private static long sinceNs(AlignedEvent dated) {
         return dated.ns() - dated.event().measurement(Measurement.SILENT_MS) * NS_PER_MS;
     }
 
-    /** Selects the cause. A known action takes precedence over a detection, and a machine's own report over a client's observation. Events after the detection of a failure cannot be its cause. */
+    /**
+     * Selects the cause. A known action takes precedence over a detection, and a machine's own
+     * report over a client's observation. Events after the detection of a failure cannot be its
+     * cause.
+     */
     private AlignedEvent cause() {
         long detectedNs =
                 first(each -> each.kind().phase() == Phase.DETECTION && isTrouble(each))
@@ -90,7 +101,8 @@ final class TimelineBuilder {
                         first(each -> each.kind().isAnnounced()),
                         first(each -> isKnownCause(each) && isTrouble(each))
                                 .filter(each -> each.ns() <= detectedNs),
-                        first(TimelineBuilder::isKnownCause).filter(each -> each.ns() <= detectedNs),
+                        first(TimelineBuilder::isKnownCause)
+                                .filter(each -> each.ns() <= detectedNs),
                         events.stream()
                                 .filter(each -> each.event().measurement(Measurement.SILENT_MS) > 0)
                                 .min(Comparator.comparingLong(TimelineBuilder::sinceNs)),
@@ -136,7 +148,10 @@ final class TimelineBuilder {
         return inOrder(reached);
     }
 
-    /** Returns whether the phase is reached with its first event; the others are reached with their last. */
+    /**
+     * Returns whether the phase is reached with its first event; the others are reached with their
+     * last.
+     */
     private static boolean isReachedAtOnce(Phase phase) {
         return phase == Phase.DETECTION || phase == Phase.DECISION;
     }
@@ -166,7 +181,12 @@ final class TimelineBuilder {
                                         event.kind(),
                                         event.subject(),
                                         next(each, EventKind.ANSWERS_BACK)
-                                                .map(back -> back.event().measurement(Measurement.OUTAGE_MS))
+                                                .map(
+                                                        back ->
+                                                                back.event()
+                                                                        .measurement(
+                                                                                Measurement
+                                                                                        .OUTAGE_MS))
                                                 .map(OptionalLong::of)
                                                 .orElse(OptionalLong.empty())));
                 case NO_SERVER -> outages.add(inferredOutage(each, EventKind.SERVERS_BACK));
@@ -190,7 +210,10 @@ final class TimelineBuilder {
         return outages;
     }
 
-    /** Returns the outage of a lost node's resources, which ends with the last completed operation; empty if there was no operation. */
+    /**
+     * Returns the outage of a lost node's resources, which ends with the last completed operation;
+     * empty if there was no operation.
+     */
     private Optional<Outage> takeoverOutage(Event lost) {
         return events.stream()
                 .filter(each -> each.event().kind() == EventKind.OPERATION_DONE)
@@ -199,7 +222,10 @@ final class TimelineBuilder {
                 .map(ms -> new Outage(lost.kind(), lost.subject(), ms));
     }
 
-    /** Returns the outage of a failed resource, which ends with the last operation on it (stop, then start). */
+    /**
+     * Returns the outage of a failed resource, which ends with the last operation on it (stop, then
+     * start).
+     */
     private Outage resourceOutage(AlignedEvent failed) {
         OptionalLong ms =
                 events.stream()
@@ -283,7 +309,10 @@ final class TimelineBuilder {
         return absences;
     }
 
-    /** Returns whether the event is a cluster decision, which any node may report. Server states, in contrast, are local to each load balancer. */
+    /**
+     * Returns whether the event is a cluster decision, which any node may report. Server states, in
+     * contrast, are local to each load balancer.
+     */
     private static boolean isClusterWide(AlignedEvent dated) {
         return dated.event().measurements().containsKey(Measurement.AGREED_MS);
     }

@@ -1,6 +1,14 @@
 package io.aplomb.monitoring.model;
 
-/** Global settings of a mon.cf. Directories are kept as written, separated by colons, and are empty if not set. @param locations file and directory locations @param randomStartMs window over which the first checks are spread, or -1 if not set @param maxProcesses maximum number of concurrent monitors, or 0 for no limit @param historyLength number of alerts and failures kept for display @param startupAlertsOnReset whether a reload triggers the startup alerts @param excluded the period in which no checks run @param facility the syslog facility @param traps the listener for traps */
+/**
+ * Global settings of a mon.cf. Directories are kept as written, separated by colons, and are empty
+ * if not set. @param locations file and directory locations @param randomStartMs window over which
+ * the first checks are spread, or -1 if not set @param maxProcesses maximum number of concurrent
+ * monitors, or 0 for no limit @param historyLength number of alerts and failures kept for
+ * display @param startupAlertsOnReset whether a reload triggers the startup alerts @param excluded
+ * the period in which no checks run @param facility the syslog facility @param traps the listener
+ * for traps
+ */
 public record MonitorSettings(
         Locations locations,
         long randomStartMs,
@@ -11,7 +19,10 @@ public record MonitorSettings(
         String facility,
         Traps traps) {
 
-    /** File and directory locations. @param downtimeLog file to which finished outages are logged, or empty for none */
+    /**
+     * File and directory locations. @param downtimeLog file to which finished outages are logged,
+     * or empty for none
+     */
     public record Locations(
             String base,
             String configuration,
@@ -23,6 +34,9 @@ public record MonitorSettings(
             String processId,
             String downtimeLog) {}
 
-    /** UDP listener for traps. @param address the bind address, or empty for all @param port 0 for Mon's default */
+    /**
+     * UDP listener for traps. @param address the bind address, or empty for all @param port 0 for
+     * Mon's default
+     */
     public record Traps(String address, int port) {}
 }

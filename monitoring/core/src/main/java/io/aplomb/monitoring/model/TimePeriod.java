@@ -6,7 +6,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Recurring time period in the notation of Perl's Time::Period, such as {@code wd {Mon-Fri} hr {9am-4pm}}. @param text the source text @param parts alternative sub-periods; without any, the period never matches */
+/**
+ * Recurring time period in the notation of Perl's Time::Period, such as {@code wd {Mon-Fri} hr
+ * {9am-4pm}}. @param text the source text @param parts alternative sub-periods; without any, the
+ * period never matches
+ */
 public record TimePeriod(String text, List<Part> parts) {
 
     /** The period that never matches. */
@@ -91,7 +95,10 @@ public record TimePeriod(String text, List<Part> parts) {
         }
     }
 
-    /** Inclusive range of values. @param from the start; if it is greater than {@code to}, the range wraps around */
+    /**
+     * Inclusive range of values. @param from the start; if it is greater than {@code to}, the range
+     * wraps around
+     */
     public record Range(int from, int to) {
         boolean includes(int number) {
             return from <= to ? from <= number && number <= to : number >= from || number <= to;

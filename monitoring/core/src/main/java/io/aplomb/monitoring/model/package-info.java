@@ -1,4 +1,7 @@
-/** Immutable model of mon.cf: host groups, monitored services, check intervals, dependencies and alert periods. */
+/**
+ * Immutable model of mon.cf: host groups, monitored services, check intervals, dependencies and
+ * alert periods.
+ */
 @NullMarked
 package io.aplomb.monitoring.model;
 

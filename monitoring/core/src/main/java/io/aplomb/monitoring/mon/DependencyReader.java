@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parser for dependency expressions. Mon evaluates them as Perl; this parser supports the commonly used subset: {@code &&}, {@code ||}, {@code !}, {@code and}, {@code or}, {@code not} and parentheses. */
+/**
+ * Parser for dependency expressions. Mon evaluates them as Perl; this parser supports the commonly
+ * used subset: {@code &&}, {@code ||}, {@code !}, {@code and}, {@code or}, {@code not} and
+ * parentheses.
+ */
 final class DependencyReader {
 
     private static final Pattern TOKEN =
@@ -37,7 +41,10 @@ final class DependencyReader {
         advance();
     }
 
-    /** Parses the rest of a line. @param group the group that {@code SELF} denotes @throws InvalidLineException if the expression is invalid */
+    /**
+     * Parses the rest of a line. @param group the group that {@code SELF} denotes @throws
+     * InvalidLineException if the expression is invalid
+     */
     static Dependency read(LogicalLine line, int from, String group) throws InvalidLineException {
         DependencyReader reader = new DependencyReader(line, from, group);
         if (reader.token.isEmpty()) {

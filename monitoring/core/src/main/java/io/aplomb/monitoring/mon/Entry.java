@@ -89,7 +89,8 @@ record Entry(LogicalLine line, String name, int valueAt) {
         Matcher matcher = EXITS.matcher(text);
         if (!matcher.matches()) {
             throw refusal(
-                    "'%s' is not an exit status or range".formatted(text), "write them as in 3 or 10-20");
+                    "'%s' is not an exit status or range".formatted(text),
+                    "write them as in 3 or 10-20");
         }
         int first = Integer.parseInt(matcher.group(1));
         String last = matcher.group(2);
@@ -121,7 +122,9 @@ record Entry(LogicalLine line, String name, int valueAt) {
         boolean withoutHosts = tokens.size() > 1 && tokens.getLast().is(NO_HOSTS);
         return new Invocation(
                 tokens.getFirst().text(),
-                tokens.subList(1, tokens.size() - (withoutHosts ? 1 : 0)).stream().map(ConfigToken::text).toList(),
+                tokens.subList(1, tokens.size() - (withoutHosts ? 1 : 0)).stream()
+                        .map(ConfigToken::text)
+                        .toList(),
                 !withoutHosts,
                 tokens.getFirst().position());
     }

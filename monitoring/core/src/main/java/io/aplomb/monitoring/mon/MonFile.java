@@ -19,7 +19,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parser for mon.cf. It continues after an invalid line so that all errors are reported at once. Any error rejects the configuration. */
+/**
+ * Parser for mon.cf. It continues after an invalid line so that all errors are reported at once.
+ * Any error rejects the configuration.
+ */
 public final class MonFile {
 
     private static final Pattern VARIABLE = Pattern.compile("(\\w+)\\s*=\\s*(.*)");
@@ -70,11 +73,15 @@ public final class MonFile {
                 reader.diagnostics.all());
     }
 
-    /** Treats a watch without a hostgroup as a single host, as Mon does. Services that only receive traps need no host. */
+    /**
+     * Treats a watch without a hostgroup as a single host, as Mon does. Services that only receive
+     * traps need no host.
+     */
     private void defaultToHost(String watched, LogicalLine line) {
         if (groups.putIfAbsent(watched, List.of(watched)) == null
                 && services.values().stream()
-                        .anyMatch(each -> each.hasMonitor() && each.name().group().equals(watched))) {
+                        .anyMatch(
+                                each -> each.hasMonitor() && each.name().group().equals(watched))) {
             diagnostics.notice(
                     line.position(0),
                     line.text().length(),
@@ -120,7 +127,10 @@ public final class MonFile {
         }
     }
 
-    /** Returns an error for a line outside a record. Mon silently ignores such lines, losing their settings. */
+    /**
+     * Returns an error for a line outside a record. Mon silently ignores such lines, losing their
+     * settings.
+     */
     private static InvalidLineException outsideRecord(Entry entry) {
         boolean belongsInWatch =
                 DirectiveTable.find(Scope.SERVICE, entry.name()).isPresent()

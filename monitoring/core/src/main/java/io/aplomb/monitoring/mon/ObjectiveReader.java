@@ -5,7 +5,10 @@ import io.aplomb.monitoring.model.Service.Objective;
 import java.math.BigDecimal;
 import java.util.Map;
 
-/** Parser for a service's availability objective. Mon has no directives for this, so the settings are {@code APLOMB_*} environment variables, which keeps the file valid for Mon. */
+/**
+ * Parser for a service's availability objective. Mon has no directives for this, so the settings
+ * are {@code APLOMB_*} environment variables, which keeps the file valid for Mon.
+ */
 final class ObjectiveReader {
 
     private static final String PREFIX = "APLOMB_";

@@ -39,7 +39,9 @@ final class PeriodDraft {
         return label;
     }
 
-    /** Applies a directive of the period. @param intervalMs the service's interval, as parsed so far */
+    /**
+     * Applies a directive of the period. @param intervalMs the service's interval, as parsed so far
+     */
     void apply(Entry entry, long intervalMs) throws InvalidLineException {
         switch (entry.name()) {
             case "alertevery" -> every = every(entry);
@@ -88,7 +90,10 @@ final class PeriodDraft {
                     "alertafter: too many arguments", "write a number, a time, or both: 3 30m");
         }
         int failures = counted ? Integer.parseInt(tokens[0]) : 0;
-        long ms = !counted ? entry.timeMs(tokens[0]) : tokens.length > 1 ? entry.timeMs(tokens[1]) : 0;
+        long ms =
+                !counted
+                        ? entry.timeMs(tokens[0])
+                        : tokens.length > 1 ? entry.timeMs(tokens[1]) : 0;
         if (counted && ms > 0 && (failures - 1) * intervalMs >= ms) {
             throw entry.refusal(
                     "alertafter: %d failures cannot occur within that time".formatted(failures),

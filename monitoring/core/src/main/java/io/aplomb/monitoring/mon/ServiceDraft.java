@@ -138,7 +138,9 @@ final class ServiceDraft {
                 memoryMs);
     }
 
-    /** Returns the plain {@code depend} if it has this behaviour, otherwise the specific dependency. */
+    /**
+     * Returns the plain {@code depend} if it has this behaviour, otherwise the specific dependency.
+     */
     private Optional<Dependency> dependency(String behaviour, @Nullable Dependency own) {
         return Optional.ofNullable(
                 depend != null && dependencyBehaviour.equals(behaviour) ? depend : own);

@@ -64,7 +64,8 @@ final class SettingsDraft {
     private static int port(Entry entry) throws InvalidLineException {
         int port = entry.number();
         if (port < 1 || port > MAX_PORT) {
-            throw entry.refusal("%d is not a valid port".formatted(port), "ports go from 1 to 65535");
+            throw entry.refusal(
+                    "%d is not a valid port".formatted(port), "ports go from 1 to 65535");
         }
         return port;
     }

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Implementation of the "Alert decision logic" section of mon(8). Selects the alerts to run for an event and records them in the service's state. */
+/**
+ * Implementation of the "Alert decision logic" section of mon(8). Selects the alerts to run for an
+ * event and records them in the service's state.
+ */
 final class AlertRules {
 
     private final ServiceState state;
@@ -20,7 +23,10 @@ final class AlertRules {
     private final Now now;
     private final long nowMs;
 
-    /** Creates the rules for one service at one instant. @param hosts the group's hosts, excluding disabled ones */
+    /**
+     * Creates the rules for one service at one instant. @param hosts the group's hosts, excluding
+     * disabled ones
+     */
     AlertRules(ServiceState state, List<String> hosts, Now now) {
         this.state = state;
         this.hosts = hosts;
@@ -28,7 +34,12 @@ final class AlertRules {
         this.nowMs = now.ms();
     }
 
-    /** Event that may trigger alerts. @param kind the alert type, such as {@code failure}, {@code trap} or {@code up} @param flag the command-line flag that passes the type to the alert program @param exit the monitor's exit status, or null if there is none @param text the standard input for the alert program */
+    /**
+     * Event that may trigger alerts. @param kind the alert type, such as {@code failure}, {@code
+     * trap} or {@code up} @param flag the command-line flag that passes the type to the alert
+     * program @param exit the monitor's exit status, or null if there is none @param text the
+     * standard input for the alert program
+     */
     record MonitorEvent(
             Trigger trigger, String kind, String flag, @Nullable Integer exit, String text) {
 
@@ -144,7 +155,8 @@ final class AlertRules {
             return false;
         }
         return switch (every.unless()) {
-            case SUMMARY -> ServiceState.summary(state.failureOutput).equals(ServiceState.summary(output));
+            case SUMMARY ->
+                    ServiceState.summary(state.failureOutput).equals(ServiceState.summary(output));
             case DETAIL -> state.failureOutput.equals(output);
             case RECOVERY, NOTHING -> true;
         };
@@ -177,7 +189,10 @@ final class AlertRules {
     private void recordSent(AlertPeriod period, MonitorEvent event) {
         if (event.trigger() == Trigger.FAILURE) {
             AlertHistory history = state.alertHistory(period.label());
-            store(period, new AlertHistory(nowMs, history.count() + 1, history.windowMs(), history.failures()));
+            store(
+                    period,
+                    new AlertHistory(
+                            nowMs, history.count() + 1, history.windowMs(), history.failures()));
         }
     }
 
@@ -186,11 +201,15 @@ final class AlertRules {
         for (AlertPeriod period : state.service.periods()) {
             AlertHistory history = state.alertHistory(period.label());
             boolean strict = period.every().unless() == AlertPeriod.RepeatCondition.NOTHING;
-            state.alertHistories.put(period.label(), new AlertHistory(strict ? history.lastMs() : 0, 0, 0, 0));
+            state.alertHistories.put(
+                    period.label(), new AlertHistory(strict ? history.lastMs() : 0, 0, 0, 0));
         }
     }
 
-    /** Clears the acknowledgement and the thresholds, because a changed summary counts as a new failure. */
+    /**
+     * Clears the acknowledgement and the thresholds, because a changed summary counts as a new
+     * failure.
+     */
     static void unacknowledge(ServiceState state) {
         state.acknowledged = "";
         state.failures = 1;

@@ -58,7 +58,10 @@ final class DisabledItems {
         return known;
     }
 
-    /** Enables or disables a host, along with any group that contains only this host. Returns whether the host exists. */
+    /**
+     * Enables or disables a host, along with any group that contains only this host. Returns
+     * whether the host exists.
+     */
     boolean enableHost(String host, boolean enabled) {
         boolean known = false;
         for (String group : config.groups().keySet()) {

@@ -11,7 +11,10 @@ import java.util.Map;
 /** Action that the caller must perform, in the order returned. */
 public sealed interface Effect {
 
-    /** Runs a monitor, whose result the caller must report back. @param hosts additional arguments @param environment variables to add to the process's environment */
+    /**
+     * Runs a monitor, whose result the caller must report back. @param hosts additional
+     * arguments @param environment variables to add to the process's environment
+     */
     record RunMonitor(
             Service service,
             Invocation monitor,
@@ -24,7 +27,12 @@ public sealed interface Effect {
         }
     }
 
-    /** Runs an alert program. @param kind the value of {@code MON_ALERTTYPE} @param flag the command-line flag for that type, or empty @param hosts the group's hosts @param atMs the time in epoch milliseconds @param input the program's standard input, whose first line is the summary */
+    /**
+     * Runs an alert program. @param kind the value of {@code MON_ALERTTYPE} @param flag the
+     * command-line flag for that type, or empty @param hosts the group's hosts @param atMs the time
+     * in epoch milliseconds @param input the program's standard input, whose first line is the
+     * summary
+     */
     record RunAlert(
             ServiceName service,
             String kind,
@@ -42,9 +50,13 @@ public sealed interface Effect {
     }
 
     /** Records a change in a service's availability. */
-    record Measured(ServiceName service, AvailabilityState presence, String summary) implements Effect {}
+    record Measured(ServiceName service, AvailabilityState presence, String summary)
+            implements Effect {}
 
-    /** Records a failed check, which may repeat an earlier failure. @param text group, service, epoch second and summary, in Mon's format */
+    /**
+     * Records a failed check, which may repeat an earlier failure. @param text group, service,
+     * epoch second and summary, in Mon's format
+     */
     record Failed(String text) implements Effect {}
 
     /** Records the end of an outage. */

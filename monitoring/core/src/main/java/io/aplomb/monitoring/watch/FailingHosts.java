@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Extracts the failing hosts from a summary. By convention, monitors list them on the first line of their output. */
+/**
+ * Extracts the failing hosts from a summary. By convention, monitors list them on the first line of
+ * their output.
+ */
 final class FailingHosts {
 
     private FailingHosts() {}
@@ -28,7 +31,10 @@ final class FailingHosts {
         return colon < 0 ? token : token.substring(0, colon);
     }
 
-    /** Returns the availability of a failing service, which is still up if enough of its hosts are healthy. */
+    /**
+     * Returns the availability of a failing service, which is still up if enough of its hosts are
+     * healthy.
+     */
     static AvailabilityState presence(ServiceState state, List<String> checkedHosts) {
         int needed = state.service.objective().hosts();
         int failing = named(state.summary, checkedHosts).size();

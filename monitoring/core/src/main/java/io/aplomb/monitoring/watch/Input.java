@@ -9,13 +9,18 @@ public sealed interface Input {
     /** The time has advanced. */
     record Tick() implements Input {}
 
-    /** A monitor finished. @param exit its exit status, 0 for success @param output its output, whose first line is the summary */
+    /**
+     * A monitor finished. @param exit its exit status, 0 for success @param output its output,
+     * whose first line is the summary
+     */
     record MonitorFinished(ServiceName service, int exit, String output) implements Input {}
 
     /** A trap reported the status of a service. */
     record TrapReceived(ServiceName service, int status, String output) implements Input {}
 
-    /** An operator acknowledges a failure. @param comment the comment, including the operator's name */
+    /**
+     * An operator acknowledges a failure. @param comment the comment, including the operator's name
+     */
     record Acknowledge(ServiceName service, String comment) implements Input {}
 
     /** Enables or disables the alerts of a service. */

@@ -84,7 +84,8 @@ final class MonitorCommandHandler {
                 known,
                 known
                         ? "%s %s"
-                                .formatted(command.host(), command.enabled() ? "enabled" : "disabled")
+                                .formatted(
+                                        command.host(), command.enabled() ? "enabled" : "disabled")
                         : "unknown host %s".formatted(command.host()));
         updateMaintenance(List.copyOf(table.services.values()), now);
     }
@@ -98,7 +99,8 @@ final class MonitorCommandHandler {
         for (ServiceState state : services) {
             boolean disabled = table.disabledItems.isDisabled(state);
             if (disabled != (state.presence == AvailabilityState.PLANNED)) {
-                table.recordState(state, disabled ? AvailabilityState.PLANNED : AvailabilityState.UNKNOWN);
+                table.recordState(
+                        state, disabled ? AvailabilityState.PLANNED : AvailabilityState.UNKNOWN);
                 state.dueMs = now.tickMs();
             }
         }
@@ -106,7 +108,11 @@ final class MonitorCommandHandler {
 
     void run(boolean running) {
         table.disabledItems.run(running);
-        reply(true, running ? "monitoring started" : "monitoring stopped; no checks or alerts will run");
+        reply(
+                true,
+                running
+                        ? "monitoring started"
+                        : "monitoring stopped; no checks or alerts will run");
     }
 
     void test(Input.TestMonitor command, Now now) {

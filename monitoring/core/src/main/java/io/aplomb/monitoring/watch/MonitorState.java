@@ -4,7 +4,10 @@ import io.aplomb.monitoring.model.ServiceName;
 import java.util.Map;
 import java.util.Set;
 
-/** Immutable monitoring state that survives reloads and restarts. @param disabledHosts hosts that are excluded from checks and alerts @param disabledWatches groups whose services send no alerts */
+/**
+ * Immutable monitoring state that survives reloads and restarts. @param disabledHosts hosts that
+ * are excluded from checks and alerts @param disabledWatches groups whose services send no alerts
+ */
 public record MonitorState(
         Map<ServiceName, PersistentServiceState> services,
         Set<String> disabledHosts,

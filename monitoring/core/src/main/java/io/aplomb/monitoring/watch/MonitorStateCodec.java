@@ -11,7 +11,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Text codec for the persistent monitoring state, with one line of tab-separated fields per service and per disabled host or group. Unreadable lines are skipped, because starting with partial state is better than not starting. */
+/**
+ * Text codec for the persistent monitoring state, with one line of tab-separated fields per service
+ * and per disabled host or group. Unreadable lines are skipped, because starting with partial state
+ * is better than not starting.
+ */
 public final class MonitorStateCodec {
 
     private static final String SERVICE = "service";

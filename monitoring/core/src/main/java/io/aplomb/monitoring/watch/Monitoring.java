@@ -13,7 +13,13 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** State machine for all services of a mon.cf. {@link #on} takes an input and returns effects, and {@link #nextMs} returns the time of the next tick. Not thread-safe. <p>A due check can be postponed by an excluded period, a monitor dependency or the process limit. It is then reconsidered every second. */
+/**
+ * State machine for all services of a mon.cf. {@link #on} takes an input and returns effects, and
+ * {@link #nextMs} returns the time of the next tick. Not thread-safe.
+ *
+ * <p>A due check can be postponed by an excluded period, a monitor dependency or the process limit.
+ * It is then reconsidered every second.
+ */
 public final class Monitoring {
 
     /** Window over which the first checks are spread if {@code randstart} is not set. */
@@ -28,7 +34,10 @@ public final class Monitoring {
     private final MonitorCommandHandler commands;
     private final Random random;
 
-    /** Starts monitoring, or resumes it after a reload or restart. @param saved the previously saved state @param seed the seed for all random choices */
+    /**
+     * Starts monitoring, or resumes it after a reload or restart. @param saved the previously saved
+     * state @param seed the seed for all random choices
+     */
     public Monitoring(MonitorConfig config, MonitorState saved, Now now, long seed) {
         this.table = new ServiceTable(config, saved);
         this.results = new ResultProcessor(table);
@@ -38,7 +47,9 @@ public final class Monitoring {
         for (Service service : config.services()) {
             ServiceState serviceState = new ServiceState(service, saved.of(service.name()));
             long spreadMs =
-                    withinMs >= 0 ? withinMs : Math.min(FIRST_CHECK_WINDOW_MS, serviceState.intervalMs());
+                    withinMs >= 0
+                            ? withinMs
+                            : Math.min(FIRST_CHECK_WINDOW_MS, serviceState.intervalMs());
             serviceState.dueMs = now.tickMs() + (spreadMs > 0 ? random.nextLong(spreadMs) : 0);
             if (service.schedule().trapTimeoutMs() > 0) {
                 serviceState.trapDeadlineMs = now.tickMs() + service.schedule().trapTimeoutMs();
@@ -49,7 +60,9 @@ public final class Monitoring {
 
     /** Returns the startup alerts. */
     public List<Effect> startupAlerts(Now now) {
-        table.services.values().forEach(serviceState -> table.alert(serviceState, MonitorEvent.startup(), now));
+        table.services
+                .values()
+                .forEach(serviceState -> table.alert(serviceState, MonitorEvent.startup(), now));
         return table.drainEffects();
     }
 
@@ -88,16 +101,27 @@ public final class Monitoring {
     /** Returns the status of all services in file order. */
     public List<ServiceView> views(Now now) {
         return table.services.values().stream()
-                .map(serviceState -> ServiceView.of(serviceState, table.disabledItems.isDisabled(serviceState), now))
+                .map(
+                        serviceState ->
+                                ServiceView.of(
+                                        serviceState,
+                                        table.disabledItems.isDisabled(serviceState),
+                                        now))
                 .toList();
     }
 
-    /** Returns the monotonic time at which the next {@link Input.Tick} is due, or Long.MAX_VALUE for never. */
+    /**
+     * Returns the monotonic time at which the next {@link Input.Tick} is due, or Long.MAX_VALUE for
+     * never.
+     */
     public long nextMs() {
         long next = Long.MAX_VALUE;
         if (table.disabledItems.isRunning()) {
             for (ServiceState serviceState : table.services.values()) {
-                next = Math.min(next, Math.min(serviceState.trapDeadlineMs, serviceState.trapExpiryMs));
+                next =
+                        Math.min(
+                                next,
+                                Math.min(serviceState.trapDeadlineMs, serviceState.trapExpiryMs));
                 if (isSchedulable(serviceState)) {
                     next = Math.min(next, serviceState.dueMs);
                 }
@@ -115,7 +139,11 @@ public final class Monitoring {
     /** Processes all deadlines that have passed. */
     private void processDeadlines(Now now) {
         if (!table.disabledItems.isRunning()) {
-            table.services.values().forEach(serviceState -> table.recordState(serviceState, AvailabilityState.UNKNOWN));
+            table.services
+                    .values()
+                    .forEach(
+                            serviceState ->
+                                    table.recordState(serviceState, AvailabilityState.UNKNOWN));
             return;
         }
         boolean excluded = table.config.settings().excluded().includes(now.wall());
@@ -146,9 +174,11 @@ public final class Monitoring {
     private void startCheck(ServiceState serviceState, boolean excluded, Now now) {
         int maxProcesses = table.config.settings().maxProcesses();
         boolean planned = excluded || serviceState.service.excluded().includes(now.wall());
-        boolean held = !planned && !table.dependenciesHold(serviceState, Dependencies::monitor, now);
+        boolean held =
+                !planned && !table.dependenciesHold(serviceState, Dependencies::monitor, now);
         if (planned || held) {
-            table.recordState(serviceState, planned ? AvailabilityState.PLANNED : AvailabilityState.UNKNOWN);
+            table.recordState(
+                    serviceState, planned ? AvailabilityState.PLANNED : AvailabilityState.UNKNOWN);
         }
         if (planned
                 || held
@@ -168,7 +198,12 @@ public final class Monitoring {
         }
         serviceState.running = true;
         serviceState.checkStartedMs = now.tickMs();
-        table.add(new Effect.RunMonitor(serviceState.service, monitor, hosts, MonEnvironment.ofMonitor(serviceState)));
+        table.add(
+                new Effect.RunMonitor(
+                        serviceState.service,
+                        monitor,
+                        hosts,
+                        MonEnvironment.ofMonitor(serviceState)));
     }
 
     private void onMonitorFinished(Input.MonitorFinished result, Now now) {
@@ -182,7 +217,8 @@ public final class Monitoring {
         long jitterMs = skewMs == 0 ? 0 : random.nextLong(-skewMs, skewMs + 1);
         long nextMs = serviceState.checkStartedMs + serviceState.intervalMs() + jitterMs;
         // A check that overran its interval is followed by a full interval's pause.
-        serviceState.dueMs = nextMs > now.tickMs() ? nextMs : now.tickMs() + serviceState.intervalMs();
+        serviceState.dueMs =
+                nextMs > now.tickMs() ? nextMs : now.tickMs() + serviceState.intervalMs();
     }
 
     private void onTrap(Input.TrapReceived trap, Now now) {
@@ -190,22 +226,29 @@ public final class Monitoring {
         if (serviceState == null) {
             table.add(
                     new Effect.Log(
-                            true, "received a trap for unknown service %s".formatted(trap.service())));
+                            true,
+                            "received a trap for unknown service %s".formatted(trap.service())));
             return;
         }
         serviceState.lastTrapMs = now.ms();
         if (serviceState.service.schedule().trapTimeoutMs() > 0) {
-            serviceState.trapDeadlineMs = now.tickMs() + serviceState.service.schedule().trapTimeoutMs();
+            serviceState.trapDeadlineMs =
+                    now.tickMs() + serviceState.service.schedule().trapTimeoutMs();
         }
         if (serviceState.service.schedule().trapDurationMs() > 0) {
-            serviceState.trapExpiryMs = now.tickMs() + serviceState.service.schedule().trapDurationMs();
+            serviceState.trapExpiryMs =
+                    now.tickMs() + serviceState.service.schedule().trapDurationMs();
         }
-        serviceState.intended = serviceState.service.name().equals(trap.service()) ? "" : trap.service().toString();
+        serviceState.intended =
+                serviceState.service.name().equals(trap.service()) ? "" : trap.service().toString();
         results.process(serviceState, MonitorEvent.trap(trap.status(), trap.output()), now);
         serviceState.intended = "";
     }
 
-    /** Returns the service that receives a trap: the named one, or the default service for unknown groups. */
+    /**
+     * Returns the service that receives a trap: the named one, or the default service for unknown
+     * groups.
+     */
     private @Nullable ServiceState receiver(ServiceName name) {
         boolean watched =
                 table.services.keySet().stream().anyMatch(e -> e.group().equals(name.group()));

@@ -37,7 +37,9 @@ final class ServiceState {
 
     AvailabilityState presence = AvailabilityState.UNKNOWN;
 
-    /** Monotonic deadlines for the next check, the trap timeout and the end of the trap duration. */
+    /**
+     * Monotonic deadlines for the next check, the trap timeout and the end of the trap duration.
+     */
     long dueMs;
 
     long trapDeadlineMs = Long.MAX_VALUE;
@@ -93,7 +95,9 @@ final class ServiceState {
         return alertHistories.getOrDefault(period, AlertHistory.EMPTY);
     }
 
-    /** Returns the check interval. As in Mon, another one may apply while the service is failing. */
+    /**
+     * Returns the check interval. As in Mon, another one may apply while the service is failing.
+     */
     long intervalMs() {
         long failing = service.schedule().failureIntervalMs();
         return status == Status.FAIL && failing > 0 ? failing : service.schedule().intervalMs();

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Current state of all services, and the queue of effects that have not yet been returned. Not thread-safe. */
+/**
+ * Current state of all services, and the queue of effects that have not yet been returned. Not
+ * thread-safe.
+ */
 final class ServiceTable {
 
     final MonitorConfig config;
@@ -37,14 +40,19 @@ final class ServiceTable {
         return all;
     }
 
-    /** Returns whether a dependency of the service is satisfied, or true if it has none. @param kind selects the kind of dependency, which is evaluated transitively */
-    boolean dependenciesHold(ServiceState state, Function<Dependencies, Optional<Dependency>> kind, Now now) {
+    /**
+     * Returns whether a dependency of the service is satisfied, or true if it has none. @param kind
+     * selects the kind of dependency, which is evaluated transitively
+     */
+    boolean dependenciesHold(
+            ServiceState state, Function<Dependencies, Optional<Dependency>> kind, Now now) {
         return kind.apply(state.service.dependencies())
                 .map(each -> each.holds(needed -> isHealthy(needed, kind, now)))
                 .orElse(true);
     }
 
-    private boolean isHealthy(ServiceName name, Function<Dependencies, Optional<Dependency>> kind, Now now) {
+    private boolean isHealthy(
+            ServiceName name, Function<Dependencies, Optional<Dependency>> kind, Now now) {
         ServiceState state = services.get(name);
         return state != null
                 && state.status != Status.FAIL
@@ -82,9 +90,13 @@ final class ServiceTable {
                 .ifPresent(alert -> add(rules(state, now).call(alert, event)));
     }
 
-    /** Records a measured state. A disabled service counts as planned maintenance, whatever its actual state. */
+    /**
+     * Records a measured state. A disabled service counts as planned maintenance, whatever its
+     * actual state.
+     */
     void recordState(ServiceState state, AvailabilityState presence) {
-        AvailabilityState counted = disabledItems.isDisabled(state) ? AvailabilityState.PLANNED : presence;
+        AvailabilityState counted =
+                disabledItems.isDisabled(state) ? AvailabilityState.PLANNED : presence;
         if (state.presence != counted) {
             state.presence = counted;
             String summary = state.summary == null ? "" : state.summary;

@@ -59,7 +59,9 @@ final class DowntimeClassTest {
                                 .downtimeClass())
                 .contains(DowntimeClass.HIGH);
         assertThat(perfect.budgetLeftMs(0.999)).isEqualTo(86_400);
-        assertThat(new AvailabilityMetrics(0, dayMs, dayMs - 100_000, 100_000, 0, 1).budgetLeftMs(0.999))
+        assertThat(
+                        new AvailabilityMetrics(0, dayMs, dayMs - 100_000, 100_000, 0, 1)
+                                .budgetLeftMs(0.999))
                 .isEqualTo(-13_600);
     }
 }

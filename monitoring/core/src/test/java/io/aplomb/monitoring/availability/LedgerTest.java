@@ -25,7 +25,8 @@ final class LedgerTest {
         return new Changed(atMs, service, state, false).text();
     }
 
-    private static AvailabilityMetrics metrics(Ledger ledger, ServiceName name, long fromMs, long toMs) {
+    private static AvailabilityMetrics metrics(
+            Ledger ledger, ServiceName name, long fromMs, long toMs) {
         return ledger.report(fromMs, toMs).services().stream()
                 .filter(row -> row.name().equals(name.service()))
                 .findFirst()
@@ -41,10 +42,13 @@ final class LedgerTest {
                         + changed(15 * HOUR_MS, HTTP, AvailabilityState.UP)
                         + changed(19 * HOUR_MS, HTTP, AvailabilityState.DOWN)
                         + changed(20 * HOUR_MS, HTTP, AvailabilityState.PLANNED);
-        AvailabilityMetrics metrics = metrics(Ledger.read(text, 24 * HOUR_MS), HTTP, 0, 24 * HOUR_MS);
+        AvailabilityMetrics metrics =
+                metrics(Ledger.read(text, 24 * HOUR_MS), HTTP, 0, 24 * HOUR_MS);
 
         assertThat(metrics)
-                .isEqualTo(new AvailabilityMetrics(0, 24 * HOUR_MS, 14 * HOUR_MS, HOUR_MS, 4 * HOUR_MS, 1));
+                .isEqualTo(
+                        new AvailabilityMetrics(
+                                0, 24 * HOUR_MS, 14 * HOUR_MS, HOUR_MS, 4 * HOUR_MS, 1));
         assertThat(metrics.unknownMs()).isEqualTo(5 * HOUR_MS);
         assertThat(metrics.availability()).hasValue(14.0 / 15);
         assertThat(metrics.mtbfMs()).hasValue(14 * HOUR_MS);
@@ -71,7 +75,9 @@ final class LedgerTest {
     /** A power failure may truncate the last write anywhere, and a disk may corrupt a digit. */
     @Test
     void text_cutOrDamagedAnywhere_costsNoMoreThanThatLine() {
-        String before = changed(0, HTTP, AvailabilityState.UP) + changed(HOUR_MS, HTTP, AvailabilityState.DOWN);
+        String before =
+                changed(0, HTTP, AvailabilityState.UP)
+                        + changed(HOUR_MS, HTTP, AvailabilityState.DOWN);
         String last = changed(2 * HOUR_MS, HTTP, AvailabilityState.UP);
         AvailabilityMetrics known = metrics(Ledger.read(before, 2 * HOUR_MS), HTTP, 0, 2 * HOUR_MS);
         for (int cut = 0; cut < last.length() - 1; cut++) {
@@ -95,7 +101,8 @@ final class LedgerTest {
         int minutes = 40 * 24 * 60;
         AvailabilityState[] truth = new AvailabilityState[minutes];
         StringBuilder text = new StringBuilder();
-        text.append(new ObjectiveSet(0, HTTP, new AvailabilityObjective("web", 0.999, 60_000)).text());
+        text.append(
+                new ObjectiveSet(0, HTTP, new AvailabilityObjective("web", 0.999, 60_000)).text());
         int at = 0;
         while (at < minutes) {
             AvailabilityState next = AvailabilityState.values()[random.nextInt(4)];
@@ -157,7 +164,8 @@ final class LedgerTest {
     void service_watchedByOneMachineAfterAnother_hasOneHistory() {
         Ledger first =
                 Ledger.read(
-                        changed(0, HTTP, AvailabilityState.UP) + changed(2 * HOUR_MS, HTTP, AvailabilityState.DOWN),
+                        changed(0, HTTP, AvailabilityState.UP)
+                                + changed(2 * HOUR_MS, HTTP, AvailabilityState.DOWN),
                         3 * HOUR_MS);
         Ledger second =
                 Ledger.read(
@@ -185,7 +193,8 @@ final class LedgerTest {
 
         assertThat(row.periods())
                 .extracting(AvailabilityReport.Period::presence)
-                .containsExactly(AvailabilityState.UP, AvailabilityState.DOWN, AvailabilityState.UP);
+                .containsExactly(
+                        AvailabilityState.UP, AvailabilityState.DOWN, AvailabilityState.UP);
         assertThat(row.periods().getLast().toMs()).isEqualTo(yearMs);
     }
 }

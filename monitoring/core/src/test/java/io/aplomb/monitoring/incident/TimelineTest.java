@@ -179,7 +179,8 @@ class TimelineTest {
         at(1_000, "lb1", "proxy", EventKind.SERVER_DOWN, "app/web1");
         at(1_100, "lb1", "proxy", EventKind.REQUESTS_LOST, "app", Map.of(Measurement.FAILED, 1L));
         at(60_000, "lb1", "proxy", EventKind.REQUESTS_LOST, "app", Map.of(Measurement.FAILED, 9L));
-        assertThat(only().requests()).isEqualTo(Map.of(Measurement.RETRIED, 4L, Measurement.FAILED, 1L));
+        assertThat(only().requests())
+                .isEqualTo(Map.of(Measurement.RETRIED, 4L, Measurement.FAILED, 1L));
     }
 
     /** The second machine's wall clock is stepped by ten seconds in between. */
@@ -235,7 +236,9 @@ class TimelineTest {
         return history;
     }
 
-    /** Asserts that a timeline has a start, has an end or is ongoing, and is in chronological order. */
+    /**
+     * Asserts that a timeline has a start, has an end or is ongoing, and is in chronological order.
+     */
     private static void assertConsistent(Timeline timelines) {
         assertThat(timelines.entries()).isNotEmpty();
         long beforeNs = Long.MIN_VALUE;

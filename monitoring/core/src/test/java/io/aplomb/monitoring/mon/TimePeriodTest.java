@@ -50,7 +50,10 @@ final class TimePeriodTest {
                 new LogicalLine(text, List.of(new LogicalLine.Piece(0, position))), 0);
     }
 
-    /** Compares thousands of instants over ten years with Time::Period, the Perl module that Mon uses. */
+    /**
+     * Compares thousands of instants over ten years with Time::Period, the Perl module that Mon
+     * uses.
+     */
     @Test
     void period_anyInstant_matchesPerl() throws IOException, InvalidLineException {
         var _ = RequiredTool.path("mon");

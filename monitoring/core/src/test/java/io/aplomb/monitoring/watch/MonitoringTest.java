@@ -230,7 +230,10 @@ final class MonitoringTest {
                 .extracting(VirtualMon.TimedEffect::effect)
                 .filteredOn(Effect.RunMonitor.class::isInstance)
                 .filteredOn(each -> ((Effect.RunMonitor) each).service().name().equals(HTTP))
-                .allSatisfy(each -> assertThat(((Effect.RunMonitor) each).hosts()).containsExactly("w1"));
+                .allSatisfy(
+                        each ->
+                                assertThat(((Effect.RunMonitor) each).hosts())
+                                        .containsExactly("w1"));
     }
 
     @Test
@@ -245,7 +248,8 @@ final class MonitoringTest {
         mon.advance(HOUR);
         assertThat(mon.alerts())
                 .containsExactly("failure web:http down.alert", "ack web:http ack.alert");
-        assertThat(mon.alertEffects().getLast().environment()).containsEntry("MON_ACK", "ann: on it");
+        assertThat(mon.alertEffects().getLast().environment())
+                .containsEntry("MON_ACK", "ann: on it");
         mon.failing.put(HTTP, "w1 w2");
         mon.advance(MINUTE);
         assertThat(mon.alerts()).hasSize(3);
@@ -278,7 +282,11 @@ final class MonitoringTest {
         mon.failing.clear();
         mon.send(new Input.EnableService(HTTP, true, "ann"));
         assertThat(mon.measured(HTTP))
-                .containsExactly(AvailabilityState.UP, AvailabilityState.PLANNED, AvailabilityState.UNKNOWN, AvailabilityState.UP);
+                .containsExactly(
+                        AvailabilityState.UP,
+                        AvailabilityState.PLANNED,
+                        AvailabilityState.UNKNOWN,
+                        AvailabilityState.UP);
     }
 
     @Test
@@ -292,7 +300,8 @@ final class MonitoringTest {
         mon.failing.put(HTTP, "w1:80 w3:80");
         mon.advance(MINUTE);
         assertThat(mon.monitoring().views(mon.now())).noneMatch(ServiceView::degraded);
-        assertThat(mon.measured(HTTP)).containsExactly(AvailabilityState.UP, AvailabilityState.DOWN);
+        assertThat(mon.measured(HTTP))
+                .containsExactly(AvailabilityState.UP, AvailabilityState.DOWN);
     }
 
     @Test

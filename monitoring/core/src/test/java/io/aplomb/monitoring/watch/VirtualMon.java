@@ -12,7 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Test harness that runs the monitoring on a virtual clock. Monitors respond immediately according to {@link #failing}. */
+/**
+ * Test harness that runs the monitoring on a virtual clock. Monitors respond immediately according
+ * to {@link #failing}.
+ */
 final class VirtualMon {
 
     /** A Monday at midnight. */
@@ -95,7 +98,8 @@ final class VirtualMon {
                         each -> {
                             Effect.RunAlert alert = (Effect.RunAlert) each.effect();
                             return "%s %s %s"
-                                    .formatted(alert.kind(), alert.service(), alert.alert().program());
+                                    .formatted(
+                                            alert.kind(), alert.service(), alert.alert().program());
                         })
                 .toList();
     }

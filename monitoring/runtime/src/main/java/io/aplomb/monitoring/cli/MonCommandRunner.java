@@ -50,13 +50,16 @@ final class MonCommandRunner {
 
     /** Executes a command. @param author the user who issued it */
     ActionOutcome execute(List<String> arguments, String author) {
-        String[] padded = Arrays.copyOf(arguments.toArray(String[]::new), Math.max(5, arguments.size()));
+        String[] padded =
+                Arrays.copyOf(arguments.toArray(String[]::new), Math.max(5, arguments.size()));
         Arrays.setAll(padded, i -> padded[i] == null ? "" : padded[i]);
         return switch (padded[0]) {
             case "list" -> list(padded[1]);
             case "ack" -> {
                 String comment =
-                        String.join(" ", arguments.subList(Math.min(3, arguments.size()), arguments.size()));
+                        String.join(
+                                " ",
+                                arguments.subList(Math.min(3, arguments.size()), arguments.size()));
                 yield node.execute(
                         new Input.Acknowledge(
                                 new ServiceName(padded[1], padded[2]),
@@ -120,7 +123,8 @@ final class MonCommandRunner {
             case "alerthist" -> new ActionOutcome(true, String.join("\n", node.alertHistory()));
             case "failurehist" -> new ActionOutcome(true, String.join("\n", node.failureHistory()));
             case "state" ->
-                    new ActionOutcome(true, "scheduler " + (node.isRunning() ? "running" : "stopped"));
+                    new ActionOutcome(
+                            true, "scheduler " + (node.isRunning() ? "running" : "stopped"));
             default -> unknown(List.of("list", what));
         };
     }
@@ -142,7 +146,8 @@ final class MonCommandRunner {
                         : TIME.format(
                                 Instant.ofEpochMilli(view.sinceMs())
                                         .atZone(ZoneId.systemDefault()));
-        String acknowledgement = view.acknowledged().isEmpty() ? "" : " [" + view.acknowledged() + "]";
+        String acknowledgement =
+                view.acknowledged().isEmpty() ? "" : " [" + view.acknowledged() + "]";
         return "%-8s  %-19s  %s  %s%s"
                 .formatted(view.state(), since, view.name(), view.summary(), acknowledgement);
     }

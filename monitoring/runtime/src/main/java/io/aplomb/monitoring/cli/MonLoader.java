@@ -38,7 +38,10 @@ final class MonLoader {
         }
     }
 
-    /** Loads the file and checks that all referenced programs exist. @throws IOException if the file cannot be read */
+    /**
+     * Loads the file and checks that all referenced programs exist. @throws IOException if the file
+     * cannot be read
+     */
     Loaded load() throws IOException, UsageException {
         return load(Files.readAllBytes(file));
     }

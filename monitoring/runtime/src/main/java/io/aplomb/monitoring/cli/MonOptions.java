@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Parser for Mon's command line, following Getopt::Long: {@code -c FILE}, {@code -c=FILE} or {@code --configfile FILE}. Short options cannot be bundled. */
+/**
+ * Parser for Mon's command line, following Getopt::Long: {@code -c FILE}, {@code -c=FILE} or {@code
+ * --configfile FILE}. Short options cannot be bundled.
+ */
 final class MonOptions {
 
     /** Option with Mon's short and long name. Aplomb's own options have no short name. */
@@ -67,7 +70,10 @@ final class MonOptions {
 
     private MonOptions() {}
 
-    /** Parses the arguments after {@code aplomb mon}. A positional argument names the configuration file. */
+    /**
+     * Parses the arguments after {@code aplomb mon}. A positional argument names the configuration
+     * file.
+     */
     static MonOptions parse(List<String> arguments) throws UsageException {
         MonOptions parsed = new MonOptions();
         Iterator<String> rest = arguments.iterator();
@@ -99,8 +105,7 @@ final class MonOptions {
 
     private static Option option(String argument, String name) throws UsageException {
         if (name.equals("M") || name.equals("m4")) {
-            throw new UsageException(
-                    "-M is not supported: run m4 first, as in m4 FILE > mon.cf");
+            throw new UsageException("-M is not supported: run m4 first, as in m4 FILE > mon.cf");
         }
         if (name.equals("l") || name.equals("loadstate")) {
             throw new UsageException("-l is not needed: the state is always kept across restarts");

@@ -20,7 +20,10 @@ final class MonOverrides {
         this.options = options;
     }
 
-    /** Returns the configuration with the overrides applied. @throws UsageException if a number or duration is invalid */
+    /**
+     * Returns the configuration with the overrides applied. @throws UsageException if a number or
+     * duration is invalid
+     */
     MonitorConfig applyTo(MonitorConfig config) throws UsageException {
         MonitorSettings file = config.settings();
         int port = number(Option.TRAP_PORT, file.traps().port());
@@ -72,7 +75,8 @@ final class MonOverrides {
         }
         OptionalLong ms = TimeValue.ms(text);
         if (ms.isEmpty()) {
-            throw new UsageException("-r: '%s' is not a valid time: write 30s or 5m".formatted(text));
+            throw new UsageException(
+                    "-r: '%s' is not a valid time: write 30s or 5m".formatted(text));
         }
         return ms.getAsLong();
     }

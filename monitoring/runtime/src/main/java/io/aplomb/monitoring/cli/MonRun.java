@@ -25,7 +25,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The command {@code aplomb mon}. Blocks the calling thread. Exits with 0 after a successful check or an orderly shutdown, and with 1 otherwise. */
+/**
+ * The command {@code aplomb mon}. Blocks the calling thread. Exits with 0 after a successful check
+ * or an orderly shutdown, and with 1 otherwise.
+ */
 public final class MonRun {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
@@ -39,7 +42,10 @@ public final class MonRun {
     private final PrintStream out;
     private final PrintStream err;
 
-    /** Creates the command. @param signals installs the process's signal handlers; called once, before anything is opened */
+    /**
+     * Creates the command. @param signals installs the process's signal handlers; called once,
+     * before anything is opened
+     */
     public MonRun(
             Map<String, String> environment,
             Supplier<ProcessSignals> signals,
@@ -132,7 +138,9 @@ public final class MonRun {
             throws IOException, InterruptedException {
         ProcessSignals requests = signals.get();
         Path directory =
-                options.text(Option.STATE).map(Path::of).orElse(MonitorStateDirectory.of(environment));
+                options.text(Option.STATE)
+                        .map(Path::of)
+                        .orElse(MonitorStateDirectory.of(environment));
         String machine = EventJournal.nodeName(environment);
         try (EventJournal events = EventJournal.open(environment, "mon");
                 MonitorFiles files = MonitorFiles.open(directory);
@@ -141,7 +149,9 @@ public final class MonRun {
                 LOG.info("{}", node.execute(new Input.Run(false)).text());
             }
             MonReload reload = new MonReload(loader, node);
-            try (var _ = ControlSocket.open(environment, "mon", new MonManagedService(node, reload, file));
+            try (var _ =
+                            ControlSocket.open(
+                                    environment, "mon", new MonManagedService(node, reload, file));
                     var _ = MoncmdRun.serve(directory, new MonCommandRunner(node, reload))) {
                 String pidFile = config.settings().locations().processId();
                 if (!pidFile.isEmpty()) {

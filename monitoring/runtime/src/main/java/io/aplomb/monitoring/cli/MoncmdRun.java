@@ -10,11 +10,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The command {@code aplomb moncmd}, which forwards its arguments to the monitoring process that uses a state directory. */
+/**
+ * The command {@code aplomb moncmd}, which forwards its arguments to the monitoring process that
+ * uses a state directory.
+ */
 public final class MoncmdRun {
 
     /** Description for the list of commands. */
-    public static final String ABOUT = "Sends a command to a running aplomb mon, like Mon's moncmd.";
+    public static final String ABOUT =
+            "Sends a command to a running aplomb mon, like Mon's moncmd.";
 
     private static final String SOCKET = "control.sock";
     private static final String USER = "USER";
@@ -25,7 +29,9 @@ public final class MoncmdRun {
     private final PrintStream out;
     private final PrintStream err;
 
-    /** Creates the command. @param environment determines the state directory and the user's name */
+    /**
+     * Creates the command. @param environment determines the state directory and the user's name
+     */
     public MoncmdRun(Map<String, String> environment, PrintStream out, PrintStream err) {
         this.environment = Map.copyOf(environment);
         this.out = out;
@@ -68,7 +74,7 @@ public final class MoncmdRun {
         } catch (IOException e) {
             err.println(
                     ("aplomb moncmd: no aplomb mon answers in %s: %s; specify its state"
- + " directory with --state")
+                                    + " directory with --state")
                             .formatted(directory, e.getMessage()));
             return FAILED;
         }

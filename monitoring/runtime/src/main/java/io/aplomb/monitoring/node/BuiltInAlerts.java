@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Built-in alerts, which need no external scripts. Their arguments are recipients and {@code name=value} options, the same options as for cluster alerts. */
+/**
+ * Built-in alerts, which need no external scripts. Their arguments are recipients and {@code
+ * name=value} options, the same options as for cluster alerts.
+ */
 final class BuiltInAlerts implements AutoCloseable {
 
     private static final Map<String, String> TRANSPORTS =
@@ -47,7 +50,10 @@ final class BuiltInAlerts implements AutoCloseable {
     /** Parsed arguments of an alert. @param subject replacement for the summary, or empty */
     private record AlertArguments(List<String> to, Map<String, String> options, String subject) {
 
-        /** Parses the arguments, including {@code -S subject} and {@code -f from} of Mon's mail.alert and {@code -d} of its file.alert. */
+        /**
+         * Parses the arguments, including {@code -S subject} and {@code -f from} of Mon's
+         * mail.alert and {@code -d} of its file.alert.
+         */
         static AlertArguments of(List<String> arguments) {
             List<String> to = new ArrayList<>();
             Map<String, String> options = new LinkedHashMap<>();
@@ -56,7 +62,8 @@ final class BuiltInAlerts implements AutoCloseable {
                 int equals = argument.indexOf('=');
                 if (argument.matches("-[Sfd]") && i + 1 < arguments.size()) {
                     options.put(argument, arguments.get(++i));
-                } else if (equals > 0 && argument.substring(0, equals).matches("[a-z][a-zA-Z.-]*")) {
+                } else if (equals > 0
+                        && argument.substring(0, equals).matches("[a-z][a-zA-Z.-]*")) {
                     options.put(argument.substring(0, equals), argument.substring(equals + 1));
                 } else {
                     to.add(argument);
@@ -87,15 +94,24 @@ final class BuiltInAlerts implements AutoCloseable {
     /** Sends an alert. @throws IOException if it cannot be delivered */
     void send(Effect.RunAlert alert) throws IOException, InterruptedException {
         AlertArguments arguments = AlertArguments.of(alert.alert().arguments());
-        Effect.RunAlert effective = arguments.subject().isEmpty() ? alert : withSummary(alert, arguments.subject());
+        Effect.RunAlert effective =
+                arguments.subject().isEmpty() ? alert : withSummary(alert, arguments.subject());
         String transport = TRANSPORTS.getOrDefault(alert.alert().program(), "");
         switch (alert.alert().program()) {
-            case "mail.alert" -> directAlerts.mail(arguments.to(), arguments.options(), ServiceAlertMessages.mail(effective));
+            case "mail.alert" ->
+                    directAlerts.mail(
+                            arguments.to(),
+                            arguments.options(),
+                            ServiceAlertMessages.mail(effective));
             case "syslog.alert" -> log(effective);
             case "file.alert" -> write(effective, arguments);
             default -> {
                 for (String to : arguments.to()) {
-                    directAlerts.send(transport, to, arguments.options(), ServiceAlertMessages.message(effective, node));
+                    directAlerts.send(
+                            transport,
+                            to,
+                            arguments.options(),
+                            ServiceAlertMessages.message(effective, node));
                 }
             }
         }
@@ -116,7 +132,8 @@ final class BuiltInAlerts implements AutoCloseable {
     }
 
     private static String line(Effect.RunAlert alert) {
-        return "%s %s %s".formatted(alert.kind(), alert.service(), ServiceAlertMessages.summary(alert));
+        return "%s %s %s"
+                .formatted(alert.kind(), alert.service(), ServiceAlertMessages.summary(alert));
     }
 
     private static void log(Effect.RunAlert alert) throws IOException, InterruptedException {
@@ -142,7 +159,9 @@ final class BuiltInAlerts implements AutoCloseable {
                                 alert.environment().getOrDefault("MON_DESCRIPTION", ""),
                                 alert.environment().getOrDefault("MON_OPSTATUS", ""),
                                 end < 0 ? "" : alert.input().substring(end + 1));
-        Path file = Path.of(arguments.options().getOrDefault("-d", "")).resolve(arguments.to().getFirst());
+        Path file =
+                Path.of(arguments.options().getOrDefault("-d", ""))
+                        .resolve(arguments.to().getFirst());
         var _ = Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 

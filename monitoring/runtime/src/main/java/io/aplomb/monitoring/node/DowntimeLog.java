@@ -9,7 +9,10 @@ import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writer for Mon's downtime log. Each line holds the end time, group, service, start time, duration, check interval and summary, with times in seconds. */
+/**
+ * Writer for Mon's downtime log. Each line holds the end time, group, service, start time,
+ * duration, check interval and summary, with times in seconds.
+ */
 final class DowntimeLog {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");

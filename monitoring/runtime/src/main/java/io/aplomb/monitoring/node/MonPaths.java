@@ -9,9 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Search paths for Mon's scripts, and the directories that are passed to them. Relative paths are resolved against the base directory. @param monitors monitor directories in search order @param alerts alert directories in search order */
-record MonPaths(
-        List<Path> monitors, List<Path> alerts, Path state, Path logs, Path configuration) {
+/**
+ * Search paths for Mon's scripts, and the directories that are passed to them. Relative paths are
+ * resolved against the base directory. @param monitors monitor directories in search order @param
+ * alerts alert directories in search order
+ */
+record MonPaths(List<Path> monitors, List<Path> alerts, Path state, Path logs, Path configuration) {
 
     private static final String BASE = "/usr/lib/mon";
     private static final String CONFIGURATION = "/etc/mon";

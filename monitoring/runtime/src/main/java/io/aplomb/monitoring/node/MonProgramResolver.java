@@ -16,7 +16,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Resolver for the monitor and alert programs that a mon.cf names. As in Mon, a script in the search directories takes precedence; otherwise the built-in implementation is used. The prefix {@value #BUILT_IN} always selects the built-in one. */
+/**
+ * Resolver for the monitor and alert programs that a mon.cf names. As in Mon, a script in the
+ * search directories takes precedence; otherwise the built-in implementation is used. The prefix
+ * {@value #BUILT_IN} always selects the built-in one.
+ */
 final class MonProgramResolver {
 
     private static final String BUILT_IN = "aplomb:";
@@ -48,11 +52,13 @@ final class MonProgramResolver {
     }
 
     /** Resolves the program, or returns empty if it does not exist. */
-    static Optional<Program> monitor(MonPaths paths, Invocation invocation) throws InvalidArgumentsException {
+    static Optional<Program> monitor(MonPaths paths, Invocation invocation)
+            throws InvalidArgumentsException {
         Optional<Path> script = script(paths.monitors(), invocation);
         return script.isPresent()
                 ? script.map(Program.OnDisk::new)
-                : Probes.of(plainName(invocation), invocation.arguments()).map(Program.BuiltInMonitor::new);
+                : Probes.of(plainName(invocation), invocation.arguments())
+                        .map(Program.BuiltInMonitor::new);
     }
 
     /** Resolves the program, or returns empty if it does not exist. */
@@ -93,7 +99,11 @@ final class MonProgramResolver {
         try {
             check(monitor(paths, invocation), invocation, paths.monitors(), Probes.names(), found);
         } catch (InvalidArgumentsException e) {
-            found.add(error(invocation, "%s: %s".formatted(invocation.program(), e.getMessage()), null));
+            found.add(
+                    error(
+                            invocation,
+                            "%s: %s".formatted(invocation.program(), e.getMessage()),
+                            null));
         }
     }
 
@@ -103,7 +113,8 @@ final class MonProgramResolver {
         if (program.isPresent() && program.get() instanceof Program.BuiltInAlert builtInAlert) {
             String problem = BuiltInAlerts.problem(builtInAlert.alert());
             if (!problem.isEmpty()) {
-                found.add(error(invocation, "%s: %s".formatted(invocation.program(), problem), null));
+                found.add(
+                        error(invocation, "%s: %s".formatted(invocation.program(), problem), null));
             }
         }
     }
@@ -127,11 +138,16 @@ final class MonProgramResolver {
                             "there is no program '%s'".formatted(invocation.program()),
                             "%sput it into %s; built-in programs: %s"
                                     .formatted(
-                                            near, directories.getFirst(), String.join(", ", known))));
+                                            near,
+                                            directories.getFirst(),
+                                            String.join(", ", known))));
         } else if (program.get() instanceof Program.OnDisk(Path file)
                 && !Files.isExecutable(file)) {
             found.add(
-                    error(invocation, file + " cannot be run", "make it executable: chmod +x " + file));
+                    error(
+                            invocation,
+                            file + " cannot be run",
+                            "make it executable: chmod +x " + file));
         }
     }
 

@@ -39,7 +39,8 @@ final class MonProgramRunner implements AutoCloseable {
     private final ExecutorService alerts = Executors.newVirtualThreadPerTaskExecutor();
 
     /** Creates the runner. @param results receives monitor results, on any thread */
-    MonProgramRunner(MonPaths paths, BuiltInAlerts builtInAlerts, Consumer<Input.MonitorFinished> results) {
+    MonProgramRunner(
+            MonPaths paths, BuiltInAlerts builtInAlerts, Consumer<Input.MonitorFinished> results) {
         this.paths = paths;
         this.builtInAlerts = builtInAlerts;
         this.results = results;
@@ -76,13 +77,19 @@ final class MonProgramRunner implements AutoCloseable {
                     command.addAll(request.monitor().arguments());
                     command.addAll(request.hosts());
                     MonScript.Result result =
-                            MonScript.run(command, environment(request.environment()), "", MONITOR_TIMEOUT_MS);
+                            MonScript.run(
+                                    command,
+                                    environment(request.environment()),
+                                    "",
+                                    MONITOR_TIMEOUT_MS);
                     yield result.timedOut()
                             ? new Probe.Result(
                                     NOT_RUN,
                                     "%s did not finish within %d s\n%s"
                                             .formatted(
-                                                    name, MONITOR_TIMEOUT_MS / SECOND_MS, result.output()))
+                                                    name,
+                                                    MONITOR_TIMEOUT_MS / SECOND_MS,
+                                                    result.output()))
                             : new Probe.Result(result.exit(), result.output());
                 }
                 case Program.BuiltInAlert _ -> throw new IllegalStateException(name);
@@ -153,11 +160,15 @@ final class MonProgramRunner implements AutoCloseable {
                             "exit status %d: %s".formatted(result.exit(), result.output().strip()));
                 }
             }
-            case Program.BuiltInMonitor _ -> throw new IllegalStateException(request.alert().program());
+            case Program.BuiltInMonitor _ ->
+                    throw new IllegalStateException(request.alert().program());
         }
     }
 
-    /** Returns the command line as Mon 1.3.6 builds it. Mon does not pass the -l option that its manual describes. */
+    /**
+     * Returns the command line as Mon 1.3.6 builds it. Mon does not pass the -l option that its
+     * manual describes.
+     */
     private static List<String> alertCommand(String file, Effect.RunAlert request) {
         List<String> command =
                 new ArrayList<>(

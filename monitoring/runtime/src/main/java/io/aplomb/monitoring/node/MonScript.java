@@ -11,23 +11,33 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Runner for an external Mon monitor or alert. Blocks; an interrupt kills the process and its descendants. */
+/**
+ * Runner for an external Mon monitor or alert. Blocks; an interrupt kills the process and its
+ * descendants.
+ */
 final class MonScript {
 
     /** Output beyond this limit is read and discarded. */
     private static final int MAX_OUTPUT_BYTES = 256 * 1024;
 
-    /** How long to wait for remaining output after exit, since a descendant may keep the pipe open. */
+    /**
+     * How long to wait for remaining output after exit, since a descendant may keep the pipe open.
+     */
     private static final long OUTPUT_DRAIN_MS = 500;
 
     private static final int CHUNK = 8192;
 
     private MonScript() {}
 
-    /** Result of a run. @param timedOut whether the process was killed for exceeding the time limit */
+    /**
+     * Result of a run. @param timedOut whether the process was killed for exceeding the time limit
+     */
     record Result(int exit, String output, boolean timedOut) {}
 
-    /** Runs a program. @param environment variables to add to this process's environment @param input the program's standard input @throws IOException if it cannot be started */
+    /**
+     * Runs a program. @param environment variables to add to this process's environment @param
+     * input the program's standard input @throws IOException if it cannot be started
+     */
     static Result run(
             List<String> command, Map<String, String> environment, String input, long limitMs)
             throws IOException, InterruptedException {

@@ -16,7 +16,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** State directory of the monitoring. {@code availability} is the append-only ledger, {@code measured} holds the time up to which the ledger is valid and is rewritten every few seconds, and {@code memory} holds the service states. Not thread-safe. Other processes may read the files. */
+/**
+ * State directory of the monitoring. {@code availability} is the append-only ledger, {@code
+ * measured} holds the time up to which the ledger is valid and is rewritten every few seconds, and
+ * {@code memory} holds the service states. Not thread-safe. Other processes may read the files.
+ */
 public final class MonitorFiles implements Closeable {
 
     private static final String LEDGER = "availability";
@@ -24,7 +28,10 @@ public final class MonitorFiles implements Closeable {
     private static final String MEMORY = "memory";
     private static final String LOCK = "lock";
 
-    /** Ledger size above which data older than {@link #DETAIL_RETENTION_MS} is compacted into daily summaries. */
+    /**
+     * Ledger size above which data older than {@link #DETAIL_RETENTION_MS} is compacted into daily
+     * summaries.
+     */
     private static final long COMPACTION_THRESHOLD_BYTES = 1 << 20;
 
     /** How long outages are kept with millisecond precision: just over a month. */
@@ -41,17 +48,24 @@ public final class MonitorFiles implements Closeable {
         this.ledger = ledger;
     }
 
-    /** Opens the files for writing. The measurements of a killed predecessor end at its last recorded time. @throws IOException if the files are not writable or another process has locked them */
+    /**
+     * Opens the files for writing. The measurements of a killed predecessor end at its last
+     * recorded time. @throws IOException if the files are not writable or another process has
+     * locked them
+     */
     public static MonitorFiles open(Path directory) throws IOException {
         Files.createDirectories(directory);
         FileChannel lock =
                 FileChannel.open(
-                        directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                        directory.resolve(LOCK),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE);
         FileLock taken = lock.tryLock();
         if (taken == null) {
             lock.close();
             throw new IOException(
-                    directory + ": in use by another aplomb mon; specify another directory with --state");
+                    directory
+                            + ": in use by another aplomb mon; specify another directory with --state");
         }
         long untilMs = measuredMs(directory);
         MonitorFiles files = new MonitorFiles(directory, lock, append(directory));
@@ -144,14 +158,19 @@ public final class MonitorFiles implements Closeable {
     /** Returns the state saved by the previous process, or an empty state on the first start. */
     public MonitorState loadState() throws IOException {
         Path file = directory.resolve(MEMORY);
-        return Files.exists(file) ? MonitorStateCodec.read(Files.readString(file)) : MonitorState.NONE;
+        return Files.exists(file)
+                ? MonitorStateCodec.read(Files.readString(file))
+                : MonitorState.NONE;
     }
 
     private static Ledger read(Path directory) throws IOException {
         return Ledger.read(ledger(directory), 0);
     }
 
-    /** Returns the ledger's text for {@link Ledger#read}, even while another process is writing. @return an empty string if there is no ledger */
+    /**
+     * Returns the ledger's text for {@link Ledger#read}, even while another process is
+     * writing. @return an empty string if there is no ledger
+     */
     public static String ledger(Path directory) throws IOException {
         Path file = directory.resolve(LEDGER);
         return Files.exists(file)

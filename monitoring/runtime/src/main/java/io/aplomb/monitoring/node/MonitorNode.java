@@ -35,12 +35,17 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runtime for this machine's service monitoring. One thread drives the state machine, while monitors and alerts run on their own threads. Thread-safe. */
+/**
+ * Runtime for this machine's service monitoring. One thread drives the state machine, while
+ * monitors and alerts run on their own threads. Thread-safe.
+ */
 public final class MonitorNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
 
-    /** Interval at which the ledger is marked as valid. A crash loses at most this much measurement. */
+    /**
+     * Interval at which the ledger is marked as valid. A crash loses at most this much measurement.
+     */
     private static final long CHECKPOINT_INTERVAL_MS = 5_000;
 
     private static final long NS_PER_MS = 1_000_000;
@@ -77,7 +82,10 @@ public final class MonitorNode implements AutoCloseable {
         this.thread = Thread.ofPlatform().name("monitoring").unstarted(this::run);
     }
 
-    /** Starts monitoring. @param files the state directory; the node takes ownership @param events receives service failures and recoveries @param machine this machine's name */
+    /**
+     * Starts monitoring. @param files the state directory; the node takes ownership @param events
+     * receives service failures and recoveries @param machine this machine's name
+     */
     public static MonitorNode start(
             MonitorConfig config, MonitorFiles files, EventSink events, String machine)
             throws IOException {
@@ -140,7 +148,10 @@ public final class MonitorNode implements AutoCloseable {
         return callOnThread(() -> config);
     }
 
-    /** Returns the recent alerts in Mon's format: type, group, service, epoch second, program, summary. */
+    /**
+     * Returns the recent alerts in Mon's format: type, group, service, epoch second, program,
+     * summary.
+     */
     public List<String> alertHistory() {
         return callOnThread(() -> List.copyOf(alerts));
     }
@@ -195,7 +206,8 @@ public final class MonitorNode implements AutoCloseable {
         for (Service service : config.services()) {
             lines.add(expected(service, atMs));
         }
-        states.keySet().removeIf(name -> config.service(name).isEmpty() && recordRemoved(name, lines));
+        states.keySet()
+                .removeIf(name -> config.service(name).isEmpty() && recordRemoved(name, lines));
         appendToLedger(lines);
         if (startupAlerts) {
             applyEffects(monitoring.startupAlerts(now()));
@@ -305,7 +317,8 @@ public final class MonitorNode implements AutoCloseable {
                         LOG.info("{}", log.text());
                     }
                 }
-                case Effect.Reply reply -> outcome = new ActionOutcome(reply.success(), reply.text());
+                case Effect.Reply reply ->
+                        outcome = new ActionOutcome(reply.success(), reply.text());
             }
         }
         appendToLedger(lines);
@@ -342,7 +355,8 @@ public final class MonitorNode implements AutoCloseable {
     private void emitStateChange(Effect.Measured measured) {
         AvailabilityState before =
                 Objects.requireNonNullElse(
-                        states.put(measured.service(), measured.presence()), AvailabilityState.UNKNOWN);
+                        states.put(measured.service(), measured.presence()),
+                        AvailabilityState.UNKNOWN);
         if (measured.presence() == AvailabilityState.DOWN) {
             events.emit(EventKind.SERVICE_DOWN, measured.service().toString(), measured.summary());
         } else if (before == AvailabilityState.DOWN) {

@@ -22,9 +22,13 @@ final class ServiceAlertMessages {
 
     private ServiceAlertMessages() {}
 
-    /** Returns an e-mail in the format of Mon's mail.alert, so that existing mail filters keep working. */
+    /**
+     * Returns an e-mail in the format of Mon's mail.alert, so that existing mail filters keep
+     * working.
+     */
     static SmtpSender.Content mail(Effect.RunAlert alert) {
-        String time = TIME.format(Instant.ofEpochMilli(alert.atMs()).atZone(ZoneId.systemDefault()));
+        String time =
+                TIME.format(Instant.ofEpochMilli(alert.atMs()).atZone(ZoneId.systemDefault()));
         String name = alert.service().group() + '/' + alert.service().service();
         String kind = alert.kind().equals("up") ? "UPALERT" : "ALERT";
         int end = alert.input().indexOf('\n');
@@ -62,7 +66,10 @@ final class ServiceAlertMessages {
         if (alert.kind().equals("up")) {
             AlertEvent recovered =
                     new AlertEvent.IncidentTransition(
-                            AlertEvent.IncidentOutcome.RECOVERED, Incident.Kind.RESOURCE, name, incident);
+                            AlertEvent.IncidentOutcome.RECOVERED,
+                            Incident.Kind.RESOURCE,
+                            name,
+                            incident);
             return new AlertMessage(
                     AlertMessage.Status.RECOVERED,
                     incident,
@@ -70,7 +77,8 @@ final class ServiceAlertMessages {
         }
         int exit = Integer.parseInt(alert.environment().getOrDefault("MON_RETVAL", "0"));
         AlertEvent failed =
-                new AlertEvent.OperationFinished(node, name, "monitor", 0, exit, 0, 0, 0, summary(alert));
+                new AlertEvent.OperationFinished(
+                        node, name, "monitor", 0, exit, 0, 0, 0, summary(alert));
         return new AlertMessage(
                 exit == 0 ? AlertMessage.Status.NOTICE : AlertMessage.Status.ALARM,
                 incident,

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.codec.digest.Crypt;
 
-/** Authorized trap senders, from the trap section of Mon's auth.cf. Each line has a host, a user and a crypt(3) password hash; an asterisk matches any host or user. */
+/**
+ * Authorized trap senders, from the trap section of Mon's auth.cf. Each line has a host, a user and
+ * a crypt(3) password hash; an asterisk matches any host or user.
+ */
 record TrapSenders(List<Sender> senders) {
 
     private static final String ANY = "*";
@@ -24,7 +27,10 @@ record TrapSenders(List<Sender> senders) {
         }
     }
 
-    /** Reads the file. If it does not exist, no sender is authorized. @throws IOException if a line is invalid or a host cannot be resolved */
+    /**
+     * Reads the file. If it does not exist, no sender is authorized. @throws IOException if a line
+     * is invalid or a host cannot be resolved
+     */
     static TrapSenders read(Path file) throws IOException {
         List<Sender> senders = new ArrayList<>();
         boolean traps = false;

@@ -18,7 +18,10 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** UDP listener for Mon traps as sent by Mon::Client. A datagram consists of {@code tag='value'} lines, with special characters escaped as in {@code \0a}. */
+/**
+ * UDP listener for Mon traps as sent by Mon::Client. A datagram consists of {@code tag='value'}
+ * lines, with special characters escaped as in {@code \0a}.
+ */
 final class TrapSocket implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
@@ -34,14 +37,16 @@ final class TrapSocket implements AutoCloseable {
     private final TrapSenders senders;
     private final Consumer<Input.TrapReceived> listener;
 
-    private TrapSocket(DatagramSocket socket, TrapSenders senders, Consumer<Input.TrapReceived> listener) {
+    private TrapSocket(
+            DatagramSocket socket, TrapSenders senders, Consumer<Input.TrapReceived> listener) {
         this.socket = socket;
         this.senders = senders;
         this.listener = listener;
     }
 
     /** Starts listening. @param listener receives the traps on the socket's thread */
-    static TrapSocket open(Traps settings, TrapSenders senders, Consumer<Input.TrapReceived> listener)
+    static TrapSocket open(
+            Traps settings, TrapSenders senders, Consumer<Input.TrapReceived> listener)
             throws IOException {
         int port = settings.port() == 0 ? DEFAULT_PORT : settings.port();
         InetSocketAddress address =
@@ -61,7 +66,8 @@ final class TrapSocket implements AutoCloseable {
     }
 
     private void listen() {
-        DatagramPacket packet = new DatagramPacket(new byte[MAX_DATAGRAM_BYTES], MAX_DATAGRAM_BYTES);
+        DatagramPacket packet =
+                new DatagramPacket(new byte[MAX_DATAGRAM_BYTES], MAX_DATAGRAM_BYTES);
         while (!socket.isClosed()) {
             try {
                 packet.setLength(MAX_DATAGRAM_BYTES);

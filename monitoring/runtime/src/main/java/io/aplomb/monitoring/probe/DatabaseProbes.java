@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Database monitors. Without a user, they only check that the server accepts connections. With a user, they log in and run a query through the installed JDBC driver ({@link JdbcQuery}). */
+/**
+ * Database monitors. Without a user, they only check that the server accepts connections. With a
+ * user, they log in and run a query through the installed JDBC driver ({@link JdbcQuery}).
+ */
 final class DatabaseProbes {
 
     private static final int MYSQL = 3306;
@@ -22,12 +25,17 @@ final class DatabaseProbes {
     private static final Set<String> VALUE_OPTIONS =
             Set.of("mode", "port", "username", "password", "database", "timeout", "query");
 
-    /** SQLSTATE classes of errors that show that the server is up but rejects the user or database. */
+    /**
+     * SQLSTATE classes of errors that show that the server is up but rejects the user or database.
+     */
     private static final List<String> ALIVE = List.of("28", "3D");
 
     private DatabaseProbes() {}
 
-    /** Creates {@code msql-mysql.monitor --mode mysql [--port n] [--username u --password p --database d] [--timeout seconds]}. {@code --query} is an extension. */
+    /**
+     * Creates {@code msql-mysql.monitor --mode mysql [--port n] [--username u --password p
+     * --database d] [--timeout seconds]}. {@code --query} is an extension.
+     */
     static Probe mysql(List<String> arguments) throws InvalidArgumentsException {
         ProbeArguments options = ProbeArguments.of(arguments, VALUE_OPTIONS, Set.of());
         if (!options.text("mode").orElse("mysql").equalsIgnoreCase("mysql")) {
@@ -84,7 +92,8 @@ final class DatabaseProbes {
 
     /** Sends a startup message and checks the response, as pg_isready(1) does. */
     private static String postgresql(String host, int port, int timeoutMs) throws IOException {
-        byte[] arguments = "user\0aplomb\0database\0postgres\0\0".getBytes(StandardCharsets.US_ASCII);
+        byte[] arguments =
+                "user\0aplomb\0database\0postgres\0\0".getBytes(StandardCharsets.US_ASCII);
         ByteBuffer startup = ByteBuffer.allocate(8 + arguments.length);
         startup.putInt(startup.capacity()).putInt(PROTOCOL_3).put(arguments);
         try (Socket socket = ProbeSockets.connect(host, port, timeoutMs)) {
@@ -110,7 +119,10 @@ final class DatabaseProbes {
         }
     }
 
-    /** Returns a field of an ErrorResponse, where each field is a type letter and a NUL-terminated string. */
+    /**
+     * Returns a field of an ErrorResponse, where each field is a type letter and a NUL-terminated
+     * string.
+     */
     private static String field(String error, char letter) {
         for (String each : error.split("\0", -1)) {
             if (!each.isEmpty() && each.charAt(0) == letter) {

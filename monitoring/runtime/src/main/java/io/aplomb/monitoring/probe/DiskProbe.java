@@ -14,7 +14,12 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Free disk space monitor: {@code freespace.monitor path:minimum[:inodes] ... ;;}. The minimum is in kilobytes, in larger units with {@code M}, {@code G} or {@code T}, or a percentage with {@code %}. A path that is not a mount point fails. @param path the mount point @param share whether the minimum is a percentage */
+/**
+ * Free disk space monitor: {@code freespace.monitor path:minimum[:inodes] ... ;;}. The minimum is
+ * in kilobytes, in larger units with {@code M}, {@code G} or {@code T}, or a percentage with {@code
+ * %}. A path that is not a mount point fails. @param path the mount point @param share whether the
+ * minimum is a percentage
+ */
 record DiskProbe(String path, double minFree, boolean share, double inodes, boolean inodeShare) {
 
     private static final Pattern FORM =
@@ -38,12 +43,15 @@ record DiskProbe(String path, double minFree, boolean share, double inodes, bool
             disks.add(of(matcher));
         }
         if (disks.isEmpty()) {
-            throw new InvalidArgumentsException("specify a mount point and its minimum free space, as in /var:10%");
+            throw new InvalidArgumentsException(
+                    "specify a mount point and its minimum free space, as in /var:10%");
         }
         return _ -> {
             List<String> problems = new ArrayList<>();
             disks.forEach(disk -> disk.check(problems));
-            return problems.isEmpty() ? Result.success("") : Result.failure(String.join(", ", problems) + "\n");
+            return problems.isEmpty()
+                    ? Result.success("")
+                    : Result.failure(String.join(", ", problems) + "\n");
         };
     }
 

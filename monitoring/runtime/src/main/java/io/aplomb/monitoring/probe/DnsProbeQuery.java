@@ -38,9 +38,7 @@ record DnsProbeQuery(String name, int type) {
     /** Minimum first byte of a compression pointer. */
     private static final int POINTER = 0xc0;
 
-    private static final String[] ERRORS = {
-        "", "format error", "server failure", "no such name"
-    };
+    private static final String[] ERRORS = {"", "format error", "server failure", "no such name"};
 
     /** Parsed response. @param serial the zone's serial number, or 0 for other query types */
     record Reply(boolean authoritative, long serial) {}
@@ -52,7 +50,8 @@ record DnsProbeQuery(String name, int type) {
             socket.connect(server);
             socket.setSoTimeout(timeoutMs);
             socket.send(new DatagramPacket(query, query.length));
-            DatagramPacket response = new DatagramPacket(new byte[MAX_RESPONSE_BYTES], MAX_RESPONSE_BYTES);
+            DatagramPacket response =
+                    new DatagramPacket(new byte[MAX_RESPONSE_BYTES], MAX_RESPONSE_BYTES);
             socket.receive(response);
             return parseResponse(id, ByteBuffer.wrap(response.getData(), 0, response.getLength()));
         } catch (BufferUnderflowException e) {
@@ -71,8 +70,7 @@ record DnsProbeQuery(String name, int type) {
         }
         if (response.getShort(ANSWERS_AT) == 0) {
             throw new UnexpectedResponseException(
-                    (type == ZONE ? "unknown zone %s" : "%s has no address")
-                            .formatted(name));
+                    (type == ZONE ? "unknown zone %s" : "%s has no address").formatted(name));
         }
         boolean authoritative = (response.get(2) & AUTHORITATIVE) != 0;
         return new Reply(authoritative, type == ZONE ? serial(response) : 0);

@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceLoader;
 
-/** JDBC query that uses the driver installed by the distribution. @param kind the JDBC subprotocol @param query the query that must succeed */
+/**
+ * JDBC query that uses the driver installed by the distribution. @param kind the JDBC
+ * subprotocol @param query the query that must succeed
+ */
 record JdbcQuery(
         Driver driver, String kind, int port, String database, Properties login, String query) {
 
@@ -68,7 +71,8 @@ record JdbcQuery(
         try {
             return Files.readString(Path.of(text)).lines().findFirst().orElse("");
         } catch (IOException unreadable) {
-            throw new InvalidArgumentsException("--password: cannot read " + unreadable.getMessage());
+            throw new InvalidArgumentsException(
+                    "--password: cannot read " + unreadable.getMessage());
         }
     }
 

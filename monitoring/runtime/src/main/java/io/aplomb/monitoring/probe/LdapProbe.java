@@ -15,7 +15,10 @@ import javax.naming.directory.InitialDirContext;
 import javax.naming.directory.SearchControls;
 import javax.naming.directory.SearchResult;
 
-/** LDAP monitor: {@code ldap.monitor [-port n] [-basedn dn] [-filter f] [-attribute a -value v]}. Without {@code -basedn}, an anonymous bind is sufficient. */
+/**
+ * LDAP monitor: {@code ldap.monitor [-port n] [-basedn dn] [-filter f] [-attribute a -value v]}.
+ * Without {@code -basedn}, an anonymous bind is sufficient.
+ */
 record LdapProbe(
         int port, int timeoutMs, String base, String filter, String attribute, String value) {
 

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Monitors of the local machine: load, memory, temperature and processes. Their lines in mon.cf end with {@code ;;}. */
+/**
+ * Monitors of the local machine: load, memory, temperature and processes. Their lines in mon.cf end
+ * with {@code ;;}.
+ */
 final class MachineProbes {
 
     private static final Path PROC = Path.of("/proc");
@@ -42,7 +45,10 @@ final class MachineProbes {
         return Double.parseDouble(argument);
     }
 
-    /** Creates {@code loadavg.monitor 1min 5min 15min [percent]}, which checks the load and the combined use of memory and swap. */
+    /**
+     * Creates {@code loadavg.monitor 1min 5min 15min [percent]}, which checks the load and the
+     * combined use of memory and swap.
+     */
     static Probe load(List<String> arguments) throws InvalidArgumentsException {
         List<String> limits = ProbeArguments.of(arguments, Set.of(), Set.of()).positional();
         if (limits.size() < 3 || limits.size() > 4) {
@@ -64,13 +70,17 @@ final class MachineProbes {
             }
             double used = memoryInUse(true);
             if (used > memory) {
-                problems.add(String.format(Locale.ROOT, "Swap+RAM Use: %.0f%% > %.0f%%", used, memory));
+                problems.add(
+                        String.format(Locale.ROOT, "Swap+RAM Use: %.0f%% > %.0f%%", used, memory));
             }
             return result(problems, "load %s %s %s".formatted(loads[0], loads[1], loads[2]));
         };
     }
 
-    /** Creates {@code memory.monitor [percent]}, which checks the memory in use, excluding reclaimable memory. */
+    /**
+     * Creates {@code memory.monitor [percent]}, which checks the memory in use, excluding
+     * reclaimable memory.
+     */
     static Probe memory(List<String> arguments) throws InvalidArgumentsException {
         List<String> limits = ProbeArguments.of(arguments, Set.of(), Set.of()).positional();
         double highest = limits.isEmpty() ? DEFAULT_LIMIT_PERCENT : number(limits.getFirst());
@@ -106,7 +116,9 @@ final class MachineProbes {
                 : Result.failure(String.join(", ", problems) + "\n" + detail + "\n");
     }
 
-    /** Reads a file, or returns an empty string if that fails, since processes may exit at any time. */
+    /**
+     * Reads a file, or returns an empty string if that fails, since processes may exit at any time.
+     */
     private static String read(Path file) {
         try {
             return Files.readString(file).strip();
@@ -115,12 +127,16 @@ final class MachineProbes {
         }
     }
 
-    /** Creates {@code linux-temp.monitor [-p percent] [-c cores]}, which fails if a sensor exceeds that percentage of its limit. The given number of hot cores is tolerated. */
+    /**
+     * Creates {@code linux-temp.monitor [-p percent] [-c cores]}, which fails if a sensor exceeds
+     * that percentage of its limit. The given number of hot cores is tolerated.
+     */
     static Probe temperature(List<String> arguments) throws InvalidArgumentsException {
         return temperature(arguments, SENSORS);
     }
 
-    static Probe temperature(List<String> arguments, Path sensors) throws InvalidArgumentsException {
+    static Probe temperature(List<String> arguments, Path sensors)
+            throws InvalidArgumentsException {
         ProbeArguments read = ProbeArguments.of(arguments, Set.of("p", "c", "i"), Set.of());
         int percent = read.number("p", DEFAULT_LIMIT_PERCENT);
         int cores = read.number("c", 0);
@@ -182,11 +198,15 @@ final class MachineProbes {
         return found;
     }
 
-    /** Creates {@code ps.monitor name:min-max ...}, which checks the number of processes with each name. */
+    /**
+     * Creates {@code ps.monitor name:min-max ...}, which checks the number of processes with each
+     * name.
+     */
     static Probe processes(List<String> arguments) throws InvalidArgumentsException {
         List<String> wanted = ProbeArguments.of(arguments, Set.of(), Set.of()).positional();
         if (wanted.isEmpty()) {
-            throw new InvalidArgumentsException("specify a process name and its allowed count, as in sshd:1-");
+            throw new InvalidArgumentsException(
+                    "specify a process name and its allowed count, as in sshd:1-");
         }
         for (String each : wanted) {
             if (!PROCESS.matcher(each).matches()) {

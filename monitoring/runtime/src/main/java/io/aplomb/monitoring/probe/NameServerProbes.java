@@ -13,7 +13,10 @@ final class NameServerProbes {
 
     private NameServerProbes() {}
 
-    /** Creates {@code dns-query.monitor [-t seconds] [-n name]}, which checks that each host resolves the name. */
+    /**
+     * Creates {@code dns-query.monitor [-t seconds] [-n name]}, which checks that each host
+     * resolves the name.
+     */
     static Probe name(List<String> arguments) throws InvalidArgumentsException {
         ProbeArguments options = ProbeArguments.of(arguments, Set.of("t", "n", "p"), Set.of());
         int port = options.port("p", DnsProbeQuery.PORT);
@@ -30,7 +33,11 @@ final class NameServerProbes {
                         });
     }
 
-    /** Creates {@code dns.monitor -zone zone... -master server [-serial_threshold number] [-timeout seconds]}, which checks that each host is authoritative for the zones and has the master's serial number. */
+    /**
+     * Creates {@code dns.monitor -zone zone... -master server [-serial_threshold number] [-timeout
+     * seconds]}, which checks that each host is authoritative for the zones and has the master's
+     * serial number.
+     */
     static Probe zones(List<String> arguments) throws InvalidArgumentsException {
         ProbeArguments options =
                 ProbeArguments.of(
@@ -42,7 +49,7 @@ final class NameServerProbes {
         if (zones.isEmpty() || master.isEmpty()) {
             throw new InvalidArgumentsException(
                     "specify a zone and its master, as in -zone example.org -master ns1;"
- + " to check a single name, use dns-query.monitor -n");
+                            + " to check a single name, use dns-query.monitor -n");
         }
         int port = options.port("port", DnsProbeQuery.PORT);
         int timeoutMs = options.timeoutMs("timeout", 5);

@@ -22,13 +22,15 @@ final class NetworkProbes {
 
     /** Creates {@code fping.monitor [-a] [-r retries] [-s slow-ms] [-t wait-ms]}. */
     static Probe fping(List<String> arguments) throws InvalidArgumentsException {
-        ProbeArguments options = ProbeArguments.of(arguments, Set.of("r", "s", "t"), Set.of("a", "T"));
+        ProbeArguments options =
+                ProbeArguments.of(arguments, Set.of("r", "s", "t"), Set.of("a", "T"));
         int tries = options.number("r", PING_RETRIES) + 1;
         int waitMs = Math.max(1, options.number("t", PING_MS));
         int slowMs = options.number("s", Integer.MAX_VALUE);
         boolean allMustFail = options.has("a");
         return hosts -> {
-            Result result = ParallelHostCheck.check(hosts, host -> ping(host, tries, waitMs, slowMs));
+            Result result =
+                    ParallelHostCheck.check(hosts, host -> ping(host, tries, waitMs, slowMs));
             long failing = result.output().lines().findFirst().orElse("").split(" ").length;
             return allMustFail && result.exit() != 0 && failing < hosts.size()
                     ? Result.success(result.output())
@@ -40,10 +42,15 @@ final class NetworkProbes {
     static Probe ping(List<String> arguments) throws InvalidArgumentsException {
         ProbeArguments options = ProbeArguments.of(arguments, Set.of("c"), Set.of("6"));
         int tries = Math.max(1, options.number("c", 1));
-        return hosts -> ParallelHostCheck.check(hosts, host -> ping(host, tries, PING_MS, Integer.MAX_VALUE));
+        return hosts ->
+                ParallelHostCheck.check(
+                        hosts, host -> ping(host, tries, PING_MS, Integer.MAX_VALUE));
     }
 
-    /** Pings by ICMP if permitted, otherwise by TCP, where a refused connection counts as reachable ({@link InetAddress#isReachable}). */
+    /**
+     * Pings by ICMP if permitted, otherwise by TCP, where a refused connection counts as reachable
+     * ({@link InetAddress#isReachable}).
+     */
     private static String ping(String host, int tries, int waitMs, int slowMs) throws IOException {
         InetAddress address = InetAddress.getByName(host);
         for (int i = 0; i < tries; i++) {
@@ -74,15 +81,24 @@ final class NetworkProbes {
                         });
     }
 
-    /** Creates a monitor such as {@code smtp.monitor [-p port] [-t seconds]}, which checks the server's greeting. @param defaultPort the default port @param ready the expected prefix of the greeting */
-    static Probe greeting(List<String> arguments, int defaultPort, String ready) throws InvalidArgumentsException {
+    /**
+     * Creates a monitor such as {@code smtp.monitor [-p port] [-t seconds]}, which checks the
+     * server's greeting. @param defaultPort the default port @param ready the expected prefix of
+     * the greeting
+     */
+    static Probe greeting(List<String> arguments, int defaultPort, String ready)
+            throws InvalidArgumentsException {
         ProbeArguments options = ProbeArguments.of(arguments, Set.of("p", "t"), Set.of());
         int port = options.port("p", defaultPort);
         int timeoutMs = options.timeoutMs("t", 30);
-        return hosts -> ParallelHostCheck.check(hosts, host -> greeting(host, port, timeoutMs, ready));
+        return hosts ->
+                ParallelHostCheck.check(hosts, host -> greeting(host, port, timeoutMs, ready));
     }
 
-    /** Reads the greeting. A hyphen after the code marks a continuation line (RFC 5321, section 4.2). */
+    /**
+     * Reads the greeting. A hyphen after the code marks a continuation line (RFC 5321, section
+     * 4.2).
+     */
     private static String greeting(String host, int port, int timeoutMs, String ready)
             throws IOException {
         try (Socket socket = ProbeSockets.connect(host, port, timeoutMs)) {

@@ -12,7 +12,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Runs a check on all hosts in parallel and formats the output like Mon's monitors: the failing hosts on the first line, followed by the details for each host. */
+/**
+ * Runs a check on all hosts in parallel and formats the output like Mon's monitors: the failing
+ * hosts on the first line, followed by the details for each host.
+ */
 final class ParallelHostCheck {
 
     private ParallelHostCheck() {}
@@ -20,7 +23,10 @@ final class ParallelHostCheck {
     /** Check of one host. */
     @FunctionalInterface
     interface HostCheck {
-        /** Checks the host. @return details about the healthy host @throws IOException if the check fails; the message gives the reason */
+        /**
+         * Checks the host. @return details about the healthy host @throws IOException if the check
+         * fails; the message gives the reason
+         */
         String check(String host) throws IOException, InterruptedException;
     }
 

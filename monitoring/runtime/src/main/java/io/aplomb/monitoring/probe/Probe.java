@@ -9,7 +9,10 @@ public interface Probe {
     /** Checks the hosts. Monitors of the local machine ignore the list. */
     Result check(List<String> hosts) throws InterruptedException;
 
-    /** Result of a monitor. @param exit 0 for success @param output the output, whose first line is the summary */
+    /**
+     * Result of a monitor. @param exit 0 for success @param output the output, whose first line is
+     * the summary
+     */
     record Result(int exit, String output) {
 
         static Result success(String output) {

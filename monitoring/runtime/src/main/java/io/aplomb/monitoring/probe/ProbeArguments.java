@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Parser for a monitor's arguments: options in the forms {@code -p 80}, {@code -p80}, {@code --port=80} and {@code -port 80}, and positional arguments. */
+/**
+ * Parser for a monitor's arguments: options in the forms {@code -p 80}, {@code -p80}, {@code
+ * --port=80} and {@code -port 80}, and positional arguments.
+ */
 final class ProbeArguments {
 
     private static final int MAX_PORT = 65_535;
@@ -18,7 +21,10 @@ final class ProbeArguments {
 
     private ProbeArguments() {}
 
-    /** Parses the arguments. @param valued options that take a value @param flags options that take none */
+    /**
+     * Parses the arguments. @param valued options that take a value @param flags options that take
+     * none
+     */
     static ProbeArguments of(List<String> arguments, Set<String> valued, Set<String> flags)
             throws InvalidArgumentsException {
         ProbeArguments parsed = new ProbeArguments();

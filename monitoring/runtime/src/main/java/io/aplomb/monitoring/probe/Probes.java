@@ -23,8 +23,10 @@ public final class Probes {
                             Map.entry("pop3.monitor", arguments -> greeting(arguments, 110, "+OK")),
                             Map.entry("dns.monitor", NameServerProbes::zones),
                             Map.entry("dns-query.monitor", NameServerProbes::name),
-                            Map.entry("http.monitor", arguments -> WebProbes.http(arguments, false)),
-                            Map.entry("https.monitor", arguments -> WebProbes.http(arguments, true)),
+                            Map.entry(
+                                    "http.monitor", arguments -> WebProbes.http(arguments, false)),
+                            Map.entry(
+                                    "https.monitor", arguments -> WebProbes.http(arguments, true)),
                             Map.entry("sslcert.monitor", WebProbes::certificate),
                             Map.entry("ldap.monitor", LdapProbe::of),
                             Map.entry("msql-mysql.monitor", DatabaseProbes::mysql),
@@ -48,8 +50,12 @@ public final class Probes {
         return ALL.keySet();
     }
 
-    /** Creates the named monitor, or returns empty if there is none. @throws InvalidArgumentsException if the arguments are invalid */
-    public static Optional<Probe> of(String name, List<String> arguments) throws InvalidArgumentsException {
+    /**
+     * Creates the named monitor, or returns empty if there is none. @throws
+     * InvalidArgumentsException if the arguments are invalid
+     */
+    public static Optional<Probe> of(String name, List<String> arguments)
+            throws InvalidArgumentsException {
         Factory factory = ALL.get(name);
         return factory == null ? Optional.empty() : Optional.of(factory.of(arguments));
     }

@@ -42,7 +42,10 @@ final class WebProbes {
 
     private WebProbes() {}
 
-    /** Settings of an HTTP check. @param status the expected status code @param content pattern expected in the head or body, or null */
+    /**
+     * Settings of an HTTP check. @param status the expected status code @param content pattern
+     * expected in the head or body, or null
+     */
     private record Pages(
             int port,
             int timeoutMs,
@@ -53,9 +56,14 @@ final class WebProbes {
             @Nullable Pattern content,
             boolean tls) {}
 
-    /** Creates {@code http.monitor [-p port] [-t seconds] [-u path]... [-a agent] [-m pattern] [-o]}. Repeated {@code -u}, {@code -H host} and {@code -s status} are extensions. */
+    /**
+     * Creates {@code http.monitor [-p port] [-t seconds] [-u path]... [-a agent] [-m pattern]
+     * [-o]}. Repeated {@code -u}, {@code -H host} and {@code -s status} are extensions.
+     */
     static Probe http(List<String> arguments, boolean tls) throws InvalidArgumentsException {
-        ProbeArguments options = ProbeArguments.of(arguments, Set.of("p", "t", "u", "a", "m", "s", "H"), Set.of("o"));
+        ProbeArguments options =
+                ProbeArguments.of(
+                        arguments, Set.of("p", "t", "u", "a", "m", "s", "H"), Set.of("o"));
         Pages pages =
                 new Pages(
                         options.port("p", tls ? HTTPS : HTTP),
@@ -85,7 +93,8 @@ final class WebProbes {
             Matcher status = STATUS.matcher(response);
             if (!status.lookingAt() || !pages.status().matcher(status.group(1)).matches()) {
                 String first = response.lines().findFirst().orElse("nothing");
-                throw new UnexpectedResponseException("%s: unexpected response %s".formatted(path, first));
+                throw new UnexpectedResponseException(
+                        "%s: unexpected response %s".formatted(path, first));
             }
             if (pages.content() != null && !pages.content().matcher(response).find()) {
                 throw new UnexpectedResponseException(
@@ -110,7 +119,9 @@ final class WebProbes {
         }
     }
 
-    /** Performs a handshake without verifying the certificate, which is the job of sslcert.monitor. */
+    /**
+     * Performs a handshake without verifying the certificate, which is the job of sslcert.monitor.
+     */
     private static SSLSocket tls(Socket plain, String name, int port) throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -128,13 +139,19 @@ final class WebProbes {
         }
     }
 
-    /** Creates {@code sslcert.monitor [-p port] [-s 0|1] [-4]}. {@code -d days} sets how long before expiry it fails. */
+    /**
+     * Creates {@code sslcert.monitor [-p port] [-s 0|1] [-4]}. {@code -d days} sets how long before
+     * expiry it fails.
+     */
     static Probe certificate(List<String> arguments) throws InvalidArgumentsException {
-        ProbeArguments options = ProbeArguments.of(arguments, Set.of("p", "s", "d", "t"), Set.of("4"));
+        ProbeArguments options =
+                ProbeArguments.of(arguments, Set.of("p", "s", "d", "t"), Set.of("4"));
         int port = options.port("p", HTTPS);
         int timeoutMs = options.timeoutMs("t", 30);
         Duration expiryWarning = Duration.ofDays(options.number("d", DEFAULT_EXPIRY_WARNING_DAYS));
-        return hosts -> ParallelHostCheck.check(hosts, host -> certificate(host, port, timeoutMs, expiryWarning));
+        return hosts ->
+                ParallelHostCheck.check(
+                        hosts, host -> certificate(host, port, timeoutMs, expiryWarning));
     }
 
     private static String certificate(String host, int port, int timeoutMs, Duration expiryWarning)
@@ -146,11 +163,13 @@ final class WebProbes {
             Instant notAfter = own.getNotAfter().toInstant();
             Instant now = Instant.now();
             if (notBefore.isAfter(now)) {
-                throw new UnexpectedResponseException("certificate is not valid until " + notBefore);
+                throw new UnexpectedResponseException(
+                        "certificate is not valid until " + notBefore);
             }
             if (notAfter.isBefore(now.plus(expiryWarning))) {
                 String verb = notAfter.isBefore(now) ? "expired" : "expires";
-                throw new UnexpectedResponseException("certificate %s at %s".formatted(verb, notAfter));
+                throw new UnexpectedResponseException(
+                        "certificate %s at %s".formatted(verb, notAfter));
             }
             if (!matchesHost(own, host)) {
                 throw new UnexpectedResponseException("certificate does not match the host name");
@@ -161,7 +180,10 @@ final class WebProbes {
         }
     }
 
-    /** Returns whether the certificate matches the host. A wildcard matches one label (RFC 6125, section 6.4.3). */
+    /**
+     * Returns whether the certificate matches the host. A wildcard matches one label (RFC 6125,
+     * section 6.4.3).
+     */
     private static boolean matchesHost(X509Certificate certificate, String host)
             throws GeneralSecurityException {
         Collection<List<?>> names = certificate.getSubjectAlternativeNames();

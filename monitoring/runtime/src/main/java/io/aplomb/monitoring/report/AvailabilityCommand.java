@@ -56,18 +56,25 @@ public final class AvailabilityCommand {
         CommandSpec command = CommandSpec.create().name(NAME);
         command.usageMessage()
                 .description("Reports the availability of the services that aplomb mon monitors.");
-        command.addOption(CliOptions.text(SINCE, "TIME", "How far back: 12h, 30d (default), 365d."));
         command.addOption(
-                CliOptions.flag(CLASSES, "List the availability classes and the downtime that each allows."));
+                CliOptions.text(SINCE, "TIME", "How far back: 12h, 30d (default), 365d."));
+        command.addOption(
+                CliOptions.flag(
+                        CLASSES,
+                        "List the availability classes and the downtime that each allows."));
         command.addOption(CliOptions.flag(JSON, "Print JSON."));
         command.addOption(
                 CliOptions.text(
-                        STATE, "DIR", "Use only the measurements of the aplomb mon with this state directory."));
+                        STATE,
+                        "DIR",
+                        "Use only the measurements of the aplomb mon with this state directory."));
         command.addOption(MessageLanguage.option());
         return command;
     }
 
-    /** Prints the report. Returns 1 if the arguments are invalid or the ledgers cannot be obtained. */
+    /**
+     * Prints the report. Returns 1 if the arguments are invalid or the ledgers cannot be obtained.
+     */
     public int run(ParseResult command) {
         Optional<String> language = MessageLanguage.requested(command);
         Optional<String> error = language.flatMap(MessageLanguage::problem);

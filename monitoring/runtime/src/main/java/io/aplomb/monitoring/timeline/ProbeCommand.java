@@ -18,7 +18,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/** The command {@code aplomb probe URL|HOST:PORT}, which polls a service continuously and records its outages. */
+/**
+ * The command {@code aplomb probe URL|HOST:PORT}, which polls a service continuously and records
+ * its outages.
+ */
 public final class ProbeCommand {
 
     /** The command name. */
@@ -29,7 +32,10 @@ public final class ProbeCommand {
     private static final String DURATION = "--for";
     private static final long EVERY_MS = 10;
 
-    /** Shorter than TCP's initial retransmission timeout; otherwise a lost packet would look like a mere delay. */
+    /**
+     * Shorter than TCP's initial retransmission timeout; otherwise a lost packet would look like a
+     * mere delay.
+     */
     private static final long TIMEOUT_MS = 900;
 
     private static final long MAX_MS = 60_000;
@@ -53,8 +59,8 @@ public final class ProbeCommand {
         command.usageMessage()
                 .description(
                         "Requests a page or opens a connection continuously, and measures how"
- + " long the service is unavailable. 'aplomb timeline' includes the"
- + " results.");
+                                + " long the service is unavailable. 'aplomb timeline' includes the"
+                                + " results.");
         command.addPositional(
                 PositionalParamSpec.builder()
                         .index("0")
@@ -89,7 +95,8 @@ public final class ProbeCommand {
             long durationMs = ms(command, DURATION, Long.MAX_VALUE, Long.MAX_VALUE);
             TimelineMessages messages =
                     new TimelineMessages(
-                            MessageLanguage.isFrench(language, environment), ZoneId.systemDefault());
+                            MessageLanguage.isFrench(language, environment),
+                            ZoneId.systemDefault());
             try (EventJournal journal = EventJournal.open(environment, Event.PROBE)) {
                 new ProbeLoop(target, (int) timeoutMs, journal, messages).run(everyMs, durationMs);
             }
@@ -124,7 +131,11 @@ public final class ProbeCommand {
         private final TimelineMessages messages;
         private final ProbeSeries series = new ProbeSeries();
 
-        ProbeLoop(ProbeTarget target, int timeoutMs, EventJournal journal, TimelineMessages messages) {
+        ProbeLoop(
+                ProbeTarget target,
+                int timeoutMs,
+                EventJournal journal,
+                TimelineMessages messages) {
             this.target = target;
             this.timeoutMs = timeoutMs;
             this.journal = journal;
@@ -177,7 +188,8 @@ public final class ProbeCommand {
             }
         }
 
-        private void report(long atNs, EventKind kind, String reason, Map<Measurement, Long> measurements) {
+        private void report(
+                long atNs, EventKind kind, String reason, Map<Measurement, Long> measurements) {
             journal.emit(atNs, kind, target.name(), reason, measurements);
             long agoMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - atNs);
             String sentence =

@@ -6,7 +6,14 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Derives outages from concurrent probe attempts. Attempts are evaluated in start order, so one that hangs on a dead machine does not obscure a later success. Thread-safe. <p>An outage lasts from the start of the first failed attempt to the first response of a stable run of successes. A service that fails every other request therefore has one outage, not hundreds. */
+/**
+ * Derives outages from concurrent probe attempts. Attempts are evaluated in start order, so one
+ * that hangs on a dead machine does not obscure a later success. Thread-safe.
+ *
+ * <p>An outage lasts from the start of the first failed attempt to the first response of a stable
+ * run of successes. A service that fails every other request therefore has one outage, not
+ * hundreds.
+ */
 final class ProbeSeries {
 
     /** The service is stable after this long without a failure. */
@@ -51,7 +58,10 @@ final class ProbeSeries {
         return open.size();
     }
 
-    /** Records the result of an attempt. @param failure the reason, if it failed @return the resulting changes, in order */
+    /**
+     * Records the result of an attempt. @param failure the reason, if it failed @return the
+     * resulting changes, in order
+     */
     synchronized List<Transition> end(Attempt attempt, long nowNs, Optional<String> failure) {
         attempt.endedNs = nowNs;
         attempt.ended = true;

@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** The target of a probe. Success is an HTTP status below 500 or, without a path, an established connection. @param name the target as typed @param path empty to test only the connection */
+/**
+ * The target of a probe. Success is an HTTP status below 500 or, without a path, an established
+ * connection. @param name the target as typed @param path empty to test only the connection
+ */
 record ProbeTarget(String name, String host, int port, boolean tls, Optional<String> path) {
 
     private static final int HTTP_PORT = 80;
@@ -25,7 +28,10 @@ record ProbeTarget(String name, String host, int port, boolean tls, Optional<Str
 
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b");
 
-    /** Parses {@code http://...}, {@code https://...} or {@code HOST:PORT}. @throws IllegalArgumentException with a message for the user, for anything else */
+    /**
+     * Parses {@code http://...}, {@code https://...} or {@code HOST:PORT}. @throws
+     * IllegalArgumentException with a message for the user, for anything else
+     */
     static ProbeTarget parse(String typed) {
         boolean page = typed.startsWith("http://") || typed.startsWith("https://");
         try {
@@ -51,7 +57,10 @@ record ProbeTarget(String name, String host, int port, boolean tls, Optional<Str
                         .formatted(typed));
     }
 
-    /** Probes once, on a new connection. @param timeoutMs the timeout for connecting and for each read @return the reason for failure; empty on success */
+    /**
+     * Probes once, on a new connection. @param timeoutMs the timeout for connecting and for each
+     * read @return the reason for failure; empty on success
+     */
     Optional<String> probe(int timeoutMs) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), timeoutMs);
@@ -69,7 +78,8 @@ record ProbeTarget(String name, String host, int port, boolean tls, Optional<Str
                             .formatted(requestPath, hostField());
             socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
             InputStream in = socket.getInputStream();
-            String response = new String(in.readNBytes(MAX_PAGE_BYTES), StandardCharsets.ISO_8859_1);
+            String response =
+                    new String(in.readNBytes(MAX_PAGE_BYTES), StandardCharsets.ISO_8859_1);
             Matcher status = STATUS.matcher(response);
             if (!status.lookingAt()) {
                 return Optional.of(response.isEmpty() ? "closed without an answer" : "no HTTP");

@@ -43,14 +43,20 @@ public final class TimelineCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /** The labs on this machine. Each is analysed separately, since it cannot cause anything outside itself. */
+    /**
+     * The labs on this machine. Each is analysed separately, since it cannot cause anything outside
+     * itself.
+     */
     @FunctionalInterface
     public interface Labs {
         /** Returns the event directories of each lab. */
         List<List<Path>> paths() throws IOException;
     }
 
-    /** @param cluster supplies the event lines of all nodes; empty if this machine is not in a running cluster */
+    /**
+     * @param cluster supplies the event lines of all nodes; empty if this machine is not in a
+     *     running cluster
+     */
     public TimelineCommand(
             Map<String, String> environment,
             Supplier<Optional<String>> cluster,
@@ -70,7 +76,7 @@ public final class TimelineCommand {
         command.usageMessage()
                 .description(
                         "Shows the phases of each failover across all layers, and how long"
- + " clients were without service.");
+                                + " clients were without service.");
         command.addOption(CliOptions.flag(LAST, "Show only the last incident."));
         command.addOption(
                 CliOptions.text(
@@ -83,10 +89,9 @@ public final class TimelineCommand {
                         NOTE,
                         "TEXT",
                         "Record what you are about to do, as the cause of what follows, and"
- + " print nothing."));
+                                + " print nothing."));
         command.addOption(CliOptions.flag(JSON, "Print JSON."));
-        command.addOption(
-                CliOptions.flag(HTML, "Print a self-contained HTML page."));
+        command.addOption(CliOptions.flag(HTML, "Print a self-contained HTML page."));
         command.addOption(MessageLanguage.option());
         command.addPositional(
                 PositionalParamSpec.builder()
@@ -105,7 +110,9 @@ public final class TimelineCommand {
     public int run(ParseResult command) {
         Optional<String> language = MessageLanguage.requested(command);
         Optional<String> usageError = language.flatMap(MessageLanguage::problem);
-        if (usageError.isEmpty() && command.hasMatchedOption(JSON) && command.hasMatchedOption(HTML)) {
+        if (usageError.isEmpty()
+                && command.hasMatchedOption(JSON)
+                && command.hasMatchedOption(HTML)) {
             usageError = Optional.of("--json and --html exclude each other");
         }
         if (usageError.isPresent()) {
@@ -121,7 +128,8 @@ public final class TimelineCommand {
         String since = command.matchedOptionValue(SINCE, "");
         OptionalLong fromMs = since.isEmpty() ? OptionalLong.of(Long.MIN_VALUE) : fromMs(since);
         if (fromMs.isEmpty()) {
-            return failed("'%s' is not a time: write 30min, 2h or 2026-12-31T18:00".formatted(since));
+            return failed(
+                    "'%s' is not a time: write 30min, 2h or 2026-12-31T18:00".formatted(since));
         }
         try {
             List<Path> paths = command.matchedPositionalValue(0, List.of());
@@ -133,7 +141,8 @@ public final class TimelineCommand {
             }
             TimelineMessages messages =
                     new TimelineMessages(
-                            MessageLanguage.isFrench(language, environment), ZoneId.systemDefault());
+                            MessageLanguage.isFrench(language, environment),
+                            ZoneId.systemDefault());
             out.print(text(command, timelines, messages));
             out.flush();
             return 0;
@@ -142,7 +151,8 @@ public final class TimelineCommand {
         }
     }
 
-    private static String text(ParseResult command, List<Timeline> timelines, TimelineMessages messages) {
+    private static String text(
+            ParseResult command, List<Timeline> timelines, TimelineMessages messages) {
         if (command.hasMatchedOption(JSON)) {
             return TimelineJson.of(timelines);
         }
@@ -155,7 +165,10 @@ public final class TimelineCommand {
         return timelines.isEmpty() ? messages.format("nothing") + "\n" : String.join("\n", texts);
     }
 
-    /** Merges local and cluster events, since a daemon with another state directory records its events separately. */
+    /**
+     * Merges local and cluster events, since a daemon with another state directory records its
+     * events separately.
+     */
     private List<Timeline> allTimelines() throws IOException {
         String local = EventHistory.lines(environment);
         List<Timeline> all =

@@ -87,7 +87,9 @@ final class TimelineHtml {
     private static void head(StringBuilder page, TimelineMessages messages, String... columns) {
         page.append("<div class=\"wide\" tabindex=\"0\"><table><thead><tr>");
         for (String column : columns) {
-            page.append("<th scope=\"col\">").append(escape(messages.format(column))).append("</th>");
+            page.append("<th scope=\"col\">")
+                    .append(escape(messages.format(column)))
+                    .append("</th>");
         }
         page.append("</tr></thead><tbody>\n");
     }
@@ -98,7 +100,10 @@ final class TimelineHtml {
                 .append("</td>");
     }
 
-    /** Renders a bar that places a phase within the incident; the preceding columns give the same values as numbers. */
+    /**
+     * Renders a bar that places a phase within the incident; the preceding columns give the same
+     * values as numbers.
+     */
     private static String bar(Step step, long totalNs) {
         double total = Math.max(1, totalNs);
         return String.format(

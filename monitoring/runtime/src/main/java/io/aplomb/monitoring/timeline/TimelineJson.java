@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Renders timelines as JSON. Times are fractional milliseconds since the start, and unknown values are omitted. Texts are included in every language, so that the client can choose. */
+/**
+ * Renders timelines as JSON. Times are fractional milliseconds since the start, and unknown values
+ * are omitted. Texts are included in every language, so that the client can choose.
+ */
 final class TimelineJson {
 
     private static final double NS_PER_US = 1_000;

@@ -33,7 +33,11 @@ final class TimelineMessages {
 
     /** The possible outcomes of affected requests, worst first. */
     private static final List<Measurement> REQUEST_OUTCOMES =
-            List.of(Measurement.FAILED, Measurement.RETRIED, Measurement.REDISPATCHED, Measurement.HELD);
+            List.of(
+                    Measurement.FAILED,
+                    Measurement.RETRIED,
+                    Measurement.REDISPATCHED,
+                    Measurement.HELD);
 
     private static final long TENTHS_BELOW_MS = 10;
     private static final long SECONDS_FROM_MS = 10_000;
@@ -51,7 +55,8 @@ final class TimelineMessages {
         String file = locale.getLanguage() + ".properties";
         try (Reader reader =
                 new InputStreamReader(
-                        Objects.requireNonNull(TimelineMessages.class.getResourceAsStream(file), file),
+                        Objects.requireNonNull(
+                                TimelineMessages.class.getResourceAsStream(file), file),
                         StandardCharsets.UTF_8)) {
             templates.load(reader);
         } catch (IOException unreadable) {
@@ -75,7 +80,10 @@ final class TimelineMessages {
 
     /** Describes an event in one sentence, followed by its details. */
     String sentence(Event event) {
-        long ms = Math.max(event.measurement(Measurement.SILENT_MS), event.measurement(Measurement.OUTAGE_MS));
+        long ms =
+                Math.max(
+                        event.measurement(Measurement.SILENT_MS),
+                        event.measurement(Measurement.OUTAGE_MS));
         String sentence =
                 format(
                         event.kind().name(),
@@ -101,7 +109,10 @@ final class TimelineMessages {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Describes the event that marks a phase. For a silent peer the cause is unknown, so its last message is described instead. */
+    /**
+     * Describes the event that marks a phase. For a silent peer the cause is unknown, so its last
+     * message is described instead.
+     */
     String sentence(Step step) {
         Event event = step.event();
         return step.phase() == Phase.CAUSE && event.measurement(Measurement.SILENT_MS) > 0
@@ -147,7 +158,8 @@ final class TimelineMessages {
                                         Collectors.toList()));
         bySubject.values().forEach(outages -> lines.add(outages(outages)));
         timeline.untroubled().forEach(probed -> lines.add(format("outage.none", probed)));
-        if (timeline.outages().stream().noneMatch(Outage::measured) && timeline.untroubled().isEmpty()) {
+        if (timeline.outages().stream().noneMatch(Outage::measured)
+                && timeline.untroubled().isEmpty()) {
             lines.add(format("outage.unknown"));
         }
         String requests = requestOutcomes(timeline.requests());
@@ -166,7 +178,10 @@ final class TimelineMessages {
                 ? longest
                 : longest
                         + " "
-                        + format("outage.more", sameSubject.size() - 1, duration(othersMs * NS_PER_MS));
+                        + format(
+                                "outage.more",
+                                sameSubject.size() - 1,
+                                duration(othersMs * NS_PER_MS));
     }
 
     private String outage(Outage outage) {

@@ -62,7 +62,9 @@ final class MonComparisonTest {
 
     private static final List<String> SERVICES = List.of("http", "sql", "net", "behind");
 
-    /** Expected alerts: five for two failures and a recovery of http, two for sql and one for net. */
+    /**
+     * Expected alerts: five for two failures and a recovery of http, two for sql and one for net.
+     */
     private static final int ALERTS = 8;
 
     private static final long TIMEOUT_NS = Duration.ofSeconds(60).toNanos();
@@ -126,7 +128,9 @@ final class MonComparisonTest {
         }
     }
 
-    /** Returns whether each monitor has run three times and the resulting alerts have been recorded. */
+    /**
+     * Returns whether each monitor has run three times and the resulting alerts have been recorded.
+     */
     private static boolean isComplete(MonSite site) throws IOException {
         for (String service : SERVICES) {
             if (site.monitor(service).size() < 3) {

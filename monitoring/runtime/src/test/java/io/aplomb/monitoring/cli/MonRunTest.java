@@ -90,7 +90,8 @@ final class MonRunTest {
                                     alert noting.alert
                         """);
         Path run = directory.resolve("run");
-        ControlSocketDirectory sockets = new ControlSocketDirectory(Map.of("APLOMB_RUN", run.toString()));
+        ControlSocketDirectory sockets =
+                new ControlSocketDirectory(Map.of("APLOMB_RUN", run.toString()));
         List<String> arguments =
                 List.of(
                         site.configuration().toString(),
@@ -128,11 +129,13 @@ final class MonRunTest {
         return code;
     }
 
-    private static Optional<ActionOutcome> act(ControlSocketDirectory sockets, String service, MonitorVerb verb) {
+    private static Optional<ActionOutcome> act(
+            ControlSocketDirectory sockets, String service, MonitorVerb verb) {
         return sockets.act(new Action.OfMonitor("web", service, verb), "anna");
     }
 
-    private static MonitorStatus await(ControlSocketDirectory sockets, RunningMon mon, String state) {
+    private static MonitorStatus await(
+            ControlSocketDirectory sockets, RunningMon mon, String state) {
         long endNs = System.nanoTime() + TIMEOUT_NS;
         while (System.nanoTime() < endNs) {
             assertThat(mon.outputIfExited()).isEmpty();

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Test directory with Mon's layout, a monitor that fails on specified invocations, and an alert. Both scripts record how they are called. */
+/**
+ * Test directory with Mon's layout, a monitor that fails on specified invocations, and an alert.
+ * Both scripts record how they are called.
+ */
 record MonSite(Path directory) {
 
     private static final String MONITOR =
@@ -88,7 +91,10 @@ record MonSite(Path directory) {
                 .toList();
     }
 
-    /** Returns the recorded alert calls per service in order, with timestamps masked. Calls for the same event run concurrently and are sorted alphabetically. */
+    /**
+     * Returns the recorded alert calls per service in order, with timestamps masked. Calls for the
+     * same event run concurrently and are sorted alphabetically.
+     */
     Map<String, List<List<String>>> alerts() throws IOException {
         Map<String, Map<String, TreeSet<String>>> all = new TreeMap<>();
         for (String call : each(recorded("alerts"))) {
@@ -100,7 +106,8 @@ record MonSite(Path directory) {
         Map<String, List<List<String>>> byService = new TreeMap<>();
         all.forEach(
                 (service, events) ->
-                        byService.put(service, events.values().stream().map(List::copyOf).toList()));
+                        byService.put(
+                                service, events.values().stream().map(List::copyOf).toList()));
         return byService;
     }
 

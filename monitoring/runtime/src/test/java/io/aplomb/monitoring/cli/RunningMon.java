@@ -26,7 +26,9 @@ final class RunningMon implements AutoCloseable {
                         () -> signals,
                         out,
                         out);
-        end = CompletableFuture.supplyAsync(() -> mon.run(arguments), task -> new Thread(task).start());
+        end =
+                CompletableFuture.supplyAsync(
+                        () -> mon.run(arguments), task -> new Thread(task).start());
     }
 
     /** Requests shutdown and returns the exit code. */

@@ -37,7 +37,10 @@ final class ProbesTest {
                 .check(List.of(hosts));
     }
 
-    /** Runs a monitor against a server with this connection handler. The command line has a placeholder for the port. */
+    /**
+     * Runs a monitor against a server with this connection handler. The command line has a
+     * placeholder for the port.
+     */
     private static Result runProbe(String line, Consumer<Wire> script) throws Exception {
         try (ScriptedServer server = ScriptedServer.running(script)) {
             return runProbe(line.formatted(server.port()), HOST);
@@ -48,7 +51,10 @@ final class ProbesTest {
         assertThat(answer.exit()).as(answer.output()).isZero();
     }
 
-    /** Asserts Mon's output format: the failing hosts in alphabetical order on the first line, and the reasons below. */
+    /**
+     * Asserts Mon's output format: the failing hosts in alphabetical order on the first line, and
+     * the reasons below.
+     */
     private static void assertBad(Result answer, String reason) {
         assertThat(answer.exit()).isEqualTo(1);
         assertThat(answer.output()).startsWith(HOST + "\n\n").contains(reason);
@@ -57,7 +63,8 @@ final class ProbesTest {
     @Test
     void tcp_ofSeveralHosts_namesThoseThatFail() throws Exception {
         try (ScriptedServer server = ScriptedServer.running(wire -> {})) {
-            Result answer = runProbe("tcp.monitor -p " + server.port(), "127.0.0.3", HOST, "127.0.0.2");
+            Result answer =
+                    runProbe("tcp.monitor -p " + server.port(), "127.0.0.3", HOST, "127.0.0.2");
             assertThat(answer.exit()).isEqualTo(1);
             assertThat(answer.output())
                     .startsWith("127.0.0.2 127.0.0.3\n\n127.0.0.1: port")
@@ -71,7 +78,9 @@ final class ProbesTest {
         assertBad(
                 runProbe("http.monitor -p %d -m basket", wire -> page(wire, "200 OK")),
                 "'basket' not found in the response");
-        assertBad(runProbe("http.monitor -p %d", wire -> page(wire, "503 Away")), "HTTP/1.0 503 Away");
+        assertBad(
+                runProbe("http.monitor -p %d", wire -> page(wire, "503 Away")),
+                "HTTP/1.0 503 Away");
     }
 
     private static void page(Wire wire, String status) {
@@ -86,7 +95,9 @@ final class ProbesTest {
                 runProbe(
                         "smtp.monitor -p %d",
                         wire -> wire.send("220-mail\r\n220 ready\r\n").readToEnd()));
-        assertBad(runProbe("smtp.monitor -p %d", wire -> wire.send("421 too busy\r\n")), "421 too busy");
+        assertBad(
+                runProbe("smtp.monitor -p %d", wire -> wire.send("421 too busy\r\n")),
+                "421 too busy");
     }
 
     @Test
@@ -175,7 +186,10 @@ final class ProbesTest {
         }
     }
 
-    /** Serves an SOA record: a compressed name, the type, two more compressed names and the serial number. */
+    /**
+     * Serves an SOA record: a compressed name, the type, two more compressed names and the serial
+     * number.
+     */
     private static void answerZones(DatagramSocket server, int serial) {
         byte[] zone = {
             (byte) 0xc0, 12, 0, 6, 0, 1, 0, 0, 0, 9, 0, 24, (byte) 0xc0, 12, 1, 'a', (byte) 0xc0, 12
@@ -267,6 +281,7 @@ final class ProbesTest {
         assertThatThrownBy(() -> runProbe("tcp.monitor -x 3"))
                 .isInstanceOf(InvalidArgumentsException.class)
                 .hasMessage("unknown option -x; valid options are -p -t");
-        assertThatThrownBy(() -> runProbe("tcp.monitor -p 70000")).hasMessage("70000 is not a valid port");
+        assertThatThrownBy(() -> runProbe("tcp.monitor -p 70000"))
+                .hasMessage("70000 is not a valid port");
     }
 }

@@ -69,7 +69,8 @@ final class AvailabilityTextTest {
     @Test
     void json_hasWhatTheConsoleShows() {
         JsonObject json =
-                JsonParser.parseString(AvailabilityReports.json(month(), MONTH, END_MS)).getAsJsonObject();
+                JsonParser.parseString(AvailabilityReports.json(month(), MONTH, END_MS))
+                        .getAsJsonObject();
         JsonObject data = json.getAsJsonArray("services").get(0).getAsJsonObject();
         assertThat(data.get("name").getAsString()).isEqualTo("sql");
         assertThat(data.get("class").getAsInt()).isEqualTo(3);

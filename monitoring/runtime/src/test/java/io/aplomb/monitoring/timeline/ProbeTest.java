@@ -27,7 +27,8 @@ class ProbeTest {
     @Test
     void outage_lastsFromTheFirstFailedAttemptToTheNextSuccess() {
         assertThat(ask(1, GOOD)).isEmpty();
-        assertThat(ask(10, BAD)).containsExactly(new Transition.Stopped(10 * MS, "Connection refused"));
+        assertThat(ask(10, BAD))
+                .containsExactly(new Transition.Stopped(10 * MS, "Connection refused"));
         assertThat(ask(20, BAD)).isEmpty();
         assertThat(ask(30, GOOD)).as("not sure yet").isEmpty();
         assertThat(ask(200, GOOD)).containsExactly(new Transition.Recovered(31 * MS, 21 * MS, 2));
@@ -42,10 +43,14 @@ class ProbeTest {
             assertThat(ask(ms + 10, BAD)).isEmpty();
         }
         assertThat(ask(1_010, GOOD)).isEmpty();
-        assertThat(ask(1_200, GOOD)).containsExactly(new Transition.Recovered(1_011 * MS, 1_011 * MS, 51));
+        assertThat(ask(1_200, GOOD))
+                .containsExactly(new Transition.Recovered(1_011 * MS, 1_011 * MS, 51));
     }
 
-    /** A dead machine never responds, so the first two attempts are still pending when the third succeeds. */
+    /**
+     * A dead machine never responds, so the first two attempts are still pending when the third
+     * succeeds.
+     */
     @Test
     void hangingAttempts_doNotHideALaterSuccess() {
         Attempt first = series.begin(10 * MS);

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Golden tests for recorded and handwritten histories: {@code NAME.jsonl} holds the events, and {@code NAME.en.txt} and {@code NAME.fr.txt} the expected timelines. */
+/**
+ * Golden tests for recorded and handwritten histories: {@code NAME.jsonl} holds the events, and
+ * {@code NAME.en.txt} and {@code NAME.fr.txt} the expected timelines.
+ */
 class TimelineGoldenTest {
 
     private static final TimelineMessages ENGLISH = new TimelineMessages(false, ZoneOffset.UTC);
@@ -80,7 +83,8 @@ class TimelineGoldenTest {
     void everyKindAndPhase_hasMessagesInBothLanguages() {
         for (TimelineMessages messages : List.of(ENGLISH, FRENCH)) {
             for (EventKind kind : EventKind.values()) {
-                assertThat(messages.format(kind.name(), "subject", "node", "1 ms", "start")).isNotBlank();
+                assertThat(messages.format(kind.name(), "subject", "node", "1 ms", "start"))
+                        .isNotBlank();
             }
             for (Phase phase : Phase.values()) {
                 assertThat(messages.phase(phase)).isNotBlank();

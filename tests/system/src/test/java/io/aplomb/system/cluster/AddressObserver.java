@@ -12,7 +12,14 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** External observer that polls the machines' kernels for an address and detects whether two ever held it at once. It polls one machine at a time, so its observations are totally ordered. A machine that held the address both before and after another was seen with it must have held it at the same time. A pause of this process therefore cannot cause a false report. <p>Thread-safe. */
+/**
+ * External observer that polls the machines' kernels for an address and detects whether two ever
+ * held it at once. It polls one machine at a time, so its observations are totally ordered. A
+ * machine that held the address both before and after another was seen with it must have held it at
+ * the same time. A pause of this process therefore cannot cause a false report.
+ *
+ * <p>Thread-safe.
+ */
 public final class AddressObserver implements AutoCloseable {
     private static final int PERIOD_MS = 10;
 

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** In-process client for a daemon's admin socket, using the same protocol as the program. It starts no process per command, so hundreds take only seconds. Thread-safe. */
+/**
+ * In-process client for a daemon's admin socket, using the same protocol as the program. It starts
+ * no process per command, so hundreds take only seconds. Thread-safe.
+ */
 public final class AdminSocket {
     /** Result of a command. */
     public record Result(int exitCode, String output, String errors) {
@@ -38,7 +41,11 @@ public final class AdminSocket {
         return runWithInput("", arguments);
     }
 
-    /** Runs a command. @param input the content returned for any file that the command reads @throws AdminClient.NotListeningException if no daemon is running @throws IOException if the daemon exits before responding */
+    /**
+     * Runs a command. @param input the content returned for any file that the command reads @throws
+     * AdminClient.NotListeningException if no daemon is running @throws IOException if the daemon
+     * exits before responding
+     */
     Result runWithInput(String input, String... arguments) throws IOException {
         TestCaller caller = new TestCaller(List.of(arguments), input);
         int code = AdminClient.execute(path, caller);

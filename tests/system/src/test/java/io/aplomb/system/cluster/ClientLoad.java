@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Load generator whose clients send lines to an echo service at one address, reconnecting as needed. */
+/**
+ * Load generator whose clients send lines to an echo service at one address, reconnecting as
+ * needed.
+ */
 public final class ClientLoad implements AutoCloseable {
     private static final int CLIENTS = 4;
     private static final int SERVICE_PORT = 7;

@@ -35,7 +35,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Lab of cluster machines and one client, with fault injection: crashes, freezes and network partitions. The n-th machine has host number 10 + n on each network. The client has 200 on the first network, and also hosts the power switch that {@code fence_lab} uses. */
+/**
+ * Lab of cluster machines and one client, with fault injection: crashes, freezes and network
+ * partitions. The n-th machine has host number 10 + n on each network. The client has 200 on the
+ * first network, and also hosts the power switch that {@code fence_lab} uses.
+ */
 public final class ClusterLab implements AutoCloseable {
     private static final String CLIENT = "client";
     private static final int CLIENT_NUMBER = 200;
@@ -59,9 +63,14 @@ public final class ClusterLab implements AutoCloseable {
         this.power = PowerSwitch.serve(outlet.bind(new InetSocketAddress(POWER_PORT)), this);
     }
 
-    /** Boots the machines without starting Aplomb. @param aplomb the launcher @param names the machines' host names, which they can all resolve @param networks the first three bytes of each network, such as {@code 192.168.1.} */
+    /**
+     * Boots the machines without starting Aplomb. @param aplomb the launcher @param names the
+     * machines' host names, which they can all resolve @param networks the first three bytes of
+     * each network, such as {@code 192.168.1.}
+     */
     public static ClusterLab boot(
-            Path directory, Path aplomb, List<String> names, List<String> networks) throws Exception {
+            Path directory, Path aplomb, List<String> names, List<String> networks)
+            throws Exception {
         RequiredPrivileges.root();
         for (String tool : List.of("ip", "nft", "nsenter", "socat", "unshare")) {
             var _ = RequiredTool.path(tool);
@@ -75,7 +84,8 @@ public final class ClusterLab implements AutoCloseable {
         Map<String, IpNetwork> lans = new LinkedHashMap<>();
         networks.forEach(each -> lans.put(each, IpNetwork.parse(each + "0/24")));
         Topology topology = new Topology("cluster", "", "", lans, machines, Map.of(), List.of());
-        Settings settings = new Settings(directory, aplomb, List.of(LabScripts.directory()), _ -> {});
+        Settings settings =
+                new Settings(directory, aplomb, List.of(LabScripts.directory()), _ -> {});
         ClusterLab lab = new ClusterLab(directory, aplomb, Lab.up(topology, settings));
         for (LabMachine machine : lab.machines()) {
             machine.setVariable("APLOMB_STATE", machine.directory().resolve("state").toString());
@@ -192,7 +202,10 @@ public final class ClusterLab implements AutoCloseable {
         lab.unplug(machine, network);
     }
 
-    /** Drops the frames from one machine to another on all networks. The reverse direction is unaffected. */
+    /**
+     * Drops the frames from one machine to another on all networks. The reverse direction is
+     * unaffected.
+     */
     public void loseFrames(LabMachine from, LabMachine to) throws IOException {
         lab.dropFrames(from, to);
     }

@@ -13,7 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Cluster under load, with resources that report when they are active: the group {@code web} with an address and a marker, and two standalone markers. Clients use the address and a writer changes the configuration continuously. After any fault, {@link #awaitHealthy} must succeed; it asserts that no resource was ever active twice and that no accepted change was lost. */
+/**
+ * Cluster under load, with resources that report when they are active: the group {@code web} with
+ * an address and a marker, and two standalone markers. Clients use the address and a writer changes
+ * the configuration continuously. After any fault, {@link #awaitHealthy} must succeed; it asserts
+ * that no resource was ever active twice and that no accepted change was lost.
+ */
 public final class ClusterUnderLoad implements AutoCloseable {
     /** The address of the group. */
     public static final String ADDRESS = "192.168.1.100";
@@ -113,7 +118,11 @@ public final class ClusterUnderLoad implements AutoCloseable {
         lab.await("clients are answered", () -> clients.responses() > answered + 10);
     }
 
-    /** Waits until all machines are online, every resource is active, clients get responses and changes are accepted. Then asserts that no resource was ever active twice, and that every machine's configuration has all accepted changes. */
+    /**
+     * Waits until all machines are online, every resource is active, clients get responses and
+     * changes are accepted. Then asserts that no resource was ever active twice, and that every
+     * machine's configuration has all accepted changes.
+     */
     public void awaitHealthy() throws Exception {
         String online =
                 lab.machines().stream()
@@ -128,7 +137,8 @@ public final class ClusterUnderLoad implements AutoCloseable {
         }
         int logPosition = log.length();
         for (String marker : MARKERS) {
-            lab.await(marker + " is active", () -> log.activeSince(logPosition, marker).isPresent());
+            lab.await(
+                    marker + " is active", () -> log.activeSince(logPosition, marker).isPresent());
         }
         awaitResponses();
         awaitChanges(1);

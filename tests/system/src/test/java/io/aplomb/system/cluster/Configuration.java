@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Model of a cluster's configuration for {@link ConfigurationClient}s: its epoch, which each change increments, and the values of some properties. A history stores it as one line of text. */
+/**
+ * Model of a cluster's configuration for {@link ConfigurationClient}s: its epoch, which each change
+ * increments, and the values of some properties. A history stores it as one line of text.
+ */
 record Configuration(long epoch, List<String> values) {
     /** Properties used only by this test. */
     static final List<String> PROPERTIES = List.of("history-a", "history-b", "history-c");
@@ -19,7 +22,9 @@ record Configuration(long epoch, List<String> values) {
         values = List.copyOf(values);
     }
 
-    /** Extracts the model from a CIB as printed by {@code cluster cib}. Missing values are empty. */
+    /**
+     * Extracts the model from a CIB as printed by {@code cluster cib}. Missing values are empty.
+     */
     static Configuration in(String cib) {
         List<String> values = new ArrayList<>();
         for (String property : PROPERTIES) {
@@ -42,7 +47,10 @@ record Configuration(long epoch, List<String> values) {
         return value(PROPERTIES.get(property)).matcher(cib).replaceFirst(value);
     }
 
-    /** Returns the CIB with a huge num_updates, so that only its epoch can cause a rejection while the status keeps changing. */
+    /**
+     * Returns the CIB with a huge num_updates, so that only its epoch can cause a rejection while
+     * the status keeps changing.
+     */
     static String withoutStatus(String cib) {
         return UPDATES.matcher(cib).replaceFirst(" num_updates=\"999999999\"");
     }
@@ -50,7 +58,8 @@ record Configuration(long epoch, List<String> values) {
     /** Parses the line stored in a history. */
     private static Configuration parse(String line) {
         String[] tokens = line.split(" ", -1);
-        return new Configuration(Long.parseLong(tokens[0]), List.of(tokens).subList(1, tokens.length));
+        return new Configuration(
+                Long.parseLong(tokens[0]), List.of(tokens).subList(1, tokens.length));
     }
 
     @Override

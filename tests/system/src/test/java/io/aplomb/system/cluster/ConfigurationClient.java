@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Client that continuously reads and changes the configuration on one machine, and records the results in a {@link LinearizabilityChecker}. Every value it writes is unique. */
+/**
+ * Client that continuously reads and changes the configuration on one machine, and records the
+ * results in a {@link LinearizabilityChecker}. Every value it writes is unique.
+ */
 public final class ConfigurationClient implements AutoCloseable {
     /** The only register, since the configuration changes as a whole. */
     private static final String REGISTER = "configuration";
@@ -59,7 +61,8 @@ public final class ConfigurationClient implements AutoCloseable {
     }
 
     /** Starts the client. */
-    static ConfigurationClient start(LabMachine machine, int number, LinearizabilityChecker history) {
+    static ConfigurationClient start(
+            LabMachine machine, int number, LinearizabilityChecker history) {
         ConfigurationClient client = new ConfigurationClient(machine, number, history);
         Thread _ = Thread.ofPlatform().name(client.name).start(client::run);
         return client;
@@ -130,7 +133,10 @@ public final class ConfigurationClient implements AutoCloseable {
         return name + "-" + ++written;
     }
 
-    /** Reads the whole CIB and records it. Returns empty if the node could not confirm that it is current. */
+    /**
+     * Reads the whole CIB and records it. Returns empty if the node could not confirm that it is
+     * current.
+     */
     private Optional<String> read() throws IOException {
         long called = history.now();
         Result result = socket.ask("pcs", "cluster", "cib");
@@ -226,7 +232,10 @@ public final class ConfigurationClient implements AutoCloseable {
         stopped = true;
     }
 
-    /** Stops the client and waits for it. @throws CompletionException if it had already failed because of a test error */
+    /**
+     * Stops the client and waits for it. @throws CompletionException if it had already failed
+     * because of a test error
+     */
     @Override
     public void close() {
         stop();

@@ -14,7 +14,11 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Cluster whose configuration two {@link ConfigurationClient}s per machine continuously read and change. Under any fault, their history must be linearizable, and in the end all machines must have the same configuration versions. */
+/**
+ * Cluster whose configuration two {@link ConfigurationClient}s per machine continuously read and
+ * change. Under any fault, their history must be linearizable, and in the end all machines must
+ * have the same configuration versions.
+ */
 public final class ConfiguredCluster implements AutoCloseable {
     private static final int CLIENTS = 2;
     private static final Pattern LEADER = Pattern.compile("Current DC: (\\w+)");
@@ -122,7 +126,10 @@ public final class ConfiguredCluster implements AutoCloseable {
     }
 
     private void awaitMore(
-            String description, ToIntFunction<ConfigurationClient> count, List<LabMachine> at, int more)
+            String description,
+            ToIntFunction<ConfigurationClient> count,
+            List<LabMachine> at,
+            int more)
             throws Exception {
         int before = sum(count, at);
         List<String> names = at.stream().map(LabMachine::name).toList();
@@ -142,7 +149,11 @@ public final class ConfiguredCluster implements AutoCloseable {
         for (LabMachine machine : lab.machines()) {
             long called = history.now();
             String last = read(machine);
-            history.answered("end", "configuration", called, new LinearizabilityChecker.Operation.Read(last));
+            history.answered(
+                    "end",
+                    "configuration",
+                    called,
+                    new LinearizabilityChecker.Operation.Read(last));
         }
         System.out.printf(
                 "%d operations, %d with unknown outcome%n", history.size(), history.unknowns());

@@ -3,7 +3,10 @@ package io.aplomb.system.cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Location of the lab's scripts in the source tree. They are used in place because copies would not be executable. */
+/**
+ * Location of the lab's scripts in the source tree. They are used in place because copies would not
+ * be executable.
+ */
 final class LabScripts {
     private static final String DIRECTORY = "tests/system/src/test/lab";
 

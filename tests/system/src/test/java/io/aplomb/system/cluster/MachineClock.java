@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** Per-machine wall clock, implemented with libfaketime. It is correct until {@link #jump}. Monotonic clocks are unaffected, as when an administrator sets the time. */
+/**
+ * Per-machine wall clock, implemented with libfaketime. It is correct until {@link #jump}.
+ * Monotonic clocks are unaffected, as when an administrator sets the time.
+ */
 public final class MachineClock {
     private static final String FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1";
 

@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reader of the log that {@code ocf:aplomb:Marker} resources append to, which shows whether a resource was ever active twice. Two activations overlapped if one wrote both before and after a line of the other. */
+/**
+ * Reader of the log that {@code ocf:aplomb:Marker} resources append to, which shows whether a
+ * resource was ever active twice. Two activations overlapped if one wrote both before and after a
+ * line of the other.
+ */
 public final class MarkerLog {
     private final Path file;
 
@@ -23,7 +27,10 @@ public final class MarkerLog {
         return "log=" + file;
     }
 
-    /** One line: the time in seconds since the host booted, the machine, the resource, the event and the activation id. */
+    /**
+     * One line: the time in seconds since the host booted, the machine, the resource, the event and
+     * the activation id.
+     */
     private record Line(
             double secondsS, String machine, String resource, String event, String activation) {
         static Optional<Line> of(String text) {
@@ -34,7 +41,12 @@ public final class MarkerLog {
             }
             String activation = parts.length > 4 ? parts[4] : "";
             return Optional.of(
-                    new Line(Double.parseDouble(parts[0]), parts[1], parts[2], parts[3], activation));
+                    new Line(
+                            Double.parseDouble(parts[0]),
+                            parts[1],
+                            parts[2],
+                            parts[3],
+                            activation));
         }
     }
 
@@ -58,7 +70,8 @@ public final class MarkerLog {
                 int first = before == null ? number : before.first();
                 double firstS = before == null ? line.secondsS() : before.firstS();
                 activations.put(
-                        line.activation(), new Activation(line.activation(), first, number, firstS, line.secondsS()));
+                        line.activation(),
+                        new Activation(line.activation(), first, number, firstS, line.secondsS()));
             }
         }
         return List.copyOf(activations.values());
@@ -71,7 +84,9 @@ public final class MarkerLog {
         for (int i = 0; i < activations.size(); i++) {
             for (int k = i + 1; k < activations.size(); k++) {
                 if (activations.get(k).first() < activations.get(i).last()) {
-                    found.add("%s: %s and %s".formatted(resource, activations.get(i), activations.get(k)));
+                    found.add(
+                            "%s: %s and %s"
+                                    .formatted(resource, activations.get(i), activations.get(k)));
                 }
             }
         }
@@ -83,7 +98,8 @@ public final class MarkerLog {
         List<Activation> activations = activations(resource);
         double longest = 0;
         for (int i = 1; i < activations.size(); i++) {
-            longest = Math.max(longest, activations.get(i).firstS() - activations.get(i - 1).lastS());
+            longest =
+                    Math.max(longest, activations.get(i).firstS() - activations.get(i - 1).lastS());
         }
         return longest;
     }

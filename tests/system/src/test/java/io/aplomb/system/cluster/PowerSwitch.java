@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
-/** Simulated power switch for {@code fence_lab}, which responds to a line {@code ACTION MACHINE} with one line. A machine that is switched on boots and starts its daemon, as a real one would. */
+/**
+ * Simulated power switch for {@code fence_lab}, which responds to a line {@code ACTION MACHINE}
+ * with one line. A machine that is switched on boots and starts its daemon, as a real one would.
+ */
 final class PowerSwitch implements AutoCloseable {
     private final ServerSocketChannel listener;
     private final ClusterLab lab;
@@ -50,7 +53,8 @@ final class PowerSwitch implements AutoCloseable {
     }
 
     private String respond(String command) throws IOException {
-        String action = command.contains(" ") ? command.substring(0, command.indexOf(' ')) : command;
+        String action =
+                command.contains(" ") ? command.substring(0, command.indexOf(' ')) : command;
         if (action.equals("list")) {
             return lab.machines().stream().map(LabMachine::name).collect(Collectors.joining(","));
         }

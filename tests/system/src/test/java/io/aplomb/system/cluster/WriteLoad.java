@@ -10,7 +10,10 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Writer that continuously changes the configuration, on each machine in turn, and records the accepted changes, which must never be lost. */
+/**
+ * Writer that continuously changes the configuration, on each machine in turn, and records the
+ * accepted changes, which must never be lost.
+ */
 public final class WriteLoad implements AutoCloseable {
     private static final String PREFIX = "written-";
     private static final int PAUSE_MS = 200;

@@ -1,4 +1,7 @@
-/** Simulated machines on one host for running whole clusters, and external observers that check the clusters' guarantees. */
+/**
+ * Simulated machines on one host for running whole clusters, and external observers that check the
+ * clusters' guarantees.
+ */
 @NullMarked
 package io.aplomb.system.cluster;
 

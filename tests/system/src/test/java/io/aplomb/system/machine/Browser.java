@@ -8,7 +8,10 @@ import java.net.Socket;
 import java.net.URI;
 import javax.net.ssl.SSLContext;
 
-/** Minimal HTTP client that sends one request per connection, from the calling thread's network namespace. */
+/**
+ * Minimal HTTP client that sends one request per connection, from the calling thread's network
+ * namespace.
+ */
 public final class Browser {
 
     private static final int TIMEOUT_MS = 30_000;
@@ -29,7 +32,10 @@ public final class Browser {
         }
     }
 
-    /** Sends a GET to a URI whose host is an IP address. @param fields additional header lines, each terminated by CRLF */
+    /**
+     * Sends a GET to a URI whose host is an IP address. @param fields additional header lines, each
+     * terminated by CRLF
+     */
     public Page get(String uri, String fields) throws IOException {
         URI target = URI.create(uri);
         boolean secure = target.getScheme().equals("https");

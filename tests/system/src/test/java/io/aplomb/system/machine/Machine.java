@@ -12,7 +12,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** Standalone lab machine, not connected to any network. It has only the addresses it is given, its {@code /etc} can hold additional files, and its processes die with it. <p>Requires root; otherwise the test is skipped. Not thread-safe. */
+/**
+ * Standalone lab machine, not connected to any network. It has only the addresses it is given, its
+ * {@code /etc} can hold additional files, and its processes die with it.
+ *
+ * <p>Requires root; otherwise the test is skipped. Not thread-safe.
+ */
 public final class Machine implements Closeable {
     private final Cables none;
     private final LabMachine machine;
@@ -22,7 +27,10 @@ public final class Machine implements Closeable {
         this.machine = machine;
     }
 
-    /** Starts a machine. @param directory the test's directory; the files in its {@code etc} appear in the machine's {@code /etc} @param addresses the machine's IPv4 addresses */
+    /**
+     * Starts a machine. @param directory the test's directory; the files in its {@code etc} appear
+     * in the machine's {@code /etc} @param addresses the machine's IPv4 addresses
+     */
     public static Machine start(Path directory, Collection<String> addresses) throws IOException {
         RequiredPrivileges.root();
         for (String tool : List.of("ip", "nsenter", "unshare")) {
@@ -31,7 +39,12 @@ public final class Machine implements Closeable {
         Cables none = Cables.create(0);
         LabMachine machine =
                 new LabMachine(
-                        "machine", 1, directory.resolve("machine"), List.of(directory), none, List.of());
+                        "machine",
+                        1,
+                        directory.resolve("machine"),
+                        List.of(directory),
+                        none,
+                        List.of());
         machine.boot();
         Machine started = new Machine(none, machine);
         for (String address : addresses) {

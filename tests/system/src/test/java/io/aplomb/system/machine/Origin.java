@@ -14,7 +14,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/** Test web server that responds to every request with its name on one line, followed by the request head. */
+/**
+ * Test web server that responds to every request with its name on one line, followed by the request
+ * head.
+ */
 public final class Origin implements Closeable {
 
     private static final int HEAD_LIMIT_BYTES = 65_536;
@@ -58,7 +61,8 @@ public final class Origin implements Closeable {
             for (String head = head(socket); !head.isEmpty(); head = head(socket)) {
                 byte[] body = (name + '\n' + head).getBytes(ISO_8859_1);
                 String response = "HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n";
-                socket.getOutputStream().write(response.formatted(body.length).getBytes(ISO_8859_1));
+                socket.getOutputStream()
+                        .write(response.formatted(body.length).getBytes(ISO_8859_1));
                 socket.getOutputStream().write(body);
                 if (head.toLowerCase(Locale.ROOT).contains("\r\nconnection: close\r\n")) {
                     return;

@@ -9,7 +9,10 @@ public interface KeepalivedFiles {
     /** Reads a file. A relative path is resolved against the program's working directory. */
     Content read(String path);
 
-    /** Returns the names of a directory's entries in any order, or an empty list if it is unreadable. */
+    /**
+     * Returns the names of a directory's entries in any order, or an empty list if it is
+     * unreadable.
+     */
     List<String> list(String directory);
 
     /** Result of reading a file. */
@@ -18,7 +21,10 @@ public interface KeepalivedFiles {
         /** The complete content. */
         record Data(Bytes bytes) implements Content {}
 
-        /** The file is unreadable. @param reason text for an error message, such as {@code No such file or directory} */
+        /**
+         * The file is unreadable. @param reason text for an error message, such as {@code No such
+         * file or directory}
+         */
         record Unreadable(String reason) implements Content {}
     }
 }

@@ -10,7 +10,11 @@ import io.aplomb.vip.keepalived.compile.KeepalivedConfig;
 import io.aplomb.vip.keepalived.compile.LoadResult;
 import java.util.List;
 
-/** Fuzz target for the whole parser. For any input it must terminate without throwing, and every position must have a line. The committed inputs run in every build; to search for new ones, set {@code JAZZER_FUZZ=1} and run this class alone. */
+/**
+ * Fuzz target for the whole parser. For any input it must terminate without throwing, and every
+ * position must have a line. The committed inputs run in every build; to search for new ones, set
+ * {@code JAZZER_FUZZ=1} and run this class alone.
+ */
 class KeepalivedFuzzTest {
 
     /** File system in which every path has the same content, so that includes are recursive. */

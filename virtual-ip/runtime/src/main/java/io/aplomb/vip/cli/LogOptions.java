@@ -6,13 +6,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Logging options of {@code aplomb vrrp}. In the background it logs to syslog, as keepalived does. In the foreground it logs to standard error, unless {@code -S} selects syslog. @param console {@code -l}: also log to standard error @param details {@code -D}: log every step @param facility {@code -S}, as a syslog(3) number; empty for {@code daemon} @param noSyslog {@code -G}: do not log to syslog @param socket {@code --syslog-socket}: the path of the syslog socket */
+/**
+ * Logging options of {@code aplomb vrrp}. In the background it logs to syslog, as keepalived does.
+ * In the foreground it logs to standard error, unless {@code -S} selects syslog. @param console
+ * {@code -l}: also log to standard error @param details {@code -D}: log every step @param facility
+ * {@code -S}, as a syslog(3) number; empty for {@code daemon} @param noSyslog {@code -G}: do not
+ * log to syslog @param socket {@code --syslog-socket}: the path of the syslog socket
+ */
 record LogOptions(
-        boolean console,
-        boolean details,
-        OptionalInt facility,
-        boolean noSyslog,
-        Path socket) {
+        boolean console, boolean details, OptionalInt facility, boolean noSyslog, Path socket) {
 
     static final String TAG = "aplomb-vrrp";
 
@@ -52,7 +54,9 @@ record LogOptions(
         return Optional.of(new Syslog(socket, facility.orElse(Syslog.DAEMON), TAG));
     }
 
-    /** Returns whether to log to standard error, which a background process has only during startup. */
+    /**
+     * Returns whether to log to standard error, which a background process has only during startup.
+     */
     boolean onConsole(boolean background) {
         return console || syslog(background).isEmpty();
     }

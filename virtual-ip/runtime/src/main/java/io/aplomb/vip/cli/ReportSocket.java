@@ -20,7 +20,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Owner-only unix socket through which {@code aplomb vrrp --show} queries the running process. The client sends one line with the report type and reads the response until the socket closes. Clients are served one at a time, and slow ones are disconnected. */
+/**
+ * Owner-only unix socket through which {@code aplomb vrrp --show} queries the running process. The
+ * client sends one line with the report type and reads the response until the socket closes.
+ * Clients are served one at a time, and slow ones are disconnected.
+ */
 final class ReportSocket implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.vrrp");
@@ -42,7 +46,10 @@ final class ReportSocket implements Closeable {
         this.reports = reports;
     }
 
-    /** Opens the socket and starts serving. @throws IOException if it cannot be bound or another process is listening on it */
+    /**
+     * Opens the socket and starts serving. @throws IOException if it cannot be bound or another
+     * process is listening on it
+     */
     static ReportSocket open(Path path, VrrpReports reports) throws IOException {
         if (Files.exists(path)) {
             removeLeftover(path);
@@ -92,8 +99,7 @@ final class ReportSocket implements Closeable {
             }
         }
         String kind =
-                new String(request.array(), 0, request.position(), StandardCharsets.UTF_8)
-                        .strip();
+                new String(request.array(), 0, request.position(), StandardCharsets.UTF_8).strip();
         ByteBuffer response = StandardCharsets.UTF_8.encode(reports.text(kind));
         while (response.hasRemaining()) {
             int _ = client.write(response);

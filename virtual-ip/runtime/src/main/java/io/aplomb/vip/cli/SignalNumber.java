@@ -2,7 +2,10 @@ package io.aplomb.vip.cli;
 
 import io.aplomb.vip.cli.VrrpArguments.UsageException;
 
-/** Implementation of {@code --signum} from keepalived(8), which maps a function name to its signal number. */
+/**
+ * Implementation of {@code --signum} from keepalived(8), which maps a function name to its signal
+ * number.
+ */
 final class SignalNumber {
 
     private SignalNumber() {}

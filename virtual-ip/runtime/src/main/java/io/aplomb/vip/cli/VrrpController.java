@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Controller that applies signal and reload requests to the running virtual IPs and virtual servers, one at a time. */
+/**
+ * Controller that applies signal and reload requests to the running virtual IPs and virtual
+ * servers, one at a time.
+ */
 final class VrrpController {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.vrrp");
@@ -48,7 +51,10 @@ final class VrrpController {
         this.reports = reports;
     }
 
-    /** Handles requests until shutdown. Returns true if shutdown was requested and false if a failure caused it. */
+    /**
+     * Handles requests until shutdown. Returns true if shutdown was requested and false if a
+     * failure caused it.
+     */
     boolean handleRequests() throws InterruptedException {
         while (true) {
             switch (requests.take()) {
@@ -80,7 +86,10 @@ final class VrrpController {
         }
     }
 
-    /** Requests a reload, as a signal does, and waits for the result. Must not be called on the controller's thread. @throws IOException if it times out */
+    /**
+     * Requests a reload, as a signal does, and waits for the result. Must not be called on the
+     * controller's thread. @throws IOException if it times out
+     */
     ActionOutcome requestReload() throws IOException {
         CompletableFuture<ActionOutcome> outcome = new CompletableFuture<>();
         waiting.add(outcome);
@@ -116,7 +125,9 @@ final class VrrpController {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Reloads the configuration. Any validation error leaves the running configuration unchanged. */
+    /**
+     * Reloads the configuration. Any validation error leaves the running configuration unchanged.
+     */
     private ActionOutcome applyReload() {
         VrrpLoader.Loaded loaded = loader.load();
         loaded.findings().forEach(finding -> finding.log(LOG));

@@ -34,7 +34,11 @@ final class VrrpLoader {
         this.french = french;
     }
 
-    /** Result of loading. @param config empty if it has errors or requires something that the kernel cannot do @param layer4 the implementations of its virtual servers @param findings the formatted diagnostics, in order */
+    /**
+     * Result of loading. @param config empty if it has errors or requires something that the kernel
+     * cannot do @param layer4 the implementations of its virtual servers @param findings the
+     * formatted diagnostics, in order
+     */
     record Loaded(Optional<VrrpConfig> config, Layer4Plan layer4, List<Finding> findings) {
         Loaded {
             findings = List.copyOf(findings);

@@ -57,7 +57,7 @@ final class VrrpManagedService implements ManagedService {
                     new ActionOutcome(
                             false,
                             ("no other machine took %s within %d ms, so it is back here: is"
- + " another machine's")
+                                                    + " another machine's")
                                             .formatted(name, tookMs)
                                     + " aplomb vrrp or keepalived running, and not in FAULT?");
             case FAULT ->
@@ -68,7 +68,8 @@ final class VrrpManagedService implements ManagedService {
             case UNKNOWN ->
                     new ActionOutcome(
                             true,
-                            "%s was released; no other machine has announced it yet".formatted(name));
+                            "%s was released; no other machine has announced it yet"
+                                    .formatted(name));
         };
     }
 

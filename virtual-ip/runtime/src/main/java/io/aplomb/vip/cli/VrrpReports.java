@@ -41,7 +41,10 @@ final class VrrpReports {
         };
     }
 
-    /** Writes {@code keepalived.data}, plus {@code keepalived_check.data} if there are virtual servers. Returns the path of the former. */
+    /**
+     * Writes {@code keepalived.data}, plus {@code keepalived_check.data} if there are virtual
+     * servers. Returns the path of the former.
+     */
     Path writeData() throws IOException {
         NodeReport report = node.report();
         String instance = report.config().global().instanceName();
@@ -60,7 +63,11 @@ final class VrrpReports {
         return write("keepalived.stats", KeepalivedStats.text(node.report()));
     }
 
-    /** Writes an owner-only temporary file and renames it. In a world-writable directory the target may be another user's symbolic link, which the rename replaces instead of following. Readers also never see a partial file. */
+    /**
+     * Writes an owner-only temporary file and renames it. In a world-writable directory the target
+     * may be another user's symbolic link, which the rename replaces instead of following. Readers
+     * also never see a partial file.
+     */
     private Path write(String name, String text) throws IOException {
         Path fresh = Files.createTempFile(directory, "keepalived", ".tmp");
         try {

@@ -25,7 +25,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The command {@code aplomb vrrp}. Blocks the calling thread. Exits with 0 after a successful check or an orderly shutdown, and with 1 otherwise. */
+/**
+ * The command {@code aplomb vrrp}. Blocks the calling thread. Exits with 0 after a successful check
+ * or an orderly shutdown, and with 1 otherwise.
+ */
 public final class VrrpRun {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.vrrp");
@@ -38,7 +41,10 @@ public final class VrrpRun {
     private final PrintStream out;
     private final PrintStream err;
 
-    /** Creates the command. @param signals installs the process's signal handlers; called once, before anything is opened */
+    /**
+     * Creates the command. @param signals installs the process's signal handlers; called once,
+     * before anything is opened
+     */
     public VrrpRun(
             Map<String, String> environment,
             Supplier<ProcessSignals> signals,
@@ -132,7 +138,8 @@ public final class VrrpRun {
                     "a virtual IP needs %s: run as root, or with AmbientCapabilities=%s in the unit"
                             .formatted(joinNames(missing, " and "), joinNames(missing, " ")));
         } catch (IOException unreadable) {
-            return Optional.of("cannot determine this process's capabilities: " + unreadable.getMessage());
+            return Optional.of(
+                    "cannot determine this process's capabilities: " + unreadable.getMessage());
         }
     }
 

@@ -17,7 +17,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Queue that sends e-mail to the administrator on its own thread, so that callers never wait for the mail server. Thread-safe. <p>Unlike keepalived, it retries failed deliveries, because the network is often impaired when there is something to report. Further messages wait in a bounded queue meanwhile. */
+/**
+ * Queue that sends e-mail to the administrator on its own thread, so that callers never wait for
+ * the mail server. Thread-safe.
+ *
+ * <p>Unlike keepalived, it retries failed deliveries, because the network is often impaired when
+ * there is something to report. Further messages wait in a bounded queue meanwhile.
+ */
 public final class Mailer implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Mailer.class);
@@ -47,7 +53,10 @@ public final class Mailer implements Closeable {
         this(global, DEFAULT_RETRY_DELAYS, DEFAULT_CLOSE_TIMEOUT);
     }
 
-    /** Starts the mailer with custom timing. @param retryDelays the delay before each retry @param closeTimeout how long {@link #close} waits for queued messages */
+    /**
+     * Starts the mailer with custom timing. @param retryDelays the delay before each retry @param
+     * closeTimeout how long {@link #close} waits for queued messages
+     */
     Mailer(GlobalDefinitions global, List<Duration> retryDelays, Duration closeTimeout) {
         this.retryDelays = List.copyOf(retryDelays);
         this.closeTimeout = closeTimeout;

@@ -16,7 +16,10 @@ final class Outbox {
     private final List<String> recipients;
     private final MailRoute route;
 
-    /** Creates the outbox without resolving or connecting. @param machine the name that prefixes each subject */
+    /**
+     * Creates the outbox without resolving or connecting. @param machine the name that prefixes
+     * each subject
+     */
     Outbox(String server, Mail mail, String machine) {
         this.machine = machine;
         this.recipients = mail.recipients();
@@ -36,7 +39,10 @@ final class Outbox {
         return route.host();
     }
 
-    /** Sends a message and waits until the server accepts it. @throws MessagingException if it is accepted for no recipient */
+    /**
+     * Sends a message and waits until the server accepts it. @throws MessagingException if it is
+     * accepted for no recipient
+     */
     void send(MailMessage message) throws MessagingException {
         SmtpSender.send(
                 route,

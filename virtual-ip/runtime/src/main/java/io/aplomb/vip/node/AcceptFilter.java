@@ -16,7 +16,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Packet filter that implements {@code no_accept} for virtual addresses that a Master holds but does not own (Accept_Mode, RFC 9568 section 6.1). All addresses are in one nftables table, which is replaced atomically on each change. This process owns the table, so the kernel removes it when the process exits. <p>Not thread-safe. Requires CAP_NET_ADMIN. */
+/**
+ * Packet filter that implements {@code no_accept} for virtual addresses that a Master holds but
+ * does not own (Accept_Mode, RFC 9568 section 6.1). All addresses are in one nftables table, which
+ * is replaced atomically on each change. This process owns the table, so the kernel removes it when
+ * the process exits.
+ *
+ * <p>Not thread-safe. Requires CAP_NET_ADMIN.
+ */
 final class AcceptFilter implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AcceptFilter.class);
@@ -31,7 +38,11 @@ final class AcceptFilter implements Closeable {
         this.table = table;
     }
 
-    /** Verifies kernel support and removes a predecessor's table. @throws SystemCallException with EPROTONOSUPPORT or EOPNOTSUPP if the kernel lacks nf_tables, or EPERM if another process owns the table */
+    /**
+     * Verifies kernel support and removes a predecessor's table. @throws SystemCallException with
+     * EPROTONOSUPPORT or EOPNOTSUPP if the kernel lacks nf_tables, or EPERM if another process owns
+     * the table
+     */
     void prepare() throws SystemCallException {
         open().apply(new Batch().removeTable(Family.INET, table));
         installed = false;

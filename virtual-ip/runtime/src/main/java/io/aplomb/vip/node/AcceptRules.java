@@ -23,7 +23,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Builder of the nftables rules for {@code no_accept}. They drop packets to and from the virtual addresses, except neighbour solicitations and advertisements (RFC 9568 section 6.4.3). The rules match keepalived's, but use one table for both families. <p>A link-local address is matched together with its interface. */
+/**
+ * Builder of the nftables rules for {@code no_accept}. They drop packets to and from the virtual
+ * addresses, except neighbour solicitations and advertisements (RFC 9568 section 6.4.3). The rules
+ * match keepalived's, but use one table for both families.
+ *
+ * <p>A link-local address is matched together with its interface.
+ */
 final class AcceptRules {
 
     private static final String V4 = "addresses_v4";

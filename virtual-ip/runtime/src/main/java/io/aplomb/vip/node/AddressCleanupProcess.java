@@ -11,10 +11,26 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Helper process that removes the virtual addresses and routes as soon as this process dies, for any reason. <p>It is a shell that reads the held addresses and routes from a pipe. Only this process has the write end, so end of file signals its death. The shell runs in its own session and is not affected by signals to this process group. A clean shutdown sends {@code done} first. If the {@code ip} command is missing or the helper dies too, the kernel removes the addresses when their lifetime expires ({@link HeldAddresses}). <p>Not thread-safe. */
+/**
+ * Helper process that removes the virtual addresses and routes as soon as this process dies, for
+ * any reason.
+ *
+ * <p>It is a shell that reads the held addresses and routes from a pipe. Only this process has the
+ * write end, so end of file signals its death. The shell runs in its own session and is not
+ * affected by signals to this process group. A clean shutdown sends {@code done} first. If the
+ * {@code ip} command is missing or the helper dies too, the kernel removes the addresses when their
+ * lifetime expires ({@link HeldAddresses}).
+ *
+ * <p>Not thread-safe.
+ */
 final class AddressCleanupProcess implements Closeable {
 
-    /** Shell script that reads {@code + ARGUMENTS}, {@code - ARGUMENTS} and {@code done} lines from standard input, where the arguments form an {@code ip} removal command. At end of file it runs the remaining commands in one {@code ip -batch}. It closes its output, because a reader of a daemonizing process's output would otherwise wait for the helper to exit. */
+    /**
+     * Shell script that reads {@code + ARGUMENTS}, {@code - ARGUMENTS} and {@code done} lines from
+     * standard input, where the arguments form an {@code ip} removal command. At end of file it
+     * runs the remaining commands in one {@code ip -batch}. It closes its output, because a reader
+     * of a daemonizing process's output would otherwise wait for the helper to exit.
+     */
     private static final String SCRIPT =
             """
             exec >/dev/null 2>&1
@@ -117,7 +133,10 @@ final class AddressCleanupProcess implements Closeable {
         }
     }
 
-    /** Sends a line. If the helper was killed, only the address lifetimes still protect against leftovers. */
+    /**
+     * Sends a line. If the helper was killed, only the address lifetimes still protect against
+     * leftovers.
+     */
     private void send(String line) {
         if (broken) {
             return;

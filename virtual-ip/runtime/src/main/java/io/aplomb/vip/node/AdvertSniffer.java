@@ -23,7 +23,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Sniffer that listens for a limited time for adverts with any VRID on a configuration's interfaces, and reports whether the local instances would accept them. IPv4 only. Requires CAP_NET_RAW. */
+/**
+ * Sniffer that listens for a limited time for adverts with any VRID on a configuration's
+ * interfaces, and reports whether the local instances would accept them. IPv4 only. Requires
+ * CAP_NET_RAW.
+ */
 public final class AdvertSniffer {
     private static final int AF_INET = 2;
     private static final int SOL_SOCKET = 1;
@@ -36,7 +40,10 @@ public final class AdvertSniffer {
     private static final int PRIORITY_OFFSET = 2;
     private static final int IPV4_BYTES = 4;
 
-    /** Maximum number of packets to process, far more than a normal network carries in a few seconds. */
+    /**
+     * Maximum number of packets to process, far more than a normal network carries in a few
+     * seconds.
+     */
     private static final int MAX_ADVERTS = 1000;
 
     private final String interfaceName;
@@ -47,7 +54,11 @@ public final class AdvertSniffer {
         this.socket = socket;
     }
 
-    /** Advert observed from another machine, reported once per sender and VRID. @param discardReason the reason why the local instance with this VRID would discard it; empty if it would accept it or no such instance exists */
+    /**
+     * Advert observed from another machine, reported once per sender and VRID. @param discardReason
+     * the reason why the local instance with this VRID would discard it; empty if it would accept
+     * it or no such instance exists
+     */
     public record ObservedAdvert(
             String interfaceName,
             IpAddress source,
@@ -112,7 +123,10 @@ public final class AdvertSniffer {
                         .putInt(networkInterface.getIndex());
                 socket.option(IPPROTO_IP, IP_ADD_MEMBERSHIP, membership);
             }
-            socket.option(SOL_SOCKET, SO_BINDTODEVICE, (networkInterface.getName() + '\0').getBytes(UTF_8));
+            socket.option(
+                    SOL_SOCKET,
+                    SO_BINDTODEVICE,
+                    (networkInterface.getName() + '\0').getBytes(UTF_8));
             return new AdvertSniffer(networkInterface.getName(), socket);
         } catch (SystemCallException e) {
             socket.close();

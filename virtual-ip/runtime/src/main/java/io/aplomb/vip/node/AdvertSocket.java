@@ -14,7 +14,14 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Raw sockets that send and receive the adverts of one virtual router: IP protocol 112 on one interface with TTL 255, by multicast or unicast (RFC 9568 section 5.1). A kernel filter passes only the router's VRID. <p>The sending socket is bound to the source address and receives nothing; the receiving socket joins the group. Not thread-safe. Requires CAP_NET_RAW. */
+/**
+ * Raw sockets that send and receive the adverts of one virtual router: IP protocol 112 on one
+ * interface with TTL 255, by multicast or unicast (RFC 9568 section 5.1). A kernel filter passes
+ * only the router's VRID.
+ *
+ * <p>The sending socket is bound to the source address and receives nothing; the receiving socket
+ * joins the group. Not thread-safe. Requires CAP_NET_RAW.
+ */
 final class AdvertSocket implements Closeable {
 
     static final int PROTOCOL_VRRP = 112;
@@ -65,10 +72,16 @@ final class AdvertSocket implements Closeable {
         this.sender = sender;
     }
 
-    /** Received advert packet. @param payload the VRRP message @param ttl the TTL or hop limit on arrival, or -1 if the kernel did not report it */
+    /**
+     * Received advert packet. @param payload the VRRP message @param ttl the TTL or hop limit on
+     * arrival, or -1 if the kernel did not report it
+     */
     record Packet(byte[] payload, IpAddress source, IpAddress destination, int ttl) {}
 
-    /** Opens both sockets. @throws SystemCallException with EPERM if CAP_NET_RAW is missing, or EADDRNOTAVAIL if the source address is neither local nor borrowed */
+    /**
+     * Opens both sockets. @throws SystemCallException with EPERM if CAP_NET_RAW is missing, or
+     * EADDRNOTAVAIL if the source address is neither local nor borrowed
+     */
     static AdvertSocket open(AdvertPath path) throws SystemCallException {
         RawSocket receiver = RawSocket.open(path.family(), RawSocket.SOCK_RAW, PROTOCOL_VRRP);
         try {
@@ -113,7 +126,8 @@ final class AdvertSocket implements Closeable {
     }
 
     /** Opens a send-only socket that is connected to one destination. */
-    static RawSocket openConnectedSender(AdvertPath path, IpAddress destination) throws SystemCallException {
+    static RawSocket openConnectedSender(AdvertPath path, IpAddress destination)
+            throws SystemCallException {
         RawSocket sender = openSender(path);
         try {
             sender.connect(socketAddress(path, destination));
@@ -135,7 +149,8 @@ final class AdvertSocket implements Closeable {
                 receiver.option(IPPROTO_IPV6, IPV6_JOIN_GROUP, membershipV6(path));
             }
         } else {
-            receiver.filter(BpfProgram.matchByteAfterIpv4Header(VRID_OFFSET, path.virtualRouterId()));
+            receiver.filter(
+                    BpfProgram.matchByteAfterIpv4Header(VRID_OFFSET, path.virtualRouterId()));
             if (group) {
                 receiver.option(IPPROTO_IP, IP_ADD_MEMBERSHIP, membershipV4(path));
             }

@@ -8,7 +8,11 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Loop that runs one {@code vrrp_script} periodically on its own virtual thread until interrupted. A run that exceeds its timeout is killed and counts as failed. Each run starts one interval after the start of the previous one, or immediately if that time has passed. */
+/**
+ * Loop that runs one {@code vrrp_script} periodically on its own virtual thread until interrupted.
+ * A run that exceeds its timeout is killed and counts as failed. Each run starts one interval after
+ * the start of the previous one, or immediately if that time has passed.
+ */
 final class CheckScript implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckScript.class);
@@ -18,7 +22,11 @@ final class CheckScript implements Runnable {
     private final RiseFall result;
     private final Consumer<TrackStatus> listener;
 
-    /** Creates the loop without starting it. @param known the script's status before a reload, which applies until results change it, or {@link TrackStatus#UNKNOWN} @param listener notified of each change on this check's thread */
+    /**
+     * Creates the loop without starting it. @param known the script's status before a reload, which
+     * applies until results change it, or {@link TrackStatus#UNKNOWN} @param listener notified of
+     * each change on this check's thread
+     */
     CheckScript(
             TrackScript script,
             ScriptRunner runner,

@@ -13,12 +13,25 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Helper process that sends one packet as soon as this process dies, for any reason. The packet is the Master's priority 0 advert, which spares the Backups from waiting for three missed adverts. <p>It is a shell whose standard output is a raw socket connected to the destination. It reads packets from a pipe and sends the last one at end of file; only this process has the write end, as with {@link AddressCleanupProcess}. If the helper is killed or stopped, the Backups simply time out. <p>Not thread-safe. */
+/**
+ * Helper process that sends one packet as soon as this process dies, for any reason. The packet is
+ * the Master's priority 0 advert, which spares the Backups from waiting for three missed adverts.
+ *
+ * <p>It is a shell whose standard output is a raw socket connected to the destination. It reads
+ * packets from a pipe and sends the last one at end of file; only this process has the write end,
+ * as with {@link AddressCleanupProcess}. If the helper is killed or stopped, the Backups simply
+ * time out.
+ *
+ * <p>Not thread-safe.
+ */
 final class CrashAdvertProcess implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CrashAdvertProcess.class);
 
-    /** Shell script that reads printf(1) formats and prints the last as one packet. An empty line means that nothing is sent. */
+    /**
+     * Shell script that reads printf(1) formats and prints the last as one packet. An empty line
+     * means that nothing is sent.
+     */
     private static final String SCRIPT =
             """
             exec 2>/dev/null
@@ -41,8 +54,12 @@ final class CrashAdvertProcess implements Closeable {
         this.pipeFd = pipeFd;
     }
 
-    /** Starts the helper with nothing to send. @throws SystemCallException as for {@link AdvertSocket#open} */
-    static CrashAdvertProcess to(AdvertPath path, IpAddress destination) throws SystemCallException {
+    /**
+     * Starts the helper with nothing to send. @throws SystemCallException as for {@link
+     * AdvertSocket#open}
+     */
+    static CrashAdvertProcess to(AdvertPath path, IpAddress destination)
+            throws SystemCallException {
         try (RawSocket socket = AdvertSocket.openConnectedSender(path, destination)) {
             Descriptors.Pipe pipe = Descriptors.pipe();
             try {

@@ -5,7 +5,10 @@ import io.aplomb.vip.vrrp.router.RouterStatus;
 import io.aplomb.vip.vrrp.router.State;
 import java.util.Optional;
 
-/** Result of a manual handover of a virtual IP. @param successor the new Master's address, or empty if none is known @param tookNs time until the result was known */
+/**
+ * Result of a manual handover of a virtual IP. @param successor the new Master's address, or empty
+ * if none is known @param tookNs time until the result was known
+ */
 public record HandOver(Result result, String successor, long tookNs) {
 
     /** Outcome of the handover. */
@@ -20,14 +23,20 @@ public record HandOver(Result result, String successor, long tookNs) {
         UNKNOWN
     }
 
-    /** Returns the result, or empty if it is not known yet. @param before the router's status while it was still Master @param now its current status, or empty if it was removed */
+    /**
+     * Returns the result, or empty if it is not known yet. @param before the router's status while
+     * it was still Master @param now its current status, or empty if it was removed
+     */
     static Optional<HandOver> of(RouterStatus before, Optional<RouterStatus> now, long tookNs) {
         State state = now.map(RouterStatus::state).orElse(State.INITIALIZE);
         return switch (state) {
             case MASTER -> Optional.of(new HandOver(Result.NOBODY, "", tookNs));
             case FAULT, INITIALIZE -> Optional.of(new HandOver(Result.FAULT, "", tookNs));
             case BACKUP ->
-                    now.filter(status -> masterAdvertsReceived(status) > masterAdvertsReceived(before))
+                    now.filter(
+                                    status ->
+                                            masterAdvertsReceived(status)
+                                                    > masterAdvertsReceived(before))
                             .map(
                                     status ->
                                             new HandOver(

@@ -12,7 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Virtual addresses that this process has added to interfaces. Three mechanisms prevent a dead or hung process from leaving one behind: the {@link AddressCleanupProcess} removes it when the process dies, the kernel removes it unless its lifetime is renewed, and the next start removes all addresses marked with {@link #PROTOCOL}. <p>Not thread-safe. Requires CAP_NET_ADMIN. */
+/**
+ * Virtual addresses that this process has added to interfaces. Three mechanisms prevent a dead or
+ * hung process from leaving one behind: the {@link AddressCleanupProcess} removes it when the
+ * process dies, the kernel removes it unless its lifetime is renewed, and the next start removes
+ * all addresses marked with {@link #PROTOCOL}.
+ *
+ * <p>Not thread-safe. Requires CAP_NET_ADMIN.
+ */
 final class HeldAddresses implements Closeable {
 
     /** IFA_PROTO value that marks Aplomb's addresses. The kernel does not interpret it. */
@@ -25,7 +32,10 @@ final class HeldAddresses implements Closeable {
     /** Settings of a held address. @param setNs the time at which its preferred lifetime started */
     private record Held(String device, AddressOptions options, long lifetimeS, long setNs) {
 
-        /** Returns the options with the remaining preferred lifetime, which a renewal does not restart. */
+        /**
+         * Returns the options with the remaining preferred lifetime, which a renewal does not
+         * restart.
+         */
         AddressOptions currentOptions() {
             if (options.preferredS() == AddressOptions.FOREVER) {
                 return options;
@@ -52,7 +62,11 @@ final class HeldAddresses implements Closeable {
         return removed;
     }
 
-    /** Adds an address to an interface. An existing one is renewed, or replaced if its options changed, because the kernel cannot modify most options. @param lifetimeS seconds after which the kernel removes it unless {@link #renew} is called */
+    /**
+     * Adds an address to an interface. An existing one is renewed, or replaced if its options
+     * changed, because the kernel cannot modify most options. @param lifetimeS seconds after which
+     * the kernel removes it unless {@link #renew} is called
+     */
     void add(
             int linkIndex,
             String device,

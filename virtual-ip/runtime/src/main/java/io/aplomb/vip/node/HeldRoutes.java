@@ -12,10 +12,21 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Virtual routes that this process has installed, by owner. The {@link AddressCleanupProcess} removes them when the process dies, and the next start also removes all routes marked with {@link #PROTOCOL}. IPv4 routes have no lifetime, so a hung process keeps those that do not depend on its addresses. <p>Not thread-safe. Requires CAP_NET_ADMIN. */
+/**
+ * Virtual routes that this process has installed, by owner. The {@link AddressCleanupProcess}
+ * removes them when the process dies, and the next start also removes all routes marked with {@link
+ * #PROTOCOL}. IPv4 routes have no lifetime, so a hung process keeps those that do not depend on its
+ * addresses.
+ *
+ * <p>Not thread-safe. Requires CAP_NET_ADMIN.
+ */
 final class HeldRoutes implements Closeable {
 
-    /** rtm_protocol value ({@code proto} in ip-route(8)) that marks Aplomb's routes. Neither {@code rtnetlink.h} nor a routing daemon uses it, whereas the value of {@link HeldAddresses} would mean BGP here. */
+    /**
+     * rtm_protocol value ({@code proto} in ip-route(8)) that marks Aplomb's routes. Neither {@code
+     * rtnetlink.h} nor a routing daemon uses it, whereas the value of {@link HeldAddresses} would
+     * mean BGP here.
+     */
     static final int PROTOCOL = 0xab;
 
     private static final Logger LOG = LoggerFactory.getLogger(HeldRoutes.class);
@@ -24,7 +35,10 @@ final class HeldRoutes implements Closeable {
     private final AddressCleanupProcess cleanup;
     private final Map<String, List<Held>> byOwner = new HashMap<>();
 
-    /** Desired route. @param append whether to add it after other routes to the same destination @param tracked whether to restore it if it is removed externally */
+    /**
+     * Desired route. @param append whether to add it after other routes to the same
+     * destination @param tracked whether to restore it if it is removed externally
+     */
     record DesiredRoute(Route route, boolean append, boolean tracked) {}
 
     /** Desired route with its installation state. */
@@ -130,7 +144,10 @@ final class HeldRoutes implements Closeable {
                 });
     }
 
-    /** Restores routes that the kernel removed silently along with an address or interface, and retries those that failed. */
+    /**
+     * Restores routes that the kernel removed silently along with an address or interface, and
+     * retries those that failed.
+     */
     void renew() {
         byOwner.forEach(
                 (owner, all) -> {

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports state changes to notify scripts, FIFOs and e-mail recipients, in order and without blocking the protocol thread. E-mail is sent on a separate thread. */
+/**
+ * Reports state changes to notify scripts, FIFOs and e-mail recipients, in order and without
+ * blocking the protocol thread. E-mail is sent on a separate thread.
+ */
 final class Notifier implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
@@ -24,7 +27,10 @@ final class Notifier implements Closeable {
     /** Time limit that keeps a hanging script from blocking later notifications. */
     private static final long SCRIPT_LIMIT_NS = TimeUnit.SECONDS.toNanos(60);
 
-    /** Total time for the queued scripts at shutdown. After that, the running one is killed and the rest are skipped. */
+    /**
+     * Total time for the queued scripts at shutdown. After that, the running one is killed and the
+     * rest are skipped.
+     */
     private static final long STOP_TIMEOUT_S = 60;
 
     private static final long KILL_TIMEOUT_S = 1;
@@ -43,7 +49,10 @@ final class Notifier implements Closeable {
         reconfigure(runner, global);
     }
 
-    /** Applies a new configuration to subsequent notifications. Queued ones use the old configuration. */
+    /**
+     * Applies a new configuration to subsequent notifications. Queued ones use the old
+     * configuration.
+     */
     void reconfigure(ScriptRunner nextRunner, GlobalDefinitions global) {
         mailer.reconfigure(global);
         executor.execute(
@@ -81,9 +90,7 @@ final class Notifier implements Closeable {
         enqueue(subject, name, state.name(), priority, script, notifications.any());
         if (notifications.mail()) {
             executor.execute(
-                    () ->
-                            mails.on(subject, name, state, mailOnFaults)
-                                    .ifPresent(mailer::send));
+                    () -> mails.on(subject, name, state, mailOnFaults).ifPresent(mailer::send));
         }
     }
 
@@ -95,13 +102,21 @@ final class Notifier implements Closeable {
     /** Reports that a reload removed a router or group. */
     void deleted(Subject subject, String name, int priority, Notifications notifications) {
         if (notifications.deletedAsState()) {
-            enqueue(subject, name, "DELETED", priority, notifications.deleted(), notifications.any());
+            enqueue(
+                    subject,
+                    name,
+                    "DELETED",
+                    priority,
+                    notifications.deleted(),
+                    notifications.any());
         } else {
             entered(subject, name, State.FAULT, priority, notifications);
         }
     }
 
-    /** Writes the unchanged state to the FIFOs only, for {@code fifo_write_vrrp_states_on_reload}. */
+    /**
+     * Writes the unchanged state to the FIFOs only, for {@code fifo_write_vrrp_states_on_reload}.
+     */
     void writeState(Subject subject, String name, State state, int priority) {
         enqueue(subject, name, state.name(), priority, null, null);
     }

@@ -13,7 +13,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writer for a notify FIFO. The FIFO is opened for reading and writing, so writes never wait for a reader. If it is full, lines are dropped with a warning. */
+/**
+ * Writer for a notify FIFO. The FIFO is opened for reading and writing, so writes never wait for a
+ * reader. If it is full, lines are dropped with a warning.
+ */
 public final class NotifyPipe implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NotifyPipe.class);

@@ -11,13 +11,20 @@ import java.io.Closeable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Kernel network state that the local Masters own: addresses, routes and the {@code no_accept} filter. Not thread-safe. */
+/**
+ * Kernel network state that the local Masters own: addresses, routes and the {@code no_accept}
+ * filter. Not thread-safe.
+ */
 record OwnedNetworkState(HeldAddresses addresses, HeldRoutes routes, AcceptFilter filter)
         implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnedNetworkState.class);
 
-    /** Creates an empty state, removing what a killed predecessor left. @throws SystemCallException with EPERM if CAP_NET_ADMIN is missing, or from {@link AcceptFilter#prepare} if {@code no_accept} is configured */
+    /**
+     * Creates an empty state, removing what a killed predecessor left. @throws SystemCallException
+     * with EPERM if CAP_NET_ADMIN is missing, or from {@link AcceptFilter#prepare} if {@code
+     * no_accept} is configured
+     */
     static OwnedNetworkState open(Network network, VrrpConfig config) throws SystemCallException {
         AddressCleanupProcess cleanup = AddressCleanupProcess.start();
         HeldAddresses addresses = new HeldAddresses(network, cleanup);

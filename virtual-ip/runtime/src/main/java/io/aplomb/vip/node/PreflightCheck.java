@@ -19,7 +19,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Startup check that the programs, users and interfaces of a configuration exist on this machine. As in keepalived, a {@code vrrp_script} that cannot run is dropped, because a missing program must not make every machine release the address. */
+/**
+ * Startup check that the programs, users and interfaces of a configuration exist on this machine.
+ * As in keepalived, a {@code vrrp_script} that cannot run is dropped, because a missing program
+ * must not make every machine release the address.
+ */
 public final class PreflightCheck {
 
     private final VrrpConfig config;
@@ -32,7 +36,10 @@ public final class PreflightCheck {
                 new ScriptPolicy(config.global().scriptUser(), config.global().scriptSecurity());
     }
 
-    /** Result of the check. @param config the configuration without the dropped scripts @param findings the warnings */
+    /**
+     * Result of the check. @param config the configuration without the dropped scripts @param
+     * findings the warnings
+     */
     public record Result(VrrpConfig config, List<Diagnostic> findings) {
         public Result {
             findings = List.copyOf(findings);
@@ -99,7 +106,7 @@ public final class PreflightCheck {
             warn(
                     instance.position(),
                     ("%s: there is no interface %s; the instance is in the fault state"
- + " until it appears")
+                                    + " until it appears")
                             .formatted(instance.name(), own));
         }
         for (Track track : instance.tracking().interfaces()) {

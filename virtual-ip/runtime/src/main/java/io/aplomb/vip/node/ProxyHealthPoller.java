@@ -7,14 +7,19 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Loop that polls the proxy's health on its own thread until interrupted. At startup one failure marks the proxy down; later it takes two consecutive failures. */
+/**
+ * Loop that polls the proxy's health on its own thread until interrupted. At startup one failure
+ * marks the proxy down; later it takes two consecutive failures.
+ */
 final class ProxyHealthPoller implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProxyHealthPoller.class);
 
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Longer than the proxy's own wait for its event loops, so that it can report what is wrong. */
+    /**
+     * Longer than the proxy's own wait for its event loops, so that it can report what is wrong.
+     */
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int RISE = 2;
@@ -24,7 +29,10 @@ final class ProxyHealthPoller implements Runnable {
     private final RiseFall result;
     private final Consumer<TrackStatus> listener;
 
-    /** Creates the loop. @param known the status before a reload, or {@link TrackStatus#UNKNOWN} @param listener notified of each change on this loop's thread */
+    /**
+     * Creates the loop. @param known the status before a reload, or {@link
+     * TrackStatus#UNKNOWN} @param listener notified of each change on this loop's thread
+     */
     ProxyHealthPoller(ProxyHealthQuery query, TrackStatus known, Consumer<TrackStatus> listener) {
         this.query = query;
         this.result =

@@ -11,7 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** Health query to the local {@code aplomb proxy}: {@code show health} on its runtime socket ({@code stats socket}). The kernel accepts connections even for a stopped or hung proxy, so one deadline covers all steps. Thread-safe. */
+/**
+ * Health query to the local {@code aplomb proxy}: {@code show health} on its runtime socket ({@code
+ * stats socket}). The kernel accepts connections even for a stopped or hung proxy, so one deadline
+ * covers all steps. Thread-safe.
+ */
 record ProxyHealthQuery(Path socket) {
 
     private static final String COMMAND = "show health\n";
@@ -41,7 +45,8 @@ record ProxyHealthQuery(Path socket) {
                 await(selector, deadlineNs);
                 open = channel.read(response) >= 0;
             }
-            String text = new String(response.array(), 0, response.position(), StandardCharsets.UTF_8);
+            String text =
+                    new String(response.array(), 0, response.position(), StandardCharsets.UTF_8);
             return new Result(text.startsWith(UP), text.strip().replace('\n', ','));
         } catch (IOException failure) {
             return new Result(false, String.valueOf(failure.getMessage()));

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Arranges for a virtual router's priority 0 advert (RFC 9568 section 6.4.3) to be sent to each destination if this process dies while the router is Master. Not thread-safe. */
+/**
+ * Arranges for a virtual router's priority 0 advert (RFC 9568 section 6.4.3) to be sent to each
+ * destination if this process dies while the router is Master. Not thread-safe.
+ */
 final class ResignOnCrash implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResignOnCrash.class);
@@ -35,14 +38,21 @@ final class ResignOnCrash implements Closeable {
         this.master = master;
     }
 
-    /** Starts one helper per destination. If that fails, the Backups fall back on their timeout. @param master whether the router is already Master */
+    /**
+     * Starts one helper per destination. If that fails, the Backups fall back on their
+     * timeout. @param master whether the router is already Master
+     */
     static ResignOnCrash open(AdvertPath path, ChecksumStyle checksum, boolean master) {
         ResignOnCrash resign = new ResignOnCrash(path, checksum, master);
         for (IpAddress destination : path.destinations()) {
             try {
-                resign.prepared.add(new Prepared(destination, CrashAdvertProcess.to(path, destination)));
+                resign.prepared.add(
+                        new Prepared(destination, CrashAdvertProcess.to(path, destination)));
             } catch (SystemCallException e) {
-                LOG.warn("cannot prepare a resignation advert for {}: {}", destination, e.getMessage());
+                LOG.warn(
+                        "cannot prepare a resignation advert for {}: {}",
+                        destination,
+                        e.getMessage());
             }
         }
         return resign;

@@ -36,7 +36,10 @@ final class RouterConfigs {
 
     private RouterConfigs() {}
 
-    /** Returns the configuration for an instance. @param watchesProxy whether the router releases its addresses while the local proxy is down */
+    /**
+     * Returns the configuration for an instance. @param watchesProxy whether the router releases
+     * its addresses while the local proxy is down
+     */
     static RouterConfig of(VrrpConfig config, Instance instance, boolean watchesProxy) {
         VrrpVersion version = instance.version() == 2 ? VrrpVersion.V2 : VrrpVersion.V3;
         return new RouterConfig(
@@ -74,7 +77,9 @@ final class RouterConfigs {
                 defaults.sendChecksum(),
                 defaults.acceptChecksums(),
                 delivery(instance.transport()),
-                instance.protocol().checkAddressesOnce() ? AddressCheck.SKIP : defaults.addressCheck(),
+                instance.protocol().checkAddressesOnce()
+                        ? AddressCheck.SKIP
+                        : defaults.addressCheck(),
                 instance.protocol().strict());
     }
 
@@ -126,7 +131,10 @@ final class RouterConfigs {
         return addresses;
     }
 
-    /** Returns the items tracked by the instance and by its sync group, whose items apply to every member. */
+    /**
+     * Returns the items tracked by the instance and by its sync group, whose items apply to every
+     * member.
+     */
     private static List<TrackedItem> tracked(
             VrrpConfig config, Instance instance, boolean watchesProxy) {
         Map<String, TrackedItem> items = new LinkedHashMap<>();
@@ -171,7 +179,10 @@ final class RouterConfigs {
         return item.startsWith(itemName(TrackedItem.Kind.INTERFACE, ""));
     }
 
-    /** Returns a unique item name. The type is a prefix because a script and an interface may share a name. */
+    /**
+     * Returns a unique item name. The type is a prefix because a script and an interface may share
+     * a name.
+     */
     static String itemName(TrackedItem.Kind kind, String name) {
         return switch (kind) {
             case SCRIPT -> "script " + name;

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Emitter of timeline events for address takeovers and the fate of the previous Master. Confined to the thread of the {@link VrrpNode}. */
+/**
+ * Emitter of timeline events for address takeovers and the fate of the previous Master. Confined to
+ * the thread of the {@link VrrpNode}.
+ */
 final class RouterEventEmitter {
 
     /** A Master whose last advert is at most this many intervals old counts as alive. */
@@ -29,7 +32,10 @@ final class RouterEventEmitter {
         this.sink = sink;
     }
 
-    /** Reports why a router is about to take over, if there was a previous Master. Runs on the failover path and must be fast. */
+    /**
+     * Reports why a router is about to take over, if there was a previous Master. Runs on the
+     * failover path and must be fast.
+     */
     void beforeTakeover(RunningRouter router, List<VirtualAddress> addresses) {
         RunningRouter.LastAdvert last = router.lastAdvert();
         if (last == null || addresses.isEmpty() || owned.contains(router.name())) {

@@ -24,7 +24,12 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Set of running routers and sync groups. Dispatches events to the right state machine and passes the resulting effects to {@link VrrpEffectExecutor}. A {@link RouterPlan} is applied in two steps, {@link #prepare} and {@link #activate}, each followed by a rescan of the network. Confined to the thread of the {@link VrrpNode}. */
+/**
+ * Set of running routers and sync groups. Dispatches events to the right state machine and passes
+ * the resulting effects to {@link VrrpEffectExecutor}. A {@link RouterPlan} is applied in two
+ * steps, {@link #prepare} and {@link #activate}, each followed by a rescan of the network. Confined
+ * to the thread of the {@link VrrpNode}.
+ */
 final class Routers {
 
     private final Map<String, RunningRouter> byName = new LinkedHashMap<>();
@@ -73,7 +78,10 @@ final class Routers {
 
     // Configuration changes. Startup is a change from an empty configuration.
 
-    /** Stops the routers that are not in the plan and creates the new ones without starting them. Dissolves the groups whose members change. */
+    /**
+     * Stops the routers that are not in the plan and creates the new ones without starting them.
+     * Dissolves the groups whose members change.
+     */
     void prepare(RouterPlan plan, Network network, long nowNs) {
         formerGroups.clear();
         for (RunningGroup group : groups()) {
@@ -126,7 +134,8 @@ final class Routers {
         byName.remove(router.name());
     }
 
-    private RunningRouter admit(@Nullable RunningRouter former, RouterPlan.Planned next, long nowNs) {
+    private RunningRouter admit(
+            @Nullable RunningRouter former, RouterPlan.Planned next, long nowNs) {
         if (former != null) {
             former.reconfigure(next.instance());
             return former;
@@ -159,7 +168,8 @@ final class Routers {
                 dispatch(router, new Event.Reload(next.config()), nowNs);
             }
         }
-        trackStatuses.forEach((item, status) -> dispatchToAll(new Event.TrackedChanged(item, status), nowNs));
+        trackStatuses.forEach(
+                (item, status) -> dispatchToAll(new Event.TrackedChanged(item, status), nowNs));
         // An address may have moved to another router or changed its label.
         byName.values().forEach(effects::restore);
     }
@@ -203,10 +213,15 @@ final class Routers {
 
     /** Forgets the statuses of items that are not listed, except interfaces. */
     void retain(List<String> items) {
-        trackStatuses.keySet().removeIf(item -> !RouterConfigs.isInterface(item) && !items.contains(item));
+        trackStatuses
+                .keySet()
+                .removeIf(item -> !RouterConfigs.isInterface(item) && !items.contains(item));
     }
 
-    /** Makes a Master hand over, together with its sync group. @return its status before the handover, or empty if it does not exist or is not Master */
+    /**
+     * Makes a Master hand over, together with its sync group. @return its status before the
+     * handover, or empty if it does not exist or is not Master
+     */
     Optional<RouterStatus> handOver(String name, long nowNs) {
         RunningRouter router = byName.get(name);
         if (router == null || router.router().state() != State.MASTER) {
@@ -261,10 +276,14 @@ final class Routers {
         for (RunningRouter router : byName.values()) {
             boolean pending =
                     router.socket().filter(socket -> ready.contains(socket.fd())).isPresent();
-            Optional<RunningRouter.ReceivedAdvert> next = pending ? router.receive() : Optional.empty();
+            Optional<RunningRouter.ReceivedAdvert> next =
+                    pending ? router.receive() : Optional.empty();
             while (next.isPresent()) {
                 RunningRouter.ReceivedAdvert received = next.get();
-                dispatch(router, new Event.AdvertReceived(received.advert(), received.sender(), nowNs), nowNs);
+                dispatch(
+                        router,
+                        new Event.AdvertReceived(received.advert(), received.sender(), nowNs),
+                        nowNs);
                 next = router.receive();
             }
         }

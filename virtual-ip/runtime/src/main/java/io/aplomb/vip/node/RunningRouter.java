@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Virtual router together with its network resources: interface, source address and sockets. Confined to the thread of the {@link VrrpNode}. */
+/**
+ * Virtual router together with its network resources: interface, source address and sockets.
+ * Confined to the thread of the {@link VrrpNode}.
+ */
 final class RunningRouter {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningRouter.class);
@@ -49,7 +52,10 @@ final class RunningRouter {
         this.virtualMac = VirtualMacLink.of(instance, planned.linkName());
     }
 
-    /** Returns whether a reload can keep this router running, which requires the same virtual router on the same interfaces. */
+    /**
+     * Returns whether a reload can keep this router running, which requires the same virtual router
+     * on the same interfaces.
+     */
     boolean canReloadAs(RouterPlan.Planned next) {
         return router.config().canReloadAs(next.config())
                 && Objects.equals(instance.interfaceName(), next.instance().interfaceName())
@@ -127,7 +133,10 @@ final class RunningRouter {
         virtualMac.ifPresent(each -> each.remove(network));
     }
 
-    /** Returns the interface for adverts. Multicast uses the virtual MAC interface, so that switches learn its address; unicast uses the base interface, as in keepalived. */
+    /**
+     * Returns the interface for adverts. Multicast uses the virtual MAC interface, so that switches
+     * learn its address; unicast uses the base interface, as in keepalived.
+     */
     private @Nullable Link advertLink() {
         VirtualMac configured = instance.virtualMac();
         boolean useBase = configured == null || configured.advertsFromBase() || !isMulticast();
@@ -138,7 +147,10 @@ final class RunningRouter {
         return router.config().wire().delivery() instanceof Delivery.Multicast;
     }
 
-    /** Returns the source address for adverts: the configured one, or else the first address of the base interface. Returns null if there is none. */
+    /**
+     * Returns the source address for adverts: the configured one, or else the first address of the
+     * base interface. Returns null if there is none.
+     */
     @Nullable IpAddress source(List<InterfaceAddress> addresses) {
         if (virtualMac.isPresent() && advertLink() == null) {
             return null;

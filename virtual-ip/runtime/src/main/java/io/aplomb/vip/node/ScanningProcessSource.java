@@ -16,14 +16,25 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Process source that scans /proc periodically, for containers and network namespaces in which the kernel sends no process events. The exit of a followed process is still detected immediately through a pidfd, and a new process within {@link #INTERVAL_NS}. <p>Reading every process on every scan would cost several percent of a CPU on a busy machine. A new process may still call exec, so it is reported as changed on every scan, and an older one only occasionally. */
+/**
+ * Process source that scans /proc periodically, for containers and network namespaces in which the
+ * kernel sends no process events. The exit of a followed process is still detected immediately
+ * through a pidfd, and a new process within {@link #INTERVAL_NS}.
+ *
+ * <p>Reading every process on every scan would cost several percent of a CPU on a busy machine. A
+ * new process may still call exec, so it is reported as changed on every scan, and an older one
+ * only occasionally.
+ */
 final class ScanningProcessSource implements ProcessSource {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScanningProcessSource.class);
 
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Number of scans for which a process counts as new. A process that calls exec usually does so early. */
+    /**
+     * Number of scans for which a process counts as new. A process that calls exec usually does so
+     * early.
+     */
     private static final int YOUNG_SCANS = 20;
 
     /** Number of scans between checks of an older process, which amounts to 5 s. */

@@ -15,7 +15,14 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Policy that selects the user for a script and decides whether it may run, following keepalived 2.2.7. A script is rejected if it or its user does not exist or, with {@code enable_script_security}, if it would run as root while other users can modify it or a parent directory. Thread-safe. @param defaultUser {@code script_user}; if null, {@code keepalived_script} if that user exists, otherwise this process's user @param security {@code enable_script_security} */
+/**
+ * Policy that selects the user for a script and decides whether it may run, following keepalived
+ * 2.2.7. A script is rejected if it or its user does not exist or, with {@code
+ * enable_script_security}, if it would run as root while other users can modify it or a parent
+ * directory. Thread-safe. @param defaultUser {@code script_user}; if null, {@code
+ * keepalived_script} if that user exists, otherwise this process's user @param security {@code
+ * enable_script_security}
+ */
 record ScriptPolicy(@Nullable ScriptUser defaultUser, boolean security) {
 
     static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -31,7 +38,10 @@ record ScriptPolicy(@Nullable ScriptUser defaultUser, boolean security) {
         static final Identity ROOT = new Identity(ScriptPolicy.ROOT, ScriptPolicy.ROOT);
     }
 
-    /** Returns the identity for a script, or empty for this process's user. @throws IOException if no valid user or group can be determined */
+    /**
+     * Returns the identity for a script, or empty for this process's user. @throws IOException if
+     * no valid user or group can be determined
+     */
     Optional<Identity> identity(Script script) throws IOException {
         ScriptUser named = script.user() == null ? defaultUser : script.user();
         if (Processes.getuid() != ROOT) {
@@ -69,7 +79,10 @@ record ScriptPolicy(@Nullable ScriptUser defaultUser, boolean security) {
         }
     }
 
-    /** Returns the reason why a script must not run under an already resolved {@link #identity}, if any. */
+    /**
+     * Returns the reason why a script must not run under an already resolved {@link #identity}, if
+     * any.
+     */
     Optional<String> rejectionReason(Script script, Optional<Identity> runAs) throws IOException {
         boolean asRoot = runAs.map(each -> each.user() == ROOT).orElse(isRoot());
         Optional<Path> program = program(script);
@@ -95,7 +108,8 @@ record ScriptPolicy(@Nullable ScriptUser defaultUser, boolean security) {
     private static Optional<String> insecure(Path program) throws IOException {
         for (Path part = program.toRealPath(); part != null; part = part.getParent()) {
             if (othersMayChange(part)) {
-                return Optional.of("it would run as root, and users other than root can modify " + part);
+                return Optional.of(
+                        "it would run as root, and users other than root can modify " + part);
             }
         }
         return Optional.empty();

@@ -11,7 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Runner for configured scripts. Executes each directly, without a shell, as its configured user, and discards its output as keepalived does. Thread-safe; each call blocks its own thread. */
+/**
+ * Runner for configured scripts. Executes each directly, without a shell, as its configured user,
+ * and discards its output as keepalived does. Thread-safe; each call blocks its own thread.
+ */
 public final class ScriptRunner {
 
     private final ScriptPolicy rules;
@@ -20,7 +23,11 @@ public final class ScriptRunner {
     private final Map<Script, Optional<ScriptPolicy.Identity>> identities =
             new ConcurrentHashMap<>();
 
-    /** Creates a runner. @param defaultUser the user for scripts that specify none; if null, {@code keepalived_script} if that user exists, otherwise this process's user @param security whether to refuse to run scripts as root that other users can modify */
+    /**
+     * Creates a runner. @param defaultUser the user for scripts that specify none; if null, {@code
+     * keepalived_script} if that user exists, otherwise this process's user @param security whether
+     * to refuse to run scripts as root that other users can modify
+     */
     public ScriptRunner(@Nullable ScriptUser defaultUser, boolean security) {
         this.rules = new ScriptPolicy(defaultUser, security);
     }
@@ -73,7 +80,10 @@ public final class ScriptRunner {
         }
     }
 
-    /** Runs a script and waits for it to exit. @param limitNs time after which the script and its descendants are killed */
+    /**
+     * Runs a script and waits for it to exit. @param limitNs time after which the script and its
+     * descendants are killed
+     */
     public Outcome run(Script script, long limitNs, String... moreArguments)
             throws InterruptedException {
         Process process;
@@ -101,7 +111,8 @@ public final class ScriptRunner {
         if (rejection.isPresent()) {
             throw new IOException(rejection.get());
         }
-        List<String> command = new ArrayList<>(runAs.map(ScriptRunner::switchUserCommand).orElse(List.of()));
+        List<String> command =
+                new ArrayList<>(runAs.map(ScriptRunner::switchUserCommand).orElse(List.of()));
         command.addAll(script.command());
         command.addAll(List.of(moreArguments));
         ProcessBuilder builder =
@@ -122,7 +133,10 @@ public final class ScriptRunner {
         return known;
     }
 
-    /** Returns the command prefix that switches user. setpriv(1) from util-linux execs the script, so no intermediate process remains. */
+    /**
+     * Returns the command prefix that switches user. setpriv(1) from util-linux execs the script,
+     * so no intermediate process remains.
+     */
     private static List<String> switchUserCommand(ScriptPolicy.Identity runAs) {
         return runAs.equals(ScriptPolicy.Identity.ROOT)
                 ? List.of()

@@ -7,12 +7,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builder of the e-mails for state changes. The text is that of keepalived 2.2.7, so that existing mail filters keep working. The same state is not reported twice in a row. Not thread-safe. */
+/**
+ * Builder of the e-mails for state changes. The text is that of keepalived 2.2.7, so that existing
+ * mail filters keep working. The same state is not reported twice in a row. Not thread-safe.
+ */
 final class StateChangeMails {
 
     private final Map<String, State> last = new HashMap<>();
 
-    /** Returns the e-mail for a state change, if one is due. @param faults whether the fault state is reported */
+    /**
+     * Returns the e-mail for a state change, if one is due. @param faults whether the fault state
+     * is reported
+     */
     Optional<MailMessage> on(Subject subject, String name, State state, boolean faults) {
         if (state == State.INITIALIZE || (state == State.FAULT && !faults)) {
             return Optional.empty();

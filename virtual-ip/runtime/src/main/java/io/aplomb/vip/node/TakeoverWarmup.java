@@ -17,7 +17,14 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warms up the takeover path at startup. The first run of that code costs several milliseconds for class loading and linking of native calls, which would otherwise delay the first real failover. <p>It uses a separate state machine and an interface index that cannot exist, so the kernel rejects every call. It sends nothing and changes nothing outside this process and its {@link AddressCleanupProcess}. */
+/**
+ * Warms up the takeover path at startup. The first run of that code costs several milliseconds for
+ * class loading and linking of native calls, which would otherwise delay the first real failover.
+ *
+ * <p>It uses a separate state machine and an interface index that cannot exist, so the kernel
+ * rejects every call. It sends nothing and changes nothing outside this process and its {@link
+ * AddressCleanupProcess}.
+ */
 final class TakeoverWarmup {
 
     /** Interface indexes start at 1 (netdevice(7)). */
@@ -77,12 +84,15 @@ final class TakeoverWarmup {
         IpAddress ip = self(v6);
         HostAddress address = new HostAddress(ip, ip.widthBits());
         try {
-            networkState.addresses()
+            networkState
+                    .addresses()
                     .add(NO_LINK, NO_DEVICE, address, AddressOptions.GLOBAL, LIFETIME_S);
         } catch (SystemCallException e) {
             LOG.debug("warm-up: {}", e.getMessage());
         } finally {
-            networkState.addresses().discardFailed(NO_LINK, NO_DEVICE, address, AddressOptions.GLOBAL);
+            networkState
+                    .addresses()
+                    .discardFailed(NO_LINK, NO_DEVICE, address, AddressOptions.GLOBAL);
         }
     }
 

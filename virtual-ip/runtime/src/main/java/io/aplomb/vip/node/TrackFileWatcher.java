@@ -25,7 +25,11 @@ import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Watcher that reads the value of each {@code track_file}, and rereads it on its own thread whenever the file is written, moved or deleted. As in keepalived, a missing file counts as 0. A value out of range is logged and ignored. */
+/**
+ * Watcher that reads the value of each {@code track_file}, and rereads it on its own thread
+ * whenever the file is written, moved or deleted. As in keepalived, a missing file counts as 0. A
+ * value out of range is logged and ignored.
+ */
 final class TrackFileWatcher implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TrackFileWatcher.class);
@@ -64,7 +68,10 @@ final class TrackFileWatcher implements Closeable {
         }
     }
 
-    /** Creates the watcher without starting it. @param listener receives a file's name and value on each change: initially on the thread that calls {@link #start}, then on the watcher's thread */
+    /**
+     * Creates the watcher without starting it. @param listener receives a file's name and value on
+     * each change: initially on the thread that calls {@link #start}, then on the watcher's thread
+     */
     TrackFileWatcher(List<TrackFile> files, BiConsumer<String, TrackStatus> listener)
             throws SystemCallException {
         files.forEach(file -> all.add(new Tracked(file)));
@@ -74,7 +81,10 @@ final class TrackFileWatcher implements Closeable {
         this.thread = Thread.ofPlatform().name("vrrp-files").daemon().unstarted(this::run);
     }
 
-    /** Initializes files that have {@code init_file}, reports all values and starts watching. @param first false after a reload, which never overwrites an existing file */
+    /**
+     * Initializes files that have {@code init_file}, reports all values and starts watching. @param
+     * first false after a reload, which never overwrites an existing file
+     */
     void start(boolean first) {
         for (Tracked each : all) {
             initialise(each, first);

@@ -18,7 +18,11 @@ import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Watcher for the processes of all {@code vrrp_track_process} blocks, with its own thread. It uses kernel events if available ({@link ConnectorProcessSource}) and otherwise scans /proc ({@link ScanningProcessSource}), and logs which method it uses. */
+/**
+ * Watcher for the processes of all {@code vrrp_track_process} blocks, with its own thread. It uses
+ * kernel events if available ({@link ConnectorProcessSource}) and otherwise scans /proc ({@link
+ * ScanningProcessSource}), and logs which method it uses.
+ */
 final class TrackProcessWatcher implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TrackProcessWatcher.class);
@@ -50,8 +54,13 @@ final class TrackProcessWatcher implements Closeable {
         }
     }
 
-    /** Creates a watcher with the best available source. @param listener receives an item's name and status on each change: initially on the thread that calls {@link #start}, then on the watcher's thread */
-    static TrackProcessWatcher open(List<TrackProcess> processes, BiConsumer<String, TrackStatus> listener)
+    /**
+     * Creates a watcher with the best available source. @param listener receives an item's name and
+     * status on each change: initially on the thread that calls {@link #start}, then on the
+     * watcher's thread
+     */
+    static TrackProcessWatcher open(
+            List<TrackProcess> processes, BiConsumer<String, TrackStatus> listener)
             throws SystemCallException {
         ProcessSource source;
         try {

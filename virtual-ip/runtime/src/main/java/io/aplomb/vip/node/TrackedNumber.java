@@ -4,7 +4,11 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parser for the value in a tracked file, equivalent to keepalived's strtol(3) with base 0: optional whitespace and sign, then a hexadecimal ({@code 0x}), octal ({@code 0}) or decimal number. Trailing text is ignored. */
+/**
+ * Parser for the value in a tracked file, equivalent to keepalived's strtol(3) with base 0:
+ * optional whitespace and sign, then a hexadecimal ({@code 0x}), octal ({@code 0}) or decimal
+ * number. Trailing text is ignored.
+ */
 final class TrackedNumber {
 
     private static final Pattern NUMBER =
@@ -16,7 +20,10 @@ final class TrackedNumber {
 
     private TrackedNumber() {}
 
-    /** Returns the number, 0 if the text does not start with one, or empty if it does not fit in an int. */
+    /**
+     * Returns the number, 0 if the text does not start with one, or empty if it does not fit in an
+     * int.
+     */
     static OptionalInt of(String text) {
         Matcher matcher = NUMBER.matcher(text);
         if (!matcher.matches()) {

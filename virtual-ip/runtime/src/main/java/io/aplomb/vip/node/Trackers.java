@@ -17,14 +17,22 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Trackers for a configuration's scripts, files and processes and for the local proxy, each with its own thread. As in keepalived, items are checked even if no instance references them. */
+/**
+ * Trackers for a configuration's scripts, files and processes and for the local proxy, each with
+ * its own thread. As in keepalived, items are checked even if no instance references them.
+ */
 final class Trackers implements Closeable {
 
     private final List<Thread> checks = new ArrayList<>();
     private final @Nullable TrackFileWatcher files;
     private final @Nullable TrackProcessWatcher processes;
 
-    /** Creates the trackers without starting them. @param proxy the runtime socket of the local proxy, if it is tracked @param known the statuses before a reload, keyed by {@link RouterConfigs#itemName} @param listener notified of each change, with the {@link RouterConfigs#itemName}, on any thread */
+    /**
+     * Creates the trackers without starting them. @param proxy the runtime socket of the local
+     * proxy, if it is tracked @param known the statuses before a reload, keyed by {@link
+     * RouterConfigs#itemName} @param listener notified of each change, with the {@link
+     * RouterConfigs#itemName}, on any thread
+     */
     Trackers(
             VrrpConfig config,
             ScriptRunner runner,
@@ -73,7 +81,10 @@ final class Trackers implements Closeable {
         return (name, status) -> listener.accept(RouterConfigs.itemName(kind, name), status);
     }
 
-    /** Reports the initial status of files and processes on the calling thread, and starts all trackers. @param first true at startup, false after a reload */
+    /**
+     * Reports the initial status of files and processes on the calling thread, and starts all
+     * trackers. @param first true at startup, false after a reload
+     */
     void start(boolean first) throws IOException {
         if (files != null) {
             files.start(first);

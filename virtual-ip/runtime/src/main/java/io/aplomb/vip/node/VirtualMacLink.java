@@ -15,7 +15,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The macvlan interface that carries the virtual router's MAC address for {@code use_vmac}. It is created when the base interface appears and removed at shutdown. After a takeover only the switches need to learn a new port; neighbour caches stay valid (RFC 9568 section 7.3). Confined to the protocol thread. */
+/**
+ * The macvlan interface that carries the virtual router's MAC address for {@code use_vmac}. It is
+ * created when the base interface appears and removed at shutdown. After a takeover only the
+ * switches need to learn a new port; neighbour caches stay valid (RFC 9568 section 7.3). Confined
+ * to the protocol thread.
+ */
 final class VirtualMacLink {
 
     private static final Logger LOG = LoggerFactory.getLogger(VirtualMacLink.class);
@@ -46,7 +51,10 @@ final class VirtualMacLink {
         return name;
     }
 
-    /** Creates the interface if it does not exist. @return whether it was created, in which case the caller must reload the list of interfaces */
+    /**
+     * Creates the interface if it does not exist. @return whether it was created, in which case the
+     * caller must reload the list of interfaces
+     */
     boolean ensure(Network network, List<Link> links, Link base) {
         if (links.stream().anyMatch(link -> link.name().equals(name))) {
             return false;

@@ -11,7 +11,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Allocator of unique interface names for {@code use_vmac}: the configured name, or one such as {@code vrrp.51}. If an instance with the same VRID on another interface or family has that name, a number is inserted as in keepalived 2.2.7: {@code vrrp1.51}, {@code vrrp2.51}, and for IPv6 {@code vrrp6.51} first. */
+/**
+ * Allocator of unique interface names for {@code use_vmac}: the configured name, or one such as
+ * {@code vrrp.51}. If an instance with the same VRID on another interface or family has that name,
+ * a number is inserted as in keepalived 2.2.7: {@code vrrp1.51}, {@code vrrp2.51}, and for IPv6
+ * {@code vrrp6.51} first.
+ */
 final class VirtualMacNames {
 
     private static final int PREFERRED_OF_V6 = 6;
@@ -19,7 +24,10 @@ final class VirtualMacNames {
     private final String prefix;
     private final Set<String> taken = new HashSet<>();
 
-    /** Creates an allocator. @param prefix {@code vrrp} by default @param configured the explicitly configured names */
+    /**
+     * Creates an allocator. @param prefix {@code vrrp} by default @param configured the explicitly
+     * configured names
+     */
     VirtualMacNames(String prefix, Collection<String> configured) {
         this.prefix = prefix;
         taken.addAll(configured);
@@ -34,7 +42,10 @@ final class VirtualMacNames {
         return new VirtualMacNames(config.global().vmacPrefix(), configured);
     }
 
-    /** Returns the name for an instance, or null if it has no virtual MAC. Must be called in configuration order. */
+    /**
+     * Returns the name for an instance, or null if it has no virtual MAC. Must be called in
+     * configuration order.
+     */
     @Nullable String next(Instance instance) {
         VirtualMac wanted = instance.virtualMac();
         if (wanted == null || wanted.interfaceName() != null) {

@@ -19,7 +19,10 @@ public final class VrrpAdvice {
         return analyze(config, Map.of());
     }
 
-    /** Returns the advice, taking the peers' priorities into account. @param peers priorities by VRID */
+    /**
+     * Returns the advice, taking the peers' priorities into account. @param peers priorities by
+     * VRID
+     */
     public static List<Advice> analyze(VrrpConfig config, Map<Integer, PeerPriorities> peers) {
         List<Advice> all = new ArrayList<>();
         int autoPriority = config.global().scheduling().maxAutoPriority();

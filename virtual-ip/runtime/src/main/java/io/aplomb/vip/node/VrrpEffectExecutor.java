@@ -30,7 +30,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Executor of the effects that the VRRP state machines return. Kernel errors are logged and not retried. Confined to the thread of the {@link VrrpNode}. */
+/**
+ * Executor of the effects that the VRRP state machines return. Kernel errors are logged and not
+ * retried. Confined to the thread of the {@link VrrpNode}.
+ */
 final class VrrpEffectExecutor implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VrrpEffectExecutor.class);
@@ -45,7 +48,11 @@ final class VrrpEffectExecutor implements Closeable {
     private final Map<String, Link> links = new HashMap<>();
     private final Map<InterfaceAddress, VirtualAddress> owned = new HashMap<>();
 
-    VrrpEffectExecutor(OwnedNetworkState networkState, FrameSocket frames, Notifier notifier, RouterEventEmitter eventEmitter) {
+    VrrpEffectExecutor(
+            OwnedNetworkState networkState,
+            FrameSocket frames,
+            Notifier notifier,
+            RouterEventEmitter eventEmitter) {
         this.networkState = networkState;
         this.frames = frames;
         this.notifier = notifier;
@@ -63,7 +70,9 @@ final class VrrpEffectExecutor implements Closeable {
             case Effect.SendAdvert(var advert, var _) -> router.send(advert);
             case Effect.AddAddresses(var addresses, boolean accept) -> {
                 eventEmitter.beforeTakeover(router, addresses);
-                networkState.filter().set(router.name(), accept ? List.of() : blockedAddresses(router));
+                networkState
+                        .filter()
+                        .set(router.name(), accept ? List.of() : blockedAddresses(router));
                 addresses.forEach(address -> add(router, address));
                 eventEmitter.addressesAdded(router, addresses);
                 routes(router);
@@ -122,10 +131,14 @@ final class VrrpEffectExecutor implements Closeable {
         }
     }
 
-    /** Installs the router's routes if it is Master, and removes them otherwise. Routes are added after the addresses and removed before them. */
+    /**
+     * Installs the router's routes if it is Master, and removes them otherwise. Routes are added
+     * after the addresses and removed before them.
+     */
     void routes(RunningRouter router) {
         boolean master = router.router().state() == State.MASTER;
-        networkState.routes()
+        networkState
+                .routes()
                 .set(
                         router.name(),
                         master
@@ -220,7 +233,8 @@ final class VrrpEffectExecutor implements Closeable {
         }
         int index = link.get().index();
         try {
-            networkState.addresses()
+            networkState
+                    .addresses()
                     .add(
                             index,
                             link.get().name(),
@@ -242,7 +256,10 @@ final class VrrpEffectExecutor implements Closeable {
                 .orElse(AddressOptions.GLOBAL);
     }
 
-    /** Returns an address lifetime longer than Master_Down_Interval, so that the kernel never removes the address before a Backup takes over. */
+    /**
+     * Returns an address lifetime longer than Master_Down_Interval, so that the kernel never
+     * removes the address before a Backup takes over.
+     */
     private static long lifetimeS(RouterConfig config) {
         long downNs =
                 Intervals.masterDownNs(
@@ -302,7 +319,10 @@ final class VrrpEffectExecutor implements Closeable {
         }
     }
 
-    /** Returns the virtual address that corresponds to a removed kernel address, if this process holds it. */
+    /**
+     * Returns the virtual address that corresponds to a removed kernel address, if this process
+     * holds it.
+     */
     Optional<VirtualAddress> heldAddress(InterfaceAddress address) {
         return Optional.ofNullable(owned.get(address));
     }

@@ -32,7 +32,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runtime for all virtual routers of a machine. One protocol thread waits for adverts, kernel events, timers and tasks from other threads, feeds them to the state machines of the {@code vrrp} module and executes the effects. It never blocks on anything else; checks and scripts have their own threads. */
+/**
+ * Runtime for all virtual routers of a machine. One protocol thread waits for adverts, kernel
+ * events, timers and tasks from other threads, feeds them to the state machines of the {@code vrrp}
+ * module and executes the effects. It never blocks on anything else; checks and scripts have their
+ * own threads.
+ */
 public final class VrrpNode implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VrrpNode.class);
@@ -43,7 +48,10 @@ public final class VrrpNode implements Closeable {
     private static final int REAL_TIME_PRIORITY = 50;
     private static final long STOP_TIMEOUT_S = 10;
 
-    /** Maximum wait for the result of a handover. Adverts may be 40 s apart, which is too long for a caller. */
+    /**
+     * Maximum wait for the result of a handover. Adverts may be 40 s apart, which is too long for a
+     * caller.
+     */
     private static final long HAND_OVER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
     private static final long HAND_OVER_POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -85,14 +93,20 @@ public final class VrrpNode implements Closeable {
         ScriptRunner runner =
                 new ScriptRunner(config.global().scriptUser(), config.global().scriptSecurity());
         this.notifier = new Notifier(runner, config.global());
-        this.effects = new VrrpEffectExecutor(networkState, frames, notifier, new RouterEventEmitter(timeline));
+        this.effects =
+                new VrrpEffectExecutor(
+                        networkState, frames, notifier, new RouterEventEmitter(timeline));
         this.warmup = new TakeoverWarmup(networkState, frames);
         this.routers = new Routers(effects);
         this.trackers = createTrackers(config, runner, Map.of());
     }
 
-    /** Creates the trackers. Their results go to the protocol thread until the configuration is replaced. */
-    private Trackers createTrackers(VrrpConfig of, ScriptRunner runner, Map<String, TrackStatus> known)
+    /**
+     * Creates the trackers. Their results go to the protocol thread until the configuration is
+     * replaced.
+     */
+    private Trackers createTrackers(
+            VrrpConfig of, ScriptRunner runner, Map<String, TrackStatus> known)
             throws SystemCallException {
         return new Trackers(
                 of,
@@ -108,7 +122,14 @@ public final class VrrpNode implements Closeable {
                                 }));
     }
 
-    /** Removes what a killed predecessor left and starts all instances. @param proxy the runtime socket of the local {@code aplomb proxy}, if all instances should release their addresses while it is down @param timeline receives the takeover events @throws IOException a {@link SystemCallException} with EPERM if CAP_NET_ADMIN or CAP_NET_RAW is missing, or with EPROTONOSUPPORT or EOPNOTSUPP if {@code no_accept} is configured and the kernel lacks nf_tables; also if processes are tracked and /proc is unavailable */
+    /**
+     * Removes what a killed predecessor left and starts all instances. @param proxy the runtime
+     * socket of the local {@code aplomb proxy}, if all instances should release their addresses
+     * while it is down @param timeline receives the takeover events @throws IOException a {@link
+     * SystemCallException} with EPERM if CAP_NET_ADMIN or CAP_NET_RAW is missing, or with
+     * EPROTONOSUPPORT or EOPNOTSUPP if {@code no_accept} is configured and the kernel lacks
+     * nf_tables; also if processes are tracked and /proc is unavailable
+     */
     public static VrrpNode start(VrrpConfig config, Optional<Path> proxy, EventSink timeline)
             throws IOException {
         RouterPlan plan = RouterPlan.of(config, proxy.isPresent());
@@ -129,7 +150,12 @@ public final class VrrpNode implements Closeable {
         return node;
     }
 
-    /** Applies a new configuration and waits for completion. Changed instances are updated in place, new ones start and deleted ones stop. Must be called on the thread that started the node. @throws IOException if tracking cannot be set up, in which case nothing changes, or if a kernel call fails partway, which stops the node */
+    /**
+     * Applies a new configuration and waits for completion. Changed instances are updated in place,
+     * new ones start and deleted ones stop. Must be called on the thread that started the
+     * node. @throws IOException if tracking cannot be set up, in which case nothing changes, or if
+     * a kernel call fails partway, which stops the node
+     */
     public void reload(VrrpConfig next) throws IOException {
         RouterPlan plan = RouterPlan.of(next, proxy.isPresent());
         ScriptRunner runner =
@@ -143,7 +169,10 @@ public final class VrrpNode implements Closeable {
         trackers.start(false);
     }
 
-    /** Returns a status snapshot. Waits for the protocol thread and must not be called on it. @throws SystemCallException if the interfaces cannot be listed */
+    /**
+     * Returns a status snapshot. Waits for the protocol thread and must not be called on
+     * it. @throws SystemCallException if the interfaces cannot be listed
+     */
     public NodeReport report() throws SystemCallException {
         return callOnProtocolThread(
                 () ->
@@ -164,7 +193,11 @@ public final class VrrpNode implements Closeable {
                                 TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis())));
     }
 
-    /** Hands a virtual IP over and waits for the result. The router resigns and stays Backup until another machine takes over or any Backup would have done so. Must not be called on the protocol thread. @return empty if no router of that name is Master here */
+    /**
+     * Hands a virtual IP over and waits for the result. The router resigns and stays Backup until
+     * another machine takes over or any Backup would have done so. Must not be called on the
+     * protocol thread. @return empty if no router of that name is Master here
+     */
     public Optional<HandOver> handOver(String name) throws SystemCallException {
         long startNs = now();
         Optional<RouterStatus> before = callOnProtocolThread(() -> routers.handOver(name, now()));
@@ -174,7 +207,10 @@ public final class VrrpNode implements Closeable {
         while (now() - startNs < HAND_OVER_TIMEOUT_NS && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(HAND_OVER_POLL_NS);
             Optional<HandOver> result =
-                    HandOver.of(before.get(), callOnProtocolThread(() -> routers.status(name)), now() - startNs);
+                    HandOver.of(
+                            before.get(),
+                            callOnProtocolThread(() -> routers.status(name)),
+                            now() - startNs);
             if (result.isPresent()) {
                 return result;
             }
@@ -197,7 +233,10 @@ public final class VrrpNode implements Closeable {
         }
     }
 
-    /** Runs a task on the protocol thread and waits for its result. Must be called from another thread. */
+    /**
+     * Runs a task on the protocol thread and waits for its result. Must be called from another
+     * thread.
+     */
     private <T> T callOnProtocolThread(SystemCall<T> task) throws SystemCallException {
         CompletableFuture<T> future = new CompletableFuture<>();
         submit(
@@ -247,7 +286,10 @@ public final class VrrpNode implements Closeable {
         }
     }
 
-    /** Applies a reload. A failure partway stops the node, because its state would match neither configuration. */
+    /**
+     * Applies a reload. A failure partway stops the node, because its state would match neither
+     * configuration.
+     */
     private boolean applyReload(VrrpConfig next, RouterPlan plan) throws SystemCallException {
         boolean done = false;
         try {
@@ -320,7 +362,8 @@ public final class VrrpNode implements Closeable {
                         case NetworkEvent.AddressSet(InterfaceAddress address) ->
                                 address.protocol() != HeldAddresses.PROTOCOL;
                         case NetworkEvent.AddressGone(InterfaceAddress address) -> {
-                            effects.heldAddress(address).ifPresent(lost -> routers.onAddressLost(lost, now()));
+                            effects.heldAddress(address)
+                                    .ifPresent(lost -> routers.onAddressLost(lost, now()));
                             yield true;
                         }
                         case NetworkEvent.RouteGone(RouteKey route) -> {
@@ -350,7 +393,9 @@ public final class VrrpNode implements Closeable {
         return System.nanoTime();
     }
 
-    /** Releases all addresses with a priority 0 advert and waits for the protocol thread to stop. */
+    /**
+     * Releases all addresses with a priority 0 advert and waits for the protocol thread to stop.
+     */
     @Override
     public void close() {
         submit(() -> stopping = true);

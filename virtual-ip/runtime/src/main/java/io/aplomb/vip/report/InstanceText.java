@@ -65,7 +65,9 @@ final class InstanceText {
         line(
                 "   Number of interface and track script faults = %d"
                         .formatted(status.faults().size()));
-        line("   Last transition = %s".formatted(KeepalivedFormat.timestamp(node.sinceWallNs(router), zone)));
+        line(
+                "   Last transition = %s"
+                        .formatted(KeepalivedFormat.timestamp(node.sinceWallNs(router), zone)));
         line(
                 "   Master down timer = %d usecs"
                         .formatted(TimeUnit.NANOSECONDS.toMicros(status.masterDownNs())));
@@ -130,7 +132,9 @@ final class InstanceText {
         line("   Priority = %d".formatted(instance.priority()));
         line("   Effective priority = %d".formatted(status.priority()));
         line("   Total priority = %d".formatted(status.priority()));
-        line("   Advert interval = %s".formatted(KeepalivedFormat.interval(instance.advertIntervalNs())));
+        line(
+                "   Advert interval = %s"
+                        .formatted(KeepalivedFormat.interval(instance.advertIntervalNs())));
         line("   Accept = %s".formatted(enabled(instance.accept())));
         line("   Preempt = %s".formatted(enabled(instance.preemption().enabled())));
         if (instance.preemption().delayNs() > 0) {
@@ -174,7 +178,9 @@ final class InstanceText {
     }
 
     private List<String> addresses(List<VirtualAddress> addresses) {
-        return addresses.stream().map(address -> KeepalivedFormat.address(address, router)).toList();
+        return addresses.stream()
+                .map(address -> KeepalivedFormat.address(address, router))
+                .toList();
     }
 
     private void trackedItems() {

@@ -15,7 +15,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Formatter for {@code keepalived.data}, which keepalived 2.2.7 writes on SIGUSR1. Sections, order and wording match, for the scripts and exporters that parse the file. Parts without a counterpart (socket pool, SNMP, saved ARP settings) and passwords are omitted. */
+/**
+ * Formatter for {@code keepalived.data}, which keepalived 2.2.7 writes on SIGUSR1. Sections, order
+ * and wording match, for the scripts and exporters that parse the file. Parts without a counterpart
+ * (socket pool, SNMP, saved ARP settings) and passwords are omitted.
+ */
 public final class KeepalivedData {
 
     private final NodeReport node;
@@ -69,7 +73,8 @@ public final class KeepalivedData {
         for (GroupReport group : node.groups()) {
             line(
                     " VRRP Sync Group = %s, %s"
-                            .formatted(group.config().name(), KeepalivedFormat.state(group.state())));
+                            .formatted(
+                                    group.config().name(), KeepalivedFormat.state(group.state())));
             line("   VRRP member instances :");
             group.config().members().forEach(member -> line("     %s".formatted(member)));
             boolean mail = group.config().notifications().mail();

@@ -39,7 +39,9 @@ final class KeepalivedFormat {
         return "%d.%06d".formatted(microseconds / 1_000_000, microseconds % 1_000_000);
     }
 
-    /** Formats epoch nanoseconds like {@code 1795270289.143498 (Sat Nov 21 14:11:29.143498 2026)}. */
+    /**
+     * Formats epoch nanoseconds like {@code 1795270289.143498 (Sat Nov 21 14:11:29.143498 2026)}.
+     */
     static String timestamp(long wallNs, ZoneId zone) {
         Instant instant = Instant.ofEpochSecond(wallNs / NS_PER_S, wallNs % NS_PER_S);
         return seconds(wallNs) + " (" + TIMESTAMP.format(instant.atZone(zone)) + ")";

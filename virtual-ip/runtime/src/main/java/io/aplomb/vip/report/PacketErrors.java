@@ -4,7 +4,11 @@ import io.aplomb.vip.vrrp.wire.DiscardReason;
 
 /** Categories of discarded adverts in keepalived's statistics. */
 enum PacketErrors {
-    LENGTH("packet_len_err", DiscardReason.TRUNCATED, DiscardReason.TRAILING, DiscardReason.CHECKSUM),
+    LENGTH(
+            "packet_len_err",
+            DiscardReason.TRUNCATED,
+            DiscardReason.TRAILING,
+            DiscardReason.CHECKSUM),
     TTL("ip_ttl_err", DiscardReason.HOP_LIMIT, DiscardReason.PEER_HOP_LIMIT),
     INVALID_TYPE("invalid_type_rcvd", DiscardReason.TYPE, DiscardReason.VERSION),
     INTERVAL("advert_interval_err", DiscardReason.INTERVAL_MISMATCH, DiscardReason.INTERVAL_ZERO),

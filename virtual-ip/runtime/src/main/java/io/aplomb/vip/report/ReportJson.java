@@ -11,7 +11,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** Formatter for the JSON that keepalived 2.2.7 writes on its JSON signal: an array of instances with {@code data} and {@code stats}. Each instance has an additional {@code aplomb} object with Aplomb's own fields. */
+/**
+ * Formatter for the JSON that keepalived 2.2.7 writes on its JSON signal: an array of instances
+ * with {@code data} and {@code stats}. Each instance has an additional {@code aplomb} object with
+ * Aplomb's own fields.
+ */
 public final class ReportJson {
 
     private static final double NS_PER_S = 1e9;
@@ -61,7 +65,9 @@ public final class ReportJson {
     }
 
     private static List<String> addresses(List<VirtualAddress> addresses, RouterReport router) {
-        return addresses.stream().map(address -> KeepalivedFormat.address(address, router)).toList();
+        return addresses.stream()
+                .map(address -> KeepalivedFormat.address(address, router))
+                .toList();
     }
 
     private static Map<String, Object> stats(RouterReport router) {
@@ -82,7 +88,8 @@ public final class ReportJson {
         Map<String, Object> extensions = new LinkedHashMap<>();
         extensions.put("state", KeepalivedFormat.state(router.status().state()));
         extensions.put("state_seconds", (node.nowNs() - router.status().sinceNs()) / NS_PER_S);
-        extensions.put("master", Objects.requireNonNullElse(router.status().master(), "").toString());
+        extensions.put(
+                "master", Objects.requireNonNullElse(router.status().master(), "").toString());
         extensions.put("master_down_seconds", router.status().masterDownNs() / NS_PER_S);
         extensions.put("faults", router.status().faults());
         for (RouterCounter count : RouterCounter.values()) {

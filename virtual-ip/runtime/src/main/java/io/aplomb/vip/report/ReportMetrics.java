@@ -7,7 +7,11 @@ import io.aplomb.vip.vrrp.track.TrackStatus;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 
-/** Formatter for Prometheus metrics in the text format. Metrics that the common keepalived exporter provides have the same names, so that dashboards keep working; the others start with {@code aplomb_vrrp}. */
+/**
+ * Formatter for Prometheus metrics in the text format. Metrics that the common keepalived exporter
+ * provides have the same names, so that dashboards keep working; the others start with {@code
+ * aplomb_vrrp}.
+ */
 public final class ReportMetrics {
 
     /** Content type of the Prometheus text format. */
@@ -49,7 +53,9 @@ public final class ReportMetrics {
     }
 
     private void exporterCounters() {
-        each("advertisements_received_total", router -> router.count(RouterCounter.ADVERTS_RECEIVED));
+        each(
+                "advertisements_received_total",
+                router -> router.count(RouterCounter.ADVERTS_RECEIVED));
         each("advertisements_sent_total", router -> router.count(RouterCounter.ADVERTS_SENT));
         each("become_master_total", router -> router.count(RouterCounter.BECAME_MASTER));
         each("release_master_total", router -> router.count(RouterCounter.LEFT_MASTER));
@@ -61,7 +67,9 @@ public final class ReportMetrics {
         each("authentication_invalid_total", PacketErrors.AUTHENTICATION_INVALID::of);
         each("authentication_mismatch_total", PacketErrors.AUTHENTICATION_MISMATCH::of);
         each("authentication_failure_total", PacketErrors.AUTHENTICATION_FAILURE::of);
-        each("priority_zero_received_total", router -> router.count(RouterCounter.RESIGNATIONS_RECEIVED));
+        each(
+                "priority_zero_received_total",
+                router -> router.count(RouterCounter.RESIGNATIONS_RECEIVED));
         each("priority_zero_sent_total", router -> router.count(RouterCounter.RESIGNATIONS_SENT));
     }
 
@@ -76,7 +84,10 @@ public final class ReportMetrics {
         for (RouterReport router : node.routers()) {
             sample("aplomb_vrrp_effective_priority", router, "", router.status().priority());
         }
-        count("split_brains_total", "Episodes in which a second Master was detected.", RouterCounter.SPLIT_BRAINS);
+        count(
+                "split_brains_total",
+                "Episodes in which a second Master was detected.",
+                RouterCounter.SPLIT_BRAINS);
         count("late_adverts_total", "Adverts sent too late.", RouterCounter.LATE_ADVERTS);
         count("faults_total", "Times it went to FAULT.", RouterCounter.FAULTS);
         head("aplomb_vrrp_discarded_total", "counter", "Adverts discarded, by reason.");

@@ -1,4 +1,7 @@
-/** Status snapshots of the virtual IPs, and formatters for text, JSON, Prometheus and keepalived's dump files. */
+/**
+ * Status snapshots of the virtual IPs, and formatters for text, JSON, Prometheus and keepalived's
+ * dump files.
+ */
 @NullMarked
 package io.aplomb.vip.report;
 

@@ -47,7 +47,9 @@ final class BalancerRules {
     /** Maximum number of persistent clients per server. An entry takes a few hundred bytes. */
     private static final int MAX_PERSISTENT_CLIENTS = 1 << 20;
 
-    /** Arbitrary, but identical on all machines so that a client keeps its server after a failover. */
+    /**
+     * Arbitrary, but identical on all machines so that a client keeps its server after a failover.
+     */
     private static final int SEED = 0x0ba1a4ce;
 
     private static final int V4_SOURCE = 12;
@@ -151,7 +153,11 @@ final class BalancerRules {
             List<Expression> steps = new ArrayList<>(client(persistence));
             steps.add(
                     new Expression.DynamicSet(
-                            Expression.DynamicSetOperation.UPDATE, persistenceSetName(server), ADDRESS, null, timeoutMs));
+                            Expression.DynamicSetOperation.UPDATE,
+                            persistenceSetName(server),
+                            ADDRESS,
+                            null,
+                            timeoutMs));
             batch.addRule(family, table, chain(server), steps);
         }
         batch.addRule(family, table, chain(server), dnatExpressions(server));

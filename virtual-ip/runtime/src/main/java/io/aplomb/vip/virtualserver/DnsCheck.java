@@ -12,7 +12,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** {@code DNS_CHECK}: succeeds if a UDP query is answered without an error (RFC 1035 section 4.1). */
+/**
+ * {@code DNS_CHECK}: succeeds if a UDP query is answered without an error (RFC 1035 section 4.1).
+ */
 record DnsCheck(Checker.Dns config) implements RealServerCheck {
 
     private static final int HEADER_BYTES = 12;
@@ -30,10 +32,12 @@ record DnsCheck(Checker.Dns config) implements RealServerCheck {
         Target target = config.target();
         try (DatagramSocket socket = socket(target)) {
             socket.connect(
-                    new InetSocketAddress(CheckConnections.address(target.address()), target.port()));
+                    new InetSocketAddress(
+                            CheckConnections.address(target.address()), target.port()));
             socket.setSoTimeout(CheckConnections.timeoutMs(target));
             socket.send(new DatagramPacket(query, query.length));
-            DatagramPacket response = new DatagramPacket(new byte[MAX_RESPONSE_BYTES], MAX_RESPONSE_BYTES);
+            DatagramPacket response =
+                    new DatagramPacket(new byte[MAX_RESPONSE_BYTES], MAX_RESPONSE_BYTES);
             socket.receive(response);
             return evaluate(id, ByteBuffer.wrap(response.getData(), 0, response.getLength()));
         }

@@ -10,7 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** {@code HTTP_GET} and {@code SSL_GET}: succeeds if every page returns the expected response. One run requests all pages and stops at the first failure. */
+/**
+ * {@code HTTP_GET} and {@code SSL_GET}: succeeds if every page returns the expected response. One
+ * run requests all pages and stops at the first failure.
+ */
 record HttpCheck(Checker.Http config) implements RealServerCheck {
 
     private static final int HTTP_PORT = 80;

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** IPVS implementation of virtual servers. A service left by a killed predecessor is adopted with its connections. New real servers are added before old ones are removed. */
+/**
+ * IPVS implementation of virtual servers. A service left by a killed predecessor is adopted with
+ * its connections. New real servers are added before old ones are removed.
+ */
 final class IpvsTables implements ServerTables {
 
     private final IpvsTable kernel;
@@ -37,7 +40,10 @@ final class IpvsTables implements ServerTables {
         }
     }
 
-    /** Creates the tables. @param global specifies whether to flush other programs' services at startup and shutdown */
+    /**
+     * Creates the tables. @param global specifies whether to flush other programs' services at
+     * startup and shutdown
+     */
     IpvsTables(IpvsTable kernel, VirtualServerDefaults global) {
         this.kernel = kernel;
         this.global = global;

@@ -6,7 +6,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Set;
 
-/** All virtual servers of a machine, across configuration reloads. Thread-safe; calls are serialized. */
+/**
+ * All virtual servers of a machine, across configuration reloads. Thread-safe; calls are
+ * serialized.
+ */
 public final class Layer4Node implements Closeable {
 
     private final ServerTables proxy;
@@ -19,7 +22,12 @@ public final class Layer4Node implements Closeable {
         this.servers = servers;
     }
 
-    /** Populates the kernel's tables, replacing what a killed predecessor left, and starts the checks. @param plan a plan without refusals @param proxy serves what the kernel cannot; the node takes ownership @param events receives the state changes of real servers @throws IOException if the kernel or the proxy rejects the configuration */
+    /**
+     * Populates the kernel's tables, replacing what a killed predecessor left, and starts the
+     * checks. @param plan a plan without refusals @param proxy serves what the kernel cannot; the
+     * node takes ownership @param events receives the state changes of real servers @throws
+     * IOException if the kernel or the proxy rejects the configuration
+     */
     public static Layer4Node start(
             VrrpConfig config, Layer4Plan plan, ServerTables proxy, EventSink events)
             throws IOException {
@@ -27,7 +35,12 @@ public final class Layer4Node implements Closeable {
                 proxy, events, Layer4Servers.start(config, plan, proxy, Set.of(), events));
     }
 
-    /** Applies a new configuration. Connections are kept, but nftables loses its persistence entries. A real server that is down stays down until its checks succeed. @throws IOException if the kernel rejects it; the virtual servers then stay as they are, without checks, until the next reload */
+    /**
+     * Applies a new configuration. Connections are kept, but nftables loses its persistence
+     * entries. A real server that is down stays down until its checks succeed. @throws IOException
+     * if the kernel rejects it; the virtual servers then stay as they are, without checks, until
+     * the next reload
+     */
     public synchronized void reload(VrrpConfig config, Layer4Plan plan) throws IOException {
         servers.halt();
         Layer4Servers before = servers;

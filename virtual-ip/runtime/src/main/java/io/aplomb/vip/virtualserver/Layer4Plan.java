@@ -21,7 +21,11 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Assignment of a configuration's virtual servers to their implementations. @param inKernel virtual servers by kernel engine @param byProxy virtual servers for the TCP proxy @param refusals the unsupported settings that prevent startup, if any */
+/**
+ * Assignment of a configuration's virtual servers to their implementations. @param inKernel virtual
+ * servers by kernel engine @param byProxy virtual servers for the TCP proxy @param refusals the
+ * unsupported settings that prevent startup, if any
+ */
 public record Layer4Plan(
         Map<Engine, List<VirtualServer>> inKernel,
         List<VirtualServer> byProxy,
@@ -41,7 +45,10 @@ public record Layer4Plan(
         refusals = List.copyOf(refusals);
     }
 
-    /** Selects an implementation for each virtual server. @param engines the engines that the kernel has */
+    /**
+     * Selects an implementation for each virtual server. @param engines the engines that the kernel
+     * has
+     */
     public static Layer4Plan of(
             List<VirtualServer> servers, Set<Engine> engines, EngineSelection.Fallback fallback) {
         Map<Engine, List<VirtualServer>> inKernel = new EnumMap<>(Engine.class);
@@ -53,7 +60,8 @@ public record Layer4Plan(
                 case EngineSelection.Kernel(Engine engine) ->
                         inKernel.computeIfAbsent(engine, _ -> new ArrayList<>()).add(server);
                 case EngineSelection.Proxy() -> byProxy.add(server);
-                case EngineSelection.Refused(List<UnsupportedSetting> reasons) -> refusals.addAll(reasons);
+                case EngineSelection.Refused(List<UnsupportedSetting> reasons) ->
+                        refusals.addAll(reasons);
             }
         }
         return new Layer4Plan(inKernel, byProxy, refusals);
@@ -92,7 +100,10 @@ public record Layer4Plan(
         return List.copyOf(refusals);
     }
 
-    /** Returns the engines that this kernel has. Assumes nftables if the process lacks the privilege to probe, because all common kernels have it. */
+    /**
+     * Returns the engines that this kernel has. Assumes nftables if the process lacks the privilege
+     * to probe, because all common kernels have it.
+     */
     public static Set<Engine> engines() {
         Set<Engine> engines = EnumSet.noneOf(Engine.class);
         try (Ipvs ipvs = Ipvs.open().orElse(null)) {

@@ -11,7 +11,10 @@ public record Layer4Report(List<Service> services) {
         services = List.copyOf(services);
     }
 
-    /** Status of a virtual server. @param engine display name of its implementation @param liveWeight total weight of the live real servers */
+    /**
+     * Status of a virtual server. @param engine display name of its implementation @param
+     * liveWeight total weight of the live real servers
+     */
     record Service(
             VirtualServer config,
             String engine,
@@ -31,7 +34,10 @@ public record Layer4Report(List<Service> services) {
         }
     }
 
-    /** Status of a real server. @param alive whether all its checks succeed @param weight its current weight, even if it is down */
+    /**
+     * Status of a real server. @param alive whether all its checks succeed @param weight its
+     * current weight, even if it is down
+     */
     record Server(RealServer config, boolean alive, int weight) {
         String name(Service of) {
             return ServerNames.of(config, of.config());

@@ -35,7 +35,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Running virtual servers of one configuration. Checks run on virtual threads and report to a single state thread, which tracks the live servers, updates the kernel's tables and triggers notifications. */
+/**
+ * Running virtual servers of one configuration. Checks run on virtual threads and report to a
+ * single state thread, which tracks the live servers, updates the kernel's tables and triggers
+ * notifications.
+ */
 final class Layer4Servers implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Layer4Servers.class);
@@ -69,7 +73,13 @@ final class Layer4Servers implements Closeable {
         this.notifier = new ServerNotifier(runner, global);
     }
 
-    /** Populates the kernel's tables, replacing what a predecessor left, and starts the checks. @param plan a plan without refusals @param proxy serves what the kernel cannot @param dead the predecessor's {@link #dead} servers, which stay down until their checks succeed @param events the timeline @throws IOException if the kernel rejects the configuration, such as EPERM without CAP_NET_ADMIN */
+    /**
+     * Populates the kernel's tables, replacing what a predecessor left, and starts the
+     * checks. @param plan a plan without refusals @param proxy serves what the kernel cannot @param
+     * dead the predecessor's {@link #dead} servers, which stay down until their checks
+     * succeed @param events the timeline @throws IOException if the kernel rejects the
+     * configuration, such as EPERM without CAP_NET_ADMIN
+     */
     static Layer4Servers start(
             VrrpConfig config,
             Layer4Plan plan,
@@ -205,7 +215,9 @@ final class Layer4Servers implements Closeable {
         };
     }
 
-    /** Returns whether this machine holds an address of the service. Always true for firewall marks. */
+    /**
+     * Returns whether this machine holds an address of the service. Always true for firewall marks.
+     */
     private static boolean isLocal(VirtualServer server) {
         for (Service service : server.services()) {
             switch (service) {

@@ -10,7 +10,10 @@ import io.aplomb.vip.virtualserver.Layer4Report.Service;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 
-/** Stateless formatters for the status of the virtual servers: plain text, keepalived's data dump and Prometheus metrics. */
+/**
+ * Stateless formatters for the status of the virtual servers: plain text, keepalived's data dump
+ * and Prometheus metrics.
+ */
 public final class Layer4Text {
 
     private Layer4Text() {}
@@ -50,7 +53,10 @@ public final class Layer4Text {
         return out.toString();
     }
 
-    /** Returns the server status part of {@code keepalived_check.data}, in the format of keepalived 2.2.7. */
+    /**
+     * Returns the server status part of {@code keepalived_check.data}, in the format of keepalived
+     * 2.2.7.
+     */
     public static String keepalivedData(Layer4Report report) {
         StringBuilder out = new StringBuilder("------< LVS Topology >------\n");
         for (Service service : report.services()) {
@@ -68,7 +74,9 @@ public final class Layer4Text {
                             .formatted(quorum.weight(), quorum.hysteresis()));
             SorryServer sorry = config.sorryServer();
             if (sorry != null) {
-                line(out, "   sorry server = %s".formatted(endpoint(sorry.address(), sorry.port())));
+                line(
+                        out,
+                        "   sorry server = %s".formatted(endpoint(sorry.address(), sorry.port())));
             }
             line(
                     out,

@@ -5,7 +5,10 @@ import io.aplomb.vip.node.ScriptRunner;
 import io.aplomb.vip.node.ScriptRunner.Outcome;
 import java.util.OptionalInt;
 
-/** {@code MISC_CHECK}: succeeds if a program exits with 0. With {@code misc_dynamic}, every status except 1 succeeds and may set the weight. */
+/**
+ * {@code MISC_CHECK}: succeeds if a program exits with 0. With {@code misc_dynamic}, every status
+ * except 1 succeeds and may set the weight.
+ */
 record MiscCheck(Checker.Misc config, ScriptRunner runner) implements RealServerCheck {
 
     private static final int FAILURE = 1;

@@ -92,7 +92,10 @@ final class NftablesTables implements ServerTables {
         }
     }
 
-    /** Creates everything except the service chains' rules, atomically replacing a predecessor's tables. */
+    /**
+     * Creates everything except the service chains' rules, atomically replacing a predecessor's
+     * tables.
+     */
     private void create(Batch batch, Map<String, Balancer> wanted) {
         for (Family family : List.of(Family.IP, Family.IP6)) {
             List<Balancer> own =
@@ -134,14 +137,18 @@ final class NftablesTables implements ServerTables {
                         new Decide(new Verdict.Jump(SERVICES))));
     }
 
-    /** Adds the dispatch rules in IPVS's order: marks, then address and port, then ranges and wildcard ports. */
+    /**
+     * Adds the dispatch rules in IPVS's order: marks, then address and port, then ranges and
+     * wildcard ports.
+     */
     private void dispatch(Batch batch, Family family, List<Balancer> balancers) {
         List<SetElement> exact = new ArrayList<>();
         List<Match> others = new ArrayList<>();
         for (Balancer balancer : balancers) {
             switch (balancer.match()) {
                 case Match.Mark mark -> send(batch, family, mark);
-                case Match.Addresses addresses when addresses.isSingleAddress() && addresses.port() != 0 ->
+                case Match.Addresses addresses
+                        when addresses.isSingleAddress() && addresses.port() != 0 ->
                         exact.add(
                                 new SetElement.Decision(
                                         key(addresses), new Verdict.Goto(addresses.name())));
@@ -229,7 +236,10 @@ final class NftablesTables implements ServerTables {
         return Bytes.of(address.toBytes());
     }
 
-    /** Rejects packets for services without servers, as IPVS does, so that no local program answers them. */
+    /**
+     * Rejects packets for services without servers, as IPVS does, so that no local program answers
+     * them.
+     */
     private void rejectUnserved(Batch batch, Map<String, Balancer> wanted) {
         List<Family> flushed = new ArrayList<>();
         for (Balancer balancer : wanted.values()) {

@@ -15,7 +15,10 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** HTTP response to a page check. As in genhash(1), the body is everything after the head, up to Content-Length or the end of the connection. @param status 100 to 999 */
+/**
+ * HTTP response to a page check. As in genhash(1), the body is everything after the head, up to
+ * Content-Length or the end of the connection. @param status 100 to 999
+ */
 record PageResponse(int status, Bytes body) {
 
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/\\d\\.\\d (\\d{3})(?: .*)?");

@@ -5,13 +5,22 @@ import io.aplomb.vip.model.Checker;
 import java.io.IOException;
 import java.util.OptionalInt;
 
-/** Single health check of a real server. May block; runs on a virtual thread that is stopped by interruption. */
+/**
+ * Single health check of a real server. May block; runs on a virtual thread that is stopped by
+ * interruption.
+ */
 interface RealServerCheck {
 
-    /** Runs the check. @throws IOException if the server is unreachable; the message gives the reason */
+    /**
+     * Runs the check. @throws IOException if the server is unreachable; the message gives the
+     * reason
+     */
     Result run() throws IOException, InterruptedException;
 
-    /** Result of a check. @param text description for the log @param status a program's exit status, which may set a weight ({@link VirtualServerState#weightChange}); empty for other checks */
+    /**
+     * Result of a check. @param text description for the log @param status a program's exit status,
+     * which may set a weight ({@link VirtualServerState#weightChange}); empty for other checks
+     */
     record Result(boolean success, String text, OptionalInt status) {
         static Result passed(String text) {
             return new Result(true, text, OptionalInt.empty());

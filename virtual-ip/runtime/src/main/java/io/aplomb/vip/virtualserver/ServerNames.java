@@ -6,7 +6,9 @@ import io.aplomb.vip.model.VirtualServer;
 import io.aplomb.vip.model.VirtualServer.Service;
 import java.util.Locale;
 
-/** Formatter for the names of virtual and real servers, as keepalived writes them to logs and FIFOs. */
+/**
+ * Formatter for the names of virtual and real servers, as keepalived writes them to logs and FIFOs.
+ */
 final class ServerNames {
 
     private ServerNames() {}

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports real server and quorum changes to scripts, FIFOs and e-mail recipients, in order and without blocking the caller. */
+/**
+ * Reports real server and quorum changes to scripts, FIFOs and e-mail recipients, in order and
+ * without blocking the caller.
+ */
 final class ServerNotifier implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerNotifier.class);

@@ -6,13 +6,19 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 
-/** Forwarding implementation that distributes the connections of virtual servers to real servers. Not thread-safe. */
+/**
+ * Forwarding implementation that distributes the connections of virtual servers to real servers.
+ * Not thread-safe.
+ */
 public interface ServerTables extends Closeable {
 
     /** Virtual server with its current pool. */
     record Served(VirtualServer server, Pool pool) {}
 
-    /** Applies the given pools, changing only what differs. Every call passes the same virtual servers. @throws IOException if the change is rejected, in which case nothing has changed */
+    /**
+     * Applies the given pools, changing only what differs. Every call passes the same virtual
+     * servers. @throws IOException if the change is rejected, in which case nothing has changed
+     */
     void serve(List<Served> all) throws IOException;
 
     /** Removes all services except those that the successors have taken over. */

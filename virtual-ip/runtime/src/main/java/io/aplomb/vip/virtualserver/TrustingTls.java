@@ -14,7 +14,10 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** TLS client that accepts any certificate, as keepalived does. A check only tests whether the server responds, and a real server's certificate names the service instead of the server. */
+/**
+ * TLS client that accepts any certificate, as keepalived does. A check only tests whether the
+ * server responds, and a real server's certificate names the service instead of the server.
+ */
 final class TrustingTls {
 
     private static final SSLContext CONTEXT = context();
@@ -31,7 +34,9 @@ final class TrustingTls {
         }
     }
 
-    /** Performs the TLS handshake on a connection. @param serverName the SNI name, or null for none */
+    /**
+     * Performs the TLS handshake on a connection. @param serverName the SNI name, or null for none
+     */
     static Socket over(Socket plain, @Nullable String serverName, Target target)
             throws IOException {
         SSLSocket socket =

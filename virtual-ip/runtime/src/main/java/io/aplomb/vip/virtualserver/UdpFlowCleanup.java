@@ -13,7 +13,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Cleanup of the connection tracking entries for UDP clients of removed servers. The kernel treats UDP packets between two ports as one connection until they pause for minutes, so a busy client would stay with a dead server indefinitely. Deleting its entry sends the next packet to another server. TCP connections are left alone: they end by themselves, and continue while their server responds. */
+/**
+ * Cleanup of the connection tracking entries for UDP clients of removed servers. The kernel treats
+ * UDP packets between two ports as one connection until they pause for minutes, so a busy client
+ * would stay with a dead server indefinitely. Deleting its entry sends the next packet to another
+ * server. TCP connections are left alone: they end by themselves, and continue while their server
+ * responds.
+ */
 final class UdpFlowCleanup {
 
     private static final Logger LOG = LoggerFactory.getLogger(UdpFlowCleanup.class);
@@ -64,7 +70,10 @@ final class UdpFlowCleanup {
         }
     }
 
-    /** Deletes the entries after the change. If that fails, the clients only move after their next pause. */
+    /**
+     * Deletes the entries after the change. If that fails, the clients only move after their next
+     * pause.
+     */
     void deleteFlows() {
         if (removals.isEmpty()) {
             return;

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Timeout;
 class AddressCleanupProcessTest {
     private static final HostAddress KEPT = host("192.0.2.50/24");
 
-    /** In another subnet, because Linux removes the secondary addresses along with a primary one. */
+    /**
+     * In another subnet, because Linux removes the secondary addresses along with a primary one.
+     */
     private static final HostAddress RELEASED = host("198.51.100.51/24");
 
     @BeforeEach
@@ -79,7 +81,10 @@ class AddressCleanupProcessTest {
                             int link = network.link("left").orElseThrow().index();
                             new HeldAddresses(network, AddressCleanupProcess.start())
                                     .add(link, "left", KEPT, AddressOptions.GLOBAL, 0);
-                            assertThat(new HeldAddresses(network, AddressCleanupProcess.start()).removeLeftovers())
+                            assertThat(
+                                            new HeldAddresses(
+                                                            network, AddressCleanupProcess.start())
+                                                    .removeLeftovers())
                                     .hasSize(1);
                         }
                         return true;

@@ -45,7 +45,8 @@ class ProxyHealthQueryTest {
         Path socket = directory.resolve("s");
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             server.bind(UnixDomainSocketAddress.of(socket));
-            ProxyHealthQuery.Result answer = new ProxyHealthQuery(socket).run(MILLISECONDS.toNanos(50));
+            ProxyHealthQuery.Result answer =
+                    new ProxyHealthQuery(socket).run(MILLISECONDS.toNanos(50));
             assertThat(answer.isUp()).isFalse();
             assertThat(answer.text()).isEqualTo("no answer in time");
         }
@@ -61,7 +62,8 @@ class ProxyHealthQueryTest {
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             server.bind(UnixDomainSocketAddress.of(socket));
             CompletableFuture<ProxyHealthQuery.Result> answer =
-                    CompletableFuture.supplyAsync(() -> new ProxyHealthQuery(socket).run(TIMEOUT_NS));
+                    CompletableFuture.supplyAsync(
+                            () -> new ProxyHealthQuery(socket).run(TIMEOUT_NS));
             try (SocketChannel client = server.accept()) {
                 ByteBuffer query = ByteBuffer.allocate(COMMAND_BYTES);
                 while (query.hasRemaining()) {

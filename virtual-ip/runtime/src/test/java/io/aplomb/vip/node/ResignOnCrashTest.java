@@ -106,11 +106,13 @@ class ResignOnCrashTest {
     }
 
     private static void assertSilent(Consumer<ResignOnCrash> scenario) throws Exception {
-        assertThat(firstReceived(List.of(), scenario).payload()).containsExactly(bytes(SENTINEL, GROUP));
+        assertThat(firstReceived(List.of(), scenario).payload())
+                .containsExactly(bytes(SENTINEL, GROUP));
     }
 
     /** Runs a scenario and returns the first advert that the other machine receives. */
-    private static Packet firstReceived(List<IpAddress> peers, Consumer<ResignOnCrash> scenario) throws Exception {
+    private static Packet firstReceived(List<IpAddress> peers, Consumer<ResignOnCrash> scenario)
+            throws Exception {
         try (NetworkThread here = new NetworkThread();
                 NetworkThread there = new NetworkThread()) {
             NetworkThread.connect(here, there);
@@ -128,7 +130,8 @@ class ResignOnCrashTest {
                     sender;
                     Poller poller = Poller.open()) {
                 ResignOnCrash resign =
-                        here.run(() -> ResignOnCrash.open(path, ChecksumStyle.PSEUDO_HEADER, false));
+                        here.run(
+                                () -> ResignOnCrash.open(path, ChecksumStyle.PSEUDO_HEADER, false));
                 scenario.accept(resign);
                 resign.awaitExit();
                 IpAddress destination = path.destinations().getFirst();

@@ -33,7 +33,8 @@ class ScriptPolicyTest {
     void make() throws Exception {
         RequiredPrivileges.root();
         directory = directory.toRealPath();
-        program = Files.writeString(directory.resolve("check.sh"), "#!/bin/sh\nexit \"$(id -u)\"\n");
+        program =
+                Files.writeString(directory.resolve("check.sh"), "#!/bin/sh\nexit \"$(id -u)\"\n");
         permit(directory, "rwxr-xr-x");
         permit(program, "rwxr-xr-x");
     }
@@ -50,7 +51,8 @@ class ScriptPolicyTest {
             throws Exception {
         permit(program, mode);
         own(program, owner, group);
-        assertThat(rejectionReason(program, ROOT)).contains("users other than root can modify " + program);
+        assertThat(rejectionReason(program, ROOT))
+                .contains("users other than root can modify " + program);
         assertThat(rejectionReason(program, NOBODY)).isEmpty();
         assertThat(new ScriptPolicy(ROOT, false).rejectionReason(script(program, null))).isEmpty();
         Path link = Files.createSymbolicLink(directory.resolve("link"), program);
@@ -65,7 +67,8 @@ class ScriptPolicyTest {
 
     @Test
     void script_thatIsNotThere_orOfNobody_isRefused() {
-        assertThat(rejectionReason(directory.resolve("none"), ROOT)).endsWith("none does not exist");
+        assertThat(rejectionReason(directory.resolve("none"), ROOT))
+                .endsWith("none does not exist");
         assertThat(new ScriptPolicy(ROOT, false).rejectionReason(script("no-such-program", null)))
                 .hasValue("no-such-program does not exist");
         assertThat(rejectionReason(program, new ScriptUser("no one", null)))

@@ -32,7 +32,9 @@ class TrackFileWatcherTest {
             Files.writeString(file, "99999999999\n");
             Path other = Files.writeString(directory.resolve("other"), "7\n");
             Files.move(other, file, StandardCopyOption.ATOMIC_MOVE);
-            assertThat(recorder.next()).as("out of range passed over").isEqualTo("f Value[number=7]");
+            assertThat(recorder.next())
+                    .as("out of range passed over")
+                    .isEqualTo("f Value[number=7]");
             Files.delete(file);
             assertThat(recorder.next()).isEqualTo("f Value[number=0]");
         }

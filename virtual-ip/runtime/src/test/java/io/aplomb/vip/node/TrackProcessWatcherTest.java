@@ -53,7 +53,8 @@ class TrackProcessWatcherTest {
 
     private void assertStartAndExitDetected(ProcessSource source) throws Exception {
         List<TrackProcess> wanted = List.of(process("one", 1), process("two", 2));
-        try (TrackProcessWatcher watch = new TrackProcessWatcher(wanted, recorder::accept, source)) {
+        try (TrackProcessWatcher watch =
+                new TrackProcessWatcher(wanted, recorder::accept, source)) {
             watch.start();
             assertThat(List.of(recorder.next(), recorder.next()))
                     .containsExactly("one" + DOWN, "two" + DOWN);
@@ -82,7 +83,9 @@ class TrackProcessWatcherTest {
         Process running = start();
         try (TrackProcessWatcher watch =
                 new TrackProcessWatcher(
-                        List.of(process("one", 1)), recorder::accept, new ScanningProcessSource())) {
+                        List.of(process("one", 1)),
+                        recorder::accept,
+                        new ScanningProcessSource())) {
             watch.start();
             assertThat(recorder.isEmpty()).isFalse();
             assertThat(recorder.next()).isEqualTo("one" + UP);

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests against the interface names that keepalived 2.2.7 creates, observed with {@code ip link}. */
+/**
+ * Tests against the interface names that keepalived 2.2.7 creates, observed with {@code ip link}.
+ */
 class VirtualMacNamesTest {
 
     @Test

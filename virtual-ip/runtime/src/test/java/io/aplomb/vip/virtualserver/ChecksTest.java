@@ -97,7 +97,8 @@ class ChecksTest {
     void dns_checksResponseCode() throws Exception {
         assertThat(checkWithResponseFlags(0x8180).success()).isTrue();
         assertThat(checkWithResponseFlags(0x8183).text()).isEqualTo("answered with error 3");
-        assertThat(checkWithResponseFlags(0x0100).text()).isEqualTo("received a query instead of a response");
+        assertThat(checkWithResponseFlags(0x0100).text())
+                .isEqualTo("received a query instead of a response");
     }
 
     @Test

@@ -4,7 +4,11 @@ import io.aplomb.balancer.expr.SampleContext;
 import java.util.Collections;
 import java.util.List;
 
-/** Named ACL, which matches if any of its criteria does. Thread-safe once its section has been parsed. @param name the case-sensitive name @param criteria a live view: a later {@code acl} line adds to it, which also affects the rules above that line */
+/**
+ * Named ACL, which matches if any of its criteria does. Thread-safe once its section has been
+ * parsed. @param name the case-sensitive name @param criteria a live view: a later {@code acl} line
+ * adds to it, which also affects the rules above that line
+ */
 public record Acl(String name, List<Criterion> criteria) {
 
     /** Wraps the criteria so that only the {@link AclTable} can add to them. */

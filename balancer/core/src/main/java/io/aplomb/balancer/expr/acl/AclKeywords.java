@@ -64,7 +64,10 @@ public final class AclKeywords {
         return Collections.unmodifiableNavigableMap(all);
     }
 
-    /** Registers the bare name as an exact string match, and one suffixed name for each other text match. */
+    /**
+     * Registers the bare name as an exact string match, and one suffixed name for each other text
+     * match.
+     */
     private static void text(NavigableMap<String, Derivative> all, String name, String fetch) {
         all.put(name, new Derivative(fetch, MatchMethod.STR));
         for (MatchMethod method : TEXT_METHODS) {

@@ -38,8 +38,12 @@ public final class AclParser {
                                                 || "-_.:".indexOf(c) >= 0);
     }
 
-    /** Compiles a criterion. @param tokens the tokens, starting with the expression @return the criterion, or null after reporting an error */
-    public @Nullable Criterion parse(List<ExpressionToken> tokens, SourcePosition position, Diagnostics out) {
+    /**
+     * Compiles a criterion. @param tokens the tokens, starting with the expression @return the
+     * criterion, or null after reporting an error
+     */
+    public @Nullable Criterion parse(
+            List<ExpressionToken> tokens, SourcePosition position, Diagnostics out) {
         if (tokens.isEmpty()) {
             out.error(position, 0, "missing ACL criterion");
             return null;
@@ -262,7 +266,8 @@ public final class AclParser {
             return false;
         }
 
-        private boolean add(PatternSet set, ExpressionToken token, @Nullable IntegerOperator operator) {
+        private boolean add(
+                PatternSet set, ExpressionToken token, @Nullable IntegerOperator operator) {
             resolve(set, token.text());
             try {
                 set.add(

@@ -8,7 +8,10 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** ACLs declared in one section, in declaration order, with the predefined ACLs as a fallback. Not thread-safe. */
+/**
+ * ACLs declared in one section, in declaration order, with the predefined ACLs as a fallback. Not
+ * thread-safe.
+ */
 public final class AclTable {
 
     private final Map<String, List<Criterion>> declared = new LinkedHashMap<>();
@@ -18,12 +21,17 @@ public final class AclTable {
         declared.computeIfAbsent(name, _ -> new ArrayList<>()).add(criterion);
     }
 
-    /** Declares an ACL whose criterion was invalid, so that its uses do not cause further errors. */
+    /**
+     * Declares an ACL whose criterion was invalid, so that its uses do not cause further errors.
+     */
     public void declareBroken(String name) {
         declared.computeIfAbsent(name, _ -> new ArrayList<>());
     }
 
-    /** Returns the declared or predefined ACL with this name, or null. As in HAProxy, later declarations of the name extend the returned ACL. */
+    /**
+     * Returns the declared or predefined ACL with this name, or null. As in HAProxy, later
+     * declarations of the name extend the returned ACL.
+     */
     public @Nullable Acl find(String name) {
         List<Criterion> criteria = declared.computeIfAbsent(name, AclTable::predefined);
         return criteria == null ? null : new Acl(name, criteria);

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Compiler for conditions, which consist of ACL names, {@code !}, {@code or}, {@code ||} and anonymous ACLs in braces. */
+/**
+ * Compiler for conditions, which consist of ACL names, {@code !}, {@code or}, {@code ||} and
+ * anonymous ACLs in braces.
+ */
 public final class ConditionParser {
 
     private final AclParser criteria;
@@ -28,7 +31,10 @@ public final class ConditionParser {
         return token.equals("if") || token.equals("unless");
     }
 
-    /** Compiles a condition. @param tokens {@code if} or {@code unless}, then the terms @return the condition, or null after reporting an error */
+    /**
+     * Compiles a condition. @param tokens {@code if} or {@code unless}, then the terms @return the
+     * condition, or null after reporting an error
+     */
     public @Nullable Condition parse(List<ExpressionToken> tokens, Diagnostics out) {
         ExpressionToken start = tokens.getFirst();
         if (!isStart(start.text())) {
@@ -39,9 +45,15 @@ public final class ConditionParser {
                 tokens.subList(1, tokens.size()), start.is("unless"), start.position(), out);
     }
 
-    /** Compiles the terms of a condition. @param tokens the tokens after {@code if} or {@code unless} @return the condition, or null after reporting an error */
+    /**
+     * Compiles the terms of a condition. @param tokens the tokens after {@code if} or {@code
+     * unless} @return the condition, or null after reporting an error
+     */
     public @Nullable Condition parseTerms(
-            List<ExpressionToken> tokens, boolean unless, SourcePosition position, Diagnostics out) {
+            List<ExpressionToken> tokens,
+            boolean unless,
+            SourcePosition position,
+            Diagnostics out) {
         return new Compilation(tokens, out).condition(unless, position);
     }
 
@@ -84,7 +96,8 @@ public final class ConditionParser {
             } else {
                 groups.add(group);
             }
-            String text = tokens.stream().map(ExpressionToken::text).collect(Collectors.joining(" "));
+            String text =
+                    tokens.stream().map(ExpressionToken::text).collect(Collectors.joining(" "));
             return valid ? new Disjunction(groups, unless, text) : null;
         }
 

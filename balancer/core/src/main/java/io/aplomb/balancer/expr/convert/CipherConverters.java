@@ -17,7 +17,10 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** AES encryption and decryption converters (manual section 7.3.1). {@code aes_gcm_dec} is in {@link CryptoConverters}. */
+/**
+ * AES encryption and decryption converters (manual section 7.3.1). {@code aes_gcm_dec} is in {@link
+ * CryptoConverters}.
+ */
 final class CipherConverters {
 
     private static final int TAG_BYTES = 16;
@@ -69,7 +72,10 @@ final class CipherConverters {
         }
     }
 
-    /** Compiles {@code aes_gcm_enc}, which stores the tag in a variable as base64, the form that {@code aes_gcm_dec} expects. */
+    /**
+     * Compiles {@code aes_gcm_enc}, which stores the tag in a variable as base64, the form that
+     * {@code aes_gcm_dec} expects.
+     */
     private static CompiledConverter encryptGcm(Arguments arguments) throws ArgumentException {
         long bits = CryptoConverters.keyBits(arguments);
         Operand nonce = CryptoConverters.encodedOperand(arguments, 1);

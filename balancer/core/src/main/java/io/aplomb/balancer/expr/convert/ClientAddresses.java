@@ -46,7 +46,10 @@ final class ClientAddresses {
         return !address.v6() || (v4 != null && address.equals(v4.toV6()));
     }
 
-    /** Returns the n-th address from the end of the list, so that entries the client put at the start have no effect. */
+    /**
+     * Returns the n-th address from the end of the list, so that entries the client put at the
+     * start have no effect.
+     */
     private static @Nullable Value hop(String list, long number) {
         int start = list.length();
         int end = start;

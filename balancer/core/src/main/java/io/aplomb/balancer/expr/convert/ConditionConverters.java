@@ -57,7 +57,10 @@ final class ConditionConverters {
         };
     }
 
-    /** Returns whether the stream failed, as defined by {@code option dontlog-normal} (manual section 8.2.5). */
+    /**
+     * Returns whether the stream failed, as defined by {@code option dontlog-normal} (manual
+     * section 8.2.5).
+     */
     private static boolean failed(SampleContext context) {
         LogFacts log = context.logFacts();
         if (log == null) {

@@ -154,7 +154,10 @@ final class CryptoConverters {
         }
     }
 
-    /** Returns an operand that is a variable or a base64 literal. A literal is validated immediately. */
+    /**
+     * Returns an operand that is a variable or a base64 literal. A literal is validated
+     * immediately.
+     */
     static Operand encodedOperand(Arguments arguments, int index) throws ArgumentException {
         Operand operand = Operand.text(arguments, index);
         if (operand.variable() == null && decode(arguments.text(index)) == null) {

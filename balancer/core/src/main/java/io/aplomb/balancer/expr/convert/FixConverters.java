@@ -41,7 +41,9 @@ final class FixConverters {
     private FixConverters() {}
 
     static void register(ConverterTable table) {
-        table.converter("fix_is_valid").converts(BIN, BOOL).as((_, value) -> validity(message(value)));
+        table.converter("fix_is_valid")
+                .converts(BIN, BOOL)
+                .as((_, value) -> validity(message(value)));
         table.converter("fix_tag_value")
                 .converts(BIN, BIN)
                 .takes(required("tag", ArgumentType.TEXT))

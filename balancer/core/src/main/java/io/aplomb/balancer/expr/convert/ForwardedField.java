@@ -13,7 +13,10 @@ final class ForwardedField {
 
     private static final int MAX_PORT = 65_535;
 
-    /** A parameter whose value is a token or a quoted string. Escapes are rejected because no parameter needs them. */
+    /**
+     * A parameter whose value is a token or a quoted string. Escapes are rejected because no
+     * parameter needs them.
+     */
     private static final Pattern PAIR =
             Pattern.compile(
                     "(?<name>[a-zA-Z]+)=(?:(?<token>[-!#$%&'*+.^_`|~0-9a-zA-Z]+)|\"(?<quoted>[^\"\\\\]*)\")");

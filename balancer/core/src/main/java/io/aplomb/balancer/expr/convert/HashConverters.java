@@ -29,8 +29,7 @@ final class HashConverters {
                         arguments -> {
                             Hasher64 hasher = Hashing.xxh3_64(arguments.integer(0, 0));
                             return (_, value) ->
-                                    Value.of(
-                                            hasher.hashBytesToLong(BinaryConverters.bytes(value)));
+                                    Value.of(hasher.hashBytesToLong(BinaryConverters.bytes(value)));
                         });
         table.converter("xxh32")
                 .converts(BIN, SINT)

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Parser from JSON (RFC 8259) to a tree of bounded depth. As everywhere in this module, strings hold one char per byte; see {@link ByteStrings}. */
+/**
+ * Parser from JSON (RFC 8259) to a tree of bounded depth. As everywhere in this module, strings
+ * hold one char per byte; see {@link ByteStrings}.
+ */
 public final class JsonTree {
 
     /** Maximum nesting depth, which bounds the parser's recursion. */
@@ -44,7 +47,10 @@ public final class JsonTree {
         this.text = text;
     }
 
-    /** Returns the parsed tree, or null if the text is not JSON. Ignores anything after the first value. */
+    /**
+     * Returns the parsed tree, or null if the text is not JSON. Ignores anything after the first
+     * value.
+     */
     public static @Nullable Node read(String text) {
         try {
             return new JsonTree(text).value(0);

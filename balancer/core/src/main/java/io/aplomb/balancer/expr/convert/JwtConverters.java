@@ -184,7 +184,10 @@ final class JwtConverters {
         }
     }
 
-    /** Loads the key from a certificate or public key file. Returns null if the argument is a plain secret. */
+    /**
+     * Loads the key from a certificate or public key file. Returns null if the argument is a plain
+     * secret.
+     */
     private static @Nullable PublicKey publicKey(Arguments arguments) throws ArgumentException {
         String path = arguments.text(1);
         List<String> lines = arguments.resources().lines(path);

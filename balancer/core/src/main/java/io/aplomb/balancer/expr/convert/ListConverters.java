@@ -100,7 +100,10 @@ final class ListConverters {
         return spans;
     }
 
-    /** Returns the known language with the highest q-value, the first one on a tie (RFC 9110 section 12.5.4). */
+    /**
+     * Returns the known language with the highest q-value, the first one on a tie (RFC 9110 section
+     * 12.5.4).
+     */
     private static @Nullable String bestLanguage(String accepted, List<String> known) {
         String best = null;
         int bestQuality = 0;

@@ -19,7 +19,10 @@ import io.aplomb.base.net.IpAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code map_<match>_<output>} converters, which look up samples in two-column files (manual section 7.3.1). */
+/**
+ * The {@code map_<match>_<output>} converters, which look up samples in two-column files (manual
+ * section 7.3.1).
+ */
 final class MapConverters {
 
     private static final List<MatchMethod> METHODS =
@@ -118,10 +121,7 @@ final class MapConverters {
             }
             return set.view(method, false, output);
         } catch (BadPatternException e) {
-            String where =
-                    e.line() == 0
-                            ? ""
-                            : "map file '%s' line %d: ".formatted(path, e.line());
+            String where = e.line() == 0 ? "" : "map file '%s' line %d: ".formatted(path, e.line());
             throw new ArgumentException(0, where + e.reason());
         }
     }

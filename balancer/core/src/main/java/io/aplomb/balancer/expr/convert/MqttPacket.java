@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Parsed CONNECT or CONNACK packet of MQTT 3.1, 3.1.1 or 5.0. Section numbers refer to the OASIS MQTT 5.0 standard. */
+/**
+ * Parsed CONNECT or CONNACK packet of MQTT 3.1, 3.1.1 or 5.0. Section numbers refer to the OASIS
+ * MQTT 5.0 standard.
+ */
 final class MqttPacket {
     static final int CONNECT = 1;
     static final int CONNACK = 2;
@@ -65,7 +68,10 @@ final class MqttPacket {
         return fields.getOrDefault(name, number ? "0" : "");
     }
 
-    /** Parses the packet (section 2.1). Returns whether enough data has arrived to decide its validity. */
+    /**
+     * Parses the packet (section 2.1). Returns whether enough data has arrived to decide its
+     * validity.
+     */
     private boolean parse() {
         int first = readByte();
         type = first >> 4;
@@ -113,7 +119,9 @@ final class MqttPacket {
         return true;
     }
 
-    /** Parses a CONNACK packet (section 3.2), whose version can only be inferred from its length. */
+    /**
+     * Parses a CONNACK packet (section 3.2), whose version can only be inferred from its length.
+     */
     private boolean connack() {
         int flags = number("flags", readByte());
         number("reason_code", readByte());
@@ -156,7 +164,9 @@ final class MqttPacket {
         };
     }
 
-    /** Reads a variable byte integer (section 1.5.5). Returns -1 if it is longer than four bytes. */
+    /**
+     * Reads a variable byte integer (section 1.5.5). Returns -1 if it is longer than four bytes.
+     */
     private int variableInteger() {
         int value = 0;
         for (int i = 0; i < Integer.BYTES; i++) {

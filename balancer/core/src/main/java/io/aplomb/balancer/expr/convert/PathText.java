@@ -4,14 +4,21 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** Normalization and encoding of request paths, so that a rule for {@code /admin} also matches {@code //x/..%2f%61dmin}. */
+/**
+ * Normalization and encoding of request paths, so that a rule for {@code /admin} also matches
+ * {@code //x/..%2f%61dmin}.
+ */
 final class PathText {
 
     private static final String ENCODED = " #%?\"<>\\^`{|}";
 
     private PathText() {}
 
-    /** Decodes the path, then merges repeated slashes and removes dot segments (RFC 3986 section 5.2.4). Returns null if the path is badly encoded, does not start at the root, or escapes the root. */
+    /**
+     * Decodes the path, then merges repeated slashes and removes dot segments (RFC 3986 section
+     * 5.2.4). Returns null if the path is badly encoded, does not start at the root, or escapes the
+     * root.
+     */
     static @Nullable String clean(String path) {
         String decoded = UrlConverters.decode(path.replace("+", "%2B"), false);
         if (decoded == null || !decoded.startsWith("/") || decoded.indexOf('\0') >= 0) {

@@ -14,7 +14,10 @@ import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Converters that extract fields from Protocol Buffers messages, plain or in gRPC frames (manual section 7.3.1). */
+/**
+ * Converters that extract fields from Protocol Buffers messages, plain or in gRPC frames (manual
+ * section 7.3.1).
+ */
 final class ProtobufConverters {
 
     /** Size of the compression flag and length that precede a gRPC message. */

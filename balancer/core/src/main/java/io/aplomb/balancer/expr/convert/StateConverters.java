@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Converters that use the sample to look up a backend, server or stick table entry (manual section 7.3.1). */
+/**
+ * Converters that use the sample to look up a backend, server or stick table entry (manual section
+ * 7.3.1).
+ */
 final class StateConverters {
 
     private static final Map<String, TableDataType> COUNTERS =

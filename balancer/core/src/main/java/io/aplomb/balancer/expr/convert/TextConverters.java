@@ -36,7 +36,9 @@ final class TextConverters {
         table.converter("port_only")
                 .converts(STR, SINT)
                 .as((_, value) -> Value.of(HostText.of(text(value)).port()));
-        table.converter("length").converts(STR, SINT).as((_, value) -> Value.of(text(value).length()));
+        table.converter("length")
+                .converts(STR, SINT)
+                .as((_, value) -> Value.of(text(value).length()));
         plain(table, "reverse", text -> new StringBuilder(text).reverse().toString());
         table.converter("reverse_dom").as((_, value) -> labelsReversed(text(value)));
         table.converter("param")
@@ -138,7 +140,10 @@ final class TextConverters {
         return labels.contains("") ? null : Value.of(String.join(".", labels.reversed()));
     }
 
-    /** Returns the value of the first parameter with this name. It is empty if the parameter has no equals sign. */
+    /**
+     * Returns the value of the first parameter with this name. It is empty if the parameter has no
+     * equals sign.
+     */
     private static @Nullable String parameter(String text, String name, String delimiter) {
         for (int start = 0; start <= text.length(); ) {
             int end = delimiter.isEmpty() ? -1 : text.indexOf(delimiter, start);
@@ -192,8 +197,7 @@ final class TextConverters {
         } catch (PatternSyntaxException e) {
             throw new ArgumentException(
                     0,
-                    "regex '%s' is invalid: %s"
-                            .formatted(arguments.text(0), e.getDescription()));
+                    "regex '%s' is invalid: %s".formatted(arguments.text(0), e.getDescription()));
         }
         String replacement = arguments.text(1);
         return (_, value) -> Value.of(substitute(regex, text(value), replacement, all));

@@ -34,13 +34,18 @@ final class UrlConverters {
                             String type = arguments.text(0, "query");
                             if (!type.isEmpty() && !type.equals("query")) {
                                 throw new ArgumentException(
-                                        0, "'" + type + "' is not a valid encoding type; expected 'query'");
+                                        0,
+                                        "'"
+                                                + type
+                                                + "' is not a valid encoding type; expected 'query'");
                             }
                             return (_, value) -> Value.of(encode(TextConverters.text(value)));
                         });
     }
 
-    /** Decodes the text. Returns null if a percent sign is not followed by two hexadecimal digits. */
+    /**
+     * Decodes the text. Returns null if a percent sign is not followed by two hexadecimal digits.
+     */
     static @Nullable String decode(String text, boolean inForm) {
         StringBuilder out = new StringBuilder(text.length());
         boolean form = inForm;

@@ -8,7 +8,9 @@ public interface Captures {
     /** Returns the request line as received, or null if none was read. */
     @Nullable String requestLine();
 
-    /** Returns the text in a request slot ({@code capture request header}), or null if it is empty. */
+    /**
+     * Returns the text in a request slot ({@code capture request header}), or null if it is empty.
+     */
     @Nullable String request(int slot);
 
     /** Returns the text in a response slot, or null if it is empty. */

@@ -2,7 +2,9 @@ package io.aplomb.balancer.expr.facts;
 
 import java.util.Arrays;
 
-/** Copy of the part of a message received so far. The caller must not modify the array afterwards. */
+/**
+ * Copy of the part of a message received so far. The caller must not modify the array afterwards.
+ */
 public final class CopiedPayload implements Payload {
     private final byte[] bytes;
     private final boolean complete;

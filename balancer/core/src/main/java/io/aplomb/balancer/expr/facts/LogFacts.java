@@ -2,13 +2,18 @@ package io.aplomb.balancer.expr.facts;
 
 import org.jspecify.annotations.Nullable;
 
-/** Data about one stream for its log line (manual chapter 8). Durations are in milliseconds, and -1 if the event did not occur (section 8.4). */
+/**
+ * Data about one stream for its log line (manual chapter 8). Durations are in milliseconds, and -1
+ * if the event did not occur (section 8.4).
+ */
 public interface LogFacts {
 
     /** Returns the time at which the connection was accepted, in microseconds since the epoch. */
     long acceptDateUs();
 
-    /** Returns the time at which the first request byte arrived, in microseconds since the epoch. */
+    /**
+     * Returns the time at which the first request byte arrived, in microseconds since the epoch.
+     */
     long requestDateUs();
 
     /** Returns Th, the time spent in handshakes. */
@@ -66,7 +71,10 @@ public interface LogFacts {
     /** Returns the number of bytes received from the client. */
     long bytesFromClient();
 
-    /** Returns the four-character termination state, including the cookie flags, such as {@code ----} (section 8.5). */
+    /**
+     * Returns the four-character termination state, including the cookie flags, such as {@code
+     * ----} (section 8.5).
+     */
     String terminationState();
 
     /** Returns the number of connection retries. */
@@ -99,7 +107,10 @@ public interface LogFacts {
     /** Returns the number of lines that the frontend has logged. */
     long frontendLogCounter();
 
-    /** Returns the backend's name, or null if none was selected. The log then shows the frontend's name. */
+    /**
+     * Returns the backend's name, or null if none was selected. The log then shows the frontend's
+     * name.
+     */
     @Nullable String backendName();
 
     /** Returns the server's name, or a placeholder such as {@code <NOSRV>} or {@code <STATS>}. */

@@ -12,7 +12,9 @@ public interface Payload {
     /** Returns a copy of a range, which must be within the payload. */
     byte[] slice(int offset, int length);
 
-    /** Returns whether no more data can arrive, because the peer has finished or the buffer is full. */
+    /**
+     * Returns whether no more data can arrive, because the peer has finished or the buffer is full.
+     */
     boolean complete();
 
     /** Returns the total length declared by the peer (Content-Length), or -1 if unknown. */

@@ -13,7 +13,10 @@ public interface ProxyFacts {
     /** Returns whether the proxy is in HTTP mode. */
     boolean isHttp();
 
-    /** Returns the number of usable servers, counting backup servers only while they are in use. Returns 0 for a frontend. */
+    /**
+     * Returns the number of usable servers, counting backup servers only while they are in use.
+     * Returns 0 for a frontend.
+     */
     int usableServers();
 
     /** Returns the current number of connections (frontend) or streams (backend). */
@@ -22,7 +25,10 @@ public interface ProxyFacts {
     /** Returns the total free connection slots of all servers, or -1 if a server has no limit. */
     long connectionSlots();
 
-    /** Returns the total free connections of all servers, taking queued ones into account, or -1 if a server has no limit. */
+    /**
+     * Returns the total free connections of all servers, taking queued ones into account, or -1 if
+     * a server has no limit.
+     */
     long freeConnections();
 
     /** Returns the number of new sessions in the last second. */
@@ -52,12 +58,17 @@ public interface ProxyFacts {
     /** Returns the name of the {@code default_backend}, or null if none. */
     @Nullable String defaultBackendName();
 
-    /** Returns the document root of the proxy's FastCGI application, or null if there is no application. */
+    /**
+     * Returns the document root of the proxy's FastCGI application, or null if there is no
+     * application.
+     */
     default @Nullable String documentRoot() {
         return null;
     }
 
-    /** Returns the FastCGI index script for paths that end with a slash, or null if there is none. */
+    /**
+     * Returns the FastCGI index script for paths that end with a slash, or null if there is none.
+     */
     default @Nullable String indexScript() {
         return null;
     }

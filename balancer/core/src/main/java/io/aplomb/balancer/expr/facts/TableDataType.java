@@ -7,7 +7,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Data type that a stick table can store with a key (manual keyword {@code stick-table ... store}). */
+/**
+ * Data type that a stick table can store with a key (manual keyword {@code stick-table ... store}).
+ */
 public enum TableDataType {
     SERVER_ID,
     SERVER_KEY,

@@ -5,13 +5,20 @@ import org.jspecify.annotations.Nullable;
 /** One entry of a stick table. */
 public interface TableEntry {
 
-    /** Returns the stored value. For a rate, this is the number of events in the last period. @param index the index for an array type, otherwise 0 @return null if the table does not store the type or the index is out of range */
+    /**
+     * Returns the stored value. For a rate, this is the number of events in the last period. @param
+     * index the index for an array type, otherwise 0 @return null if the table does not store the
+     * type or the index is out of range
+     */
     @Nullable Long value(TableDataType type, int index);
 
     /** Returns the period of a rate in milliseconds, or 0 if the type is not a stored rate. */
     long periodMs(TableDataType type);
 
-    /** Increments a counter and its associated rate. @return the new value, or null if the table stores neither */
+    /**
+     * Increments a counter and its associated rate. @return the new value, or null if the table
+     * stores neither
+     */
     @Nullable Long increment(TableDataType type, int index);
 
     /** Resets a counter and returns its previous value, or null if the table does not store it. */

@@ -15,7 +15,10 @@ public interface TableView {
     /** Returns the entry for the key, or null. The key is first cast to the table's key type. */
     @Nullable TableEntry lookup(Value key);
 
-    /** Returns the entry for the key, creating it if necessary. Returns null if the table is full of entries in use. */
+    /**
+     * Returns the entry for the key, creating it if necessary. Returns null if the table is full of
+     * entries in use.
+     */
     @Nullable TableEntry obtain(Value key);
 
     /** Returns the number of entries in use. */

@@ -54,13 +54,19 @@ public interface TlsFacts {
     /** Returns the captured parts of the ClientHello, or null if nothing was captured. */
     @Nullable ClientOffer offer();
 
-    /** Returns the TLS 1.3 secret with this key log label, in hexadecimal, or null if it was not retained. */
+    /**
+     * Returns the TLS 1.3 secret with this key log label, in hexadecimal, or null if it was not
+     * retained.
+     */
     @Nullable String secret(String label);
 
     /** Returns the certificates that the peer sent, leaf first. */
     List<X509Certificate> peerChain();
 
-    /** Returns the certificate at which verification of the client's chain ended, or null if there was no verification. */
+    /**
+     * Returns the certificate at which verification of the client's chain ended, or null if there
+     * was no verification.
+     */
     @Nullable X509Certificate rootCertificate();
 
     /** Returns the local certificate of this connection. */
@@ -69,7 +75,10 @@ public interface TlsFacts {
     /** Returns the peer's certificate, or null if it presented none. */
     @Nullable X509Certificate peerCertificate();
 
-    /** Returns whether the peer presented a certificate in this connection's handshake, rather than in the session that it resumed. */
+    /**
+     * Returns whether the peer presented a certificate in this connection's handshake, rather than
+     * in the session that it resumed.
+     */
     boolean peerCertificateInHandshake();
 
     /** Returns OpenSSL's verification result for the peer's certificate, where 0 is success. */

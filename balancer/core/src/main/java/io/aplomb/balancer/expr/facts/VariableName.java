@@ -2,7 +2,10 @@ package io.aplomb.balancer.expr.facts;
 
 import org.jspecify.annotations.Nullable;
 
-/** Scoped name of a variable, such as {@code txn.name}. @param name the part after the scope: letters, digits, dots and underscores */
+/**
+ * Scoped name of a variable, such as {@code txn.name}. @param name the part after the scope:
+ * letters, digits, dots and underscores
+ */
 public record VariableName(VariableScope scope, String name) {
 
     /** Parses {@code scope.name}. Returns null if the scope or name is invalid. */

@@ -4,7 +4,10 @@ import io.aplomb.balancer.expr.value.Value;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Variable to assign, with the conditions that must all hold for the assignment (manual section 7.3.1, "set-var"). */
+/**
+ * Variable to assign, with the conditions that must all hold for the assignment (manual section
+ * 7.3.1, "set-var").
+ */
 public record VariableTarget(VariableName name, List<When> conditions) {
     public VariableTarget {
         conditions = List.copyOf(conditions);

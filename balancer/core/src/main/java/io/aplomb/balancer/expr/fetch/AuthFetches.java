@@ -82,7 +82,10 @@ final class AuthFetches {
         }
     }
 
-    /** The {@code http_auth_group} fetch. Its sample is the user name, but an ACL matches against each of the user's groups. */
+    /**
+     * The {@code http_auth_group} fetch. Its sample is the user name, but an ACL matches against
+     * each of the user's groups.
+     */
     private record GroupsOf(String userList) implements CompiledFetch {
 
         @Override
@@ -125,7 +128,10 @@ final class AuthFetches {
                 : isScheme(value, "bearer") ? Value.of("Bearer") : null;
     }
 
-    /** Returns the Bearer token. A header other than Authorization without such a token yields an empty string. */
+    /**
+     * Returns the Bearer token. A header other than Authorization without such a token yields an
+     * empty string.
+     */
     private static @Nullable Value bearer(
             SampleContext context, FieldName field, boolean standard) {
         String value = authorization(context, field);

@@ -31,7 +31,10 @@ import java.util.function.Function;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches for the client's ({@code ssl_c_*}), frontend's ({@code ssl_f_*}) and server's ({@code ssl_s_*}) certificates (manual section 7.3.4). */
+/**
+ * Fetches for the client's ({@code ssl_c_*}), frontend's ({@code ssl_f_*}) and server's ({@code
+ * ssl_s_*}) certificates (manual section 7.3.4).
+ */
 final class CertificateFetches {
 
     /** Uses a two-digit year even from 2050 on, because HAProxy omits the century. */

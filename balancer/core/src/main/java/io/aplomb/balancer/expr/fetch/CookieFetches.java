@@ -59,7 +59,10 @@ final class CookieFetches {
                         });
     }
 
-    /** Fetch of a cookie's last value, or of the first cookie if no name is given. An ACL tests every value. */
+    /**
+     * Fetch of a cookie's last value, or of the first cookie if no name is given. An ACL tests
+     * every value.
+     */
     private record CookieValue(Direction direction, String name, boolean number)
             implements CompiledFetch {
 

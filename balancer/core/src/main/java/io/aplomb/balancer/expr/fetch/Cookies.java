@@ -10,7 +10,10 @@ final class Cookies {
 
     private Cookies() {}
 
-    /** Returns whether any value of the cookie passes the test, trying them in order. @param name the case-sensitive cookie name, or empty for any cookie */
+    /**
+     * Returns whether any value of the cookie passes the test, trying them in order. @param name
+     * the case-sensitive cookie name, or empty for any cookie
+     */
     static boolean any(HttpHead head, boolean request, String name, Predicate<String> test) {
         FieldName field = request ? FieldName.COOKIE : FieldName.SET_COOKIE;
         for (int i = head.indexOf(field); i >= 0; i = head.indexOf(field, i + 1)) {
@@ -21,7 +24,10 @@ final class Cookies {
         return false;
     }
 
-    /** Tests the cookies of one header line. In a request the line is a list of cookies; in a response, attributes follow the cookie. */
+    /**
+     * Tests the cookies of one header line. In a request the line is a list of cookies; in a
+     * response, attributes follow the cookie.
+     */
     private static boolean anyInLine(
             String line, boolean request, String name, Predicate<String> test) {
         if (line.length() <= name.length() + 1) {
@@ -40,7 +46,10 @@ final class Cookies {
         return false;
     }
 
-    /** Skips the attributes. The text after a date's comma has no {@code =}, so it is not taken for a cookie. */
+    /**
+     * Skips the attributes. The text after a date's comma has no {@code =}, so it is not taken for
+     * a cookie.
+     */
     private static int endOfCookie(String line, int from) {
         int at = from;
         while (at < line.length() && line.charAt(at) == ';') {
@@ -49,7 +58,10 @@ final class Cookies {
         return at;
     }
 
-    /** Returns the end of a pair. Quotes are special only in the value, and backslashes only within quotes. */
+    /**
+     * Returns the end of a pair. Quotes are special only in the value, and backslashes only within
+     * quotes.
+     */
     private static int end(String line, int start) {
         boolean inValue = false;
         boolean quoted = false;

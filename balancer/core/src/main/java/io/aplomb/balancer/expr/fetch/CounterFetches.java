@@ -24,7 +24,10 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches for the stick table counters of tracked entries ({@code sc_*}, {@code sc0_*} to {@code sc2_*}) and of the client's address ({@code src_*}). See manual section 7.3.3. */
+/**
+ * Fetches for the stick table counters of tracked entries ({@code sc_*}, {@code sc0_*} to {@code
+ * sc2_*}) and of the client's address ({@code src_*}). See manual section 7.3.3.
+ */
 final class CounterFetches {
 
     /** Highest index in gpc and gpt arrays. */
@@ -33,7 +36,10 @@ final class CounterFetches {
     /** Number of slots that have their own fetch names (sc0 to sc2). */
     private static final int NAMED_SLOTS = 3;
 
-    /** Counters available under every prefix: the name without prefix, the data type and the operation. */
+    /**
+     * Counters available under every prefix: the name without prefix, the data type and the
+     * operation.
+     */
     private static final List<CounterSpec> COUNTERS =
             List.of(
                     new CounterSpec("bytes_in_rate", TableDataType.BYTES_IN_RATE, Operation.READ),
@@ -79,7 +85,10 @@ final class CounterFetches {
             return type.isArray();
         }
 
-        /** Applies the operation to an entry. Returns 0 if there is no entry, and null if the table does not store the type. */
+        /**
+         * Applies the operation to an entry. Returns 0 if there is no entry, and null if the table
+         * does not store the type.
+         */
         @Nullable Value of(@Nullable TableEntry entry, int index) {
             if (entry == null) {
                 return Value.of(0L);
@@ -113,7 +122,9 @@ final class CounterFetches {
                 .compiledBy(
                         arguments -> {
                             String name = arguments.textOrNull(0);
-                            CounterSpec spec = new CounterSpec("", TableDataType.CONN_CNT, Operation.INCREMENT);
+                            CounterSpec spec =
+                                    new CounterSpec(
+                                            "", TableDataType.CONN_CNT, Operation.INCREMENT);
                             return context -> sourceValue(context, name, spec, 0);
                         });
         ofTable(table, "table_cnt", TableView::used);
@@ -308,11 +319,15 @@ final class CounterFetches {
             return null;
         }
         Value key = Value.of(source);
-        boolean createsEntry = spec.operation() == Operation.INCREMENT || spec.operation() == Operation.CLEAR;
+        boolean createsEntry =
+                spec.operation() == Operation.INCREMENT || spec.operation() == Operation.CLEAR;
         return spec.of(createsEntry ? table.obtain(key) : table.lookup(key), index);
     }
 
-    /** Returns the named table or, without a name, the table of the current section, backend or frontend. */
+    /**
+     * Returns the named table or, without a name, the table of the current section, backend or
+     * frontend.
+     */
     private static @Nullable TableView table(SampleContext context, @Nullable String name) {
         if (name != null) {
             return context.tables().table(name);

@@ -12,7 +12,10 @@ import java.util.HexFormat;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches for distcc messages, whose tokens consist of four letters and eight hexadecimal digits (manual section 7.3.5). */
+/**
+ * Fetches for distcc messages, whose tokens consist of four letters and eight hexadecimal digits
+ * (manual section 7.3.5).
+ */
 final class DistccFetches {
     private static final int NAME_BYTES = 4;
     private static final int TOKEN_BYTES = 12;

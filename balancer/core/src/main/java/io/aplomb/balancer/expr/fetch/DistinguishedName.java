@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** X.501 name parsed from DER and printed as OpenSSL does: {@code /C=FR/O=Acme/CN=www} (RFC 5280 section 4.1.2.4). Values are byte strings. Immutable. */
+/**
+ * X.501 name parsed from DER and printed as OpenSSL does: {@code /C=FR/O=Acme/CN=www} (RFC 5280
+ * section 4.1.2.4). Values are byte strings. Immutable.
+ */
 public final class DistinguishedName {
 
     private static final int SEQUENCE = 0x30;
@@ -77,7 +80,10 @@ public final class DistinguishedName {
         return out.toString();
     }
 
-    /** Returns the RFC 2253 form: last entry first, comma-separated, with special characters escaped. */
+    /**
+     * Returns the RFC 2253 form: last entry first, comma-separated, with special characters
+     * escaped.
+     */
     String rfc2253() {
         StringBuilder out = new StringBuilder();
         for (Entry entry : entries.reversed()) {
@@ -102,7 +108,10 @@ public final class DistinguishedName {
         }
     }
 
-    /** Returns the value of an entry by short name and occurrence, where 1 is the first and -1 the last. */
+    /**
+     * Returns the value of an entry by short name and occurrence, where 1 is the first and -1 the
+     * last.
+     */
     @Nullable String entry(String name, int occurrence) {
         List<String> values =
                 entries.stream()
@@ -166,7 +175,10 @@ public final class DistinguishedName {
             return at < end ? bytes[at] & 0xFF : -1;
         }
 
-        /** Returns a cursor over the contents of the next value and skips that value. Returns null if its tag differs. */
+        /**
+         * Returns a cursor over the contents of the next value and skips that value. Returns null
+         * if its tag differs.
+         */
         @Nullable Der enter(int tag) {
             if (at + 2 > end || peekTag() != tag) {
                 return null;

@@ -100,7 +100,10 @@ final class HeaderFetches {
                                         convert));
     }
 
-    /** Fetch of one header value. Without an occurrence it returns the last value, and an ACL tests every value. @param occurrence 0 if not specified */
+    /**
+     * Fetch of one header value. Without an occurrence it returns the last value, and an ACL tests
+     * every value. @param occurrence 0 if not specified
+     */
     private record HeaderValue(
             Direction direction,
             @Nullable FieldName name,
@@ -161,7 +164,10 @@ final class HeaderFetches {
                         });
     }
 
-    /** Registers {@code req.fhdr_list}, which joins all lines of a header into one list (RFC 9110 section 5.3; for cookies, RFC 9113 section 8.2.3). */
+    /**
+     * Registers {@code req.fhdr_list}, which joins all lines of a header into one list (RFC 9110
+     * section 5.3; for cookies, RFC 9113 section 8.2.3).
+     */
     private static void list(FetchTable table) {
         table.fetch("req.fhdr_list")
                 .takes(NAME)
@@ -262,7 +268,10 @@ final class HeaderFetches {
         out.writeBytes(ByteStrings.of(text));
     }
 
-    /** Writes a variable-length integer of HAProxy's SPOE protocol: 4 bits and a flag in the first byte, then 7 bits per byte. */
+    /**
+     * Writes a variable-length integer of HAProxy's SPOE protocol: 4 bits and a flag in the first
+     * byte, then 7 bits per byte.
+     */
     private static void writeVariableInteger(ByteArrayOutputStream out, int number) {
         if (number < 240) {
             out.write(number);
@@ -300,7 +309,10 @@ final class HeaderFetches {
         return Value.of(text).castTo(SINT) instanceof Value.IntValue number ? number : Value.of(0L);
     }
 
-    /** Parses an address. A port after an IPv4 address is ignored; any other suffix makes it invalid. */
+    /**
+     * Parses an address. A port after an IPv4 address is ignored; any other suffix makes it
+     * invalid.
+     */
     private static @Nullable Value address(String text) {
         int colon = text.indexOf(':');
         boolean port = colon > 0 && text.substring(colon + 1).matches("\\d{1,5}");

@@ -7,12 +7,18 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Iteration over the values of a header across all its lines, either whole or split at unquoted commas. */
+/**
+ * Iteration over the values of a header across all its lines, either whole or split at unquoted
+ * commas.
+ */
 final class HeaderValues {
 
     private HeaderValues() {}
 
-    /** Returns whether any value passes the test, trying them in order. @param name the header, or null for all headers @param split whether commas separate values */
+    /**
+     * Returns whether any value passes the test, trying them in order. @param name the header, or
+     * null for all headers @param split whether commas separate values
+     */
     static boolean any(
             HttpHead head, @Nullable FieldName name, boolean split, Predicate<String> test) {
         int index = next(head, name, 0);
@@ -40,7 +46,10 @@ final class HeaderValues {
         return count[0];
     }
 
-    /** Returns the value at an occurrence, where 1 is the first and -1 the last, or null if there is none. */
+    /**
+     * Returns the value at an occurrence, where 1 is the first and -1 the last, or null if there is
+     * none.
+     */
     static @Nullable String occurrence(
             HttpHead head, @Nullable FieldName name, boolean split, int occurrence) {
         List<String> values = new ArrayList<>(2);
@@ -56,7 +65,10 @@ final class HeaderValues {
         return index >= 0 && index < values.size() ? values.get(index) : null;
     }
 
-    /** Trims spaces and tabs. Received values are already trimmed, but values written by rules may not be. */
+    /**
+     * Trims spaces and tabs. Received values are already trimmed, but values written by rules may
+     * not be.
+     */
     private static String withoutBlanks(String value) {
         int from = 0;
         int to = value.length();

@@ -19,7 +19,10 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches that present a message as the HTX blocks in which HAProxy would store it, without trailers (manual section 7.3.7). */
+/**
+ * Fetches that present a message as the HTX blocks in which HAProxy would store it, without
+ * trailers (manual section 7.3.7).
+ */
 final class HtxFetches {
 
     private static final Block UNUSED = new Block(Type.UNUSED, 0, "", "");
@@ -83,7 +86,11 @@ final class HtxFetches {
                 "start_line",
                 SampleType.STR,
                 one -> Value.of(one.valueIf(Type.REQ_SL) + one.valueIf(Type.RES_SL)));
-        block(table, "data", SampleType.BIN, one -> Value.of(ByteStrings.of(one.valueIf(Type.DATA))));
+        block(
+                table,
+                "data",
+                SampleType.BIN,
+                one -> Value.of(ByteStrings.of(one.valueIf(Type.DATA))));
     }
 
     private static void number(FetchTable table, String name, ToLongFunction<Message> read) {
@@ -113,7 +120,8 @@ final class HtxFetches {
         return switch (text) {
             case "head", "first" -> 0;
             case "tail" -> -1;
-            default -> throw new ArgumentException(0, "expected a block number, head, first or tail");
+            default ->
+                    throw new ArgumentException(0, "expected a block number, head, first or tail");
         };
     }
 

@@ -6,8 +6,12 @@ import io.aplomb.balancer.expr.value.Value;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Fetch of content that is still arriving, with a test for whether more input may change the result. */
-record IncrementalFetch(CompiledFetch read, Predicate<SampleContext> growing) implements CompiledFetch {
+/**
+ * Fetch of content that is still arriving, with a test for whether more input may change the
+ * result.
+ */
+record IncrementalFetch(CompiledFetch read, Predicate<SampleContext> growing)
+        implements CompiledFetch {
 
     @Override
     public @Nullable Value fetch(SampleContext context) {

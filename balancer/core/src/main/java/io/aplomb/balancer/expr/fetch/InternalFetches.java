@@ -99,9 +99,15 @@ final class InternalFetches {
                             return context -> Value.ofNullable(context.process().environment(name));
                         });
         table.fetch("hostname").as(context -> Value.of(context.process().hostName()));
-        table.fetch("nbproc").returns(SINT).as(context -> Value.of(context.process().processCount()));
-        table.fetch("proc").returns(SINT).as(context -> Value.of(context.process().processNumber()));
-        table.fetch("thread").returns(SINT).as(context -> Value.of(context.process().threadIndex()));
+        table.fetch("nbproc")
+                .returns(SINT)
+                .as(context -> Value.of(context.process().processCount()));
+        table.fetch("proc")
+                .returns(SINT)
+                .as(context -> Value.of(context.process().processNumber()));
+        table.fetch("thread")
+                .returns(SINT)
+                .as(context -> Value.of(context.process().threadIndex()));
         table.fetch("stopping").returns(BOOL).as(context -> Value.of(context.process().stopping()));
         task(table, "cpu_calls", TaskFacts::calls);
         task(table, "cpu_ns_tot", TaskFacts::cpuNs);

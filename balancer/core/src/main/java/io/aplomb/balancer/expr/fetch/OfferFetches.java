@@ -20,7 +20,10 @@ import java.util.HexFormat;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Fetches for the ClientHello fields from which fingerprints such as JA3 are computed (manual section 7.3.4). */
+/**
+ * Fetches for the ClientHello fields from which fingerprints such as JA3 are computed (manual
+ * section 7.3.4).
+ */
 final class OfferFetches {
 
     private OfferFetches() {}
@@ -40,7 +43,10 @@ final class OfferFetches {
 
     private static void whole(
             FetchTable table, String name, SampleType type, Function<ClientOffer, Value> read) {
-        table.fetch("ssl_fc_" + name).returns(type).reads(Requirement.CLIENT_SESSION).as(fetch(read));
+        table.fetch("ssl_fc_" + name)
+                .returns(type)
+                .reads(Requirement.CLIENT_SESSION)
+                .as(fetch(read));
     }
 
     private static void list(
@@ -70,7 +76,10 @@ final class OfferFetches {
         };
     }
 
-    /** Removes the GREASE values 0x0A0A, 0x1A1A and so on, which clients pick at random (RFC 8701 section 2). */
+    /**
+     * Removes the GREASE values 0x0A0A, 0x1A1A and so on, which clients pick at random (RFC 8701
+     * section 2).
+     */
     private static Bytes withoutGrease(Bytes list) {
         ByteBuffer kept = ByteBuffer.allocate(list.length());
         ClientOffer.codes(list)

@@ -130,7 +130,8 @@ final class PayloadFetches {
             if (!digits.matches("\\d{0,9}") || (digits.isEmpty() && !offset.isEmpty())) {
                 throw new ArgumentException(2, "'" + offset + "' is not an offset");
             }
-            return new LengthPrefixedBlock((int) arguments.integer(0), (int) arguments.integer(1), offset);
+            return new LengthPrefixedBlock(
+                    (int) arguments.integer(0), (int) arguments.integer(1), offset);
         }
 
         @Nullable Value read(@Nullable Payload payload) {

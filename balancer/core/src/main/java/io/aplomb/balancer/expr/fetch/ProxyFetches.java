@@ -124,7 +124,10 @@ final class ProxyFetches {
         return server == null ? null : Value.of(server.id());
     }
 
-    /** Returns the average queue length per usable server. Without one, estimates twice the queue length, assuming that a server will soon return. */
+    /**
+     * Returns the average queue length per usable server. Without one, estimates twice the queue
+     * length, assuming that a server will soon return.
+     */
     private static long averageQueue(ProxyFacts backend) {
         int usable = backend.usableServers();
         long queued = backend.totalQueued();
@@ -200,7 +203,10 @@ final class ProxyFetches {
         };
     }
 
-    /** Returns the backend of the section that contains the expression, even if the request went to another backend. */
+    /**
+     * Returns the backend of the section that contains the expression, even if the request went to
+     * another backend.
+     */
     private static @Nullable ProxyFacts ownBackend(SampleContext context) {
         String section = context.section();
         ProxyFacts own = section == null ? null : context.proxies().backend(section);

@@ -9,7 +9,10 @@ public final class SignatureNames {
 
     private SignatureNames() {}
 
-    /** Returns OpenSSL's name for the signature algorithm, such as RSA-SHA256 for SHA256withRSA or ecdsa-with-SHA256 for SHA256withECDSA. */
+    /**
+     * Returns OpenSSL's name for the signature algorithm, such as RSA-SHA256 for SHA256withRSA or
+     * ecdsa-with-SHA256 for SHA256withECDSA.
+     */
     public static String openSsl(X509Certificate certificate) {
         String name = certificate.getSigAlgName();
         int with = name.indexOf(WITH);

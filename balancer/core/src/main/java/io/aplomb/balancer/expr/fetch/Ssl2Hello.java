@@ -3,20 +3,31 @@ package io.aplomb.balancer.expr.fetch;
 import io.aplomb.balancer.expr.facts.Payload;
 import org.jspecify.annotations.Nullable;
 
-/** Parser for the SSL 2 format of the ClientHello, which old clients also use to offer TLS (RFC 5246 appendix E.2). */
+/**
+ * Parser for the SSL 2 format of the ClientHello, which old clients also use to offer TLS (RFC 5246
+ * appendix E.2).
+ */
 final class Ssl2Hello {
     private static final int MARK = 0x8000;
     private static final int CLIENT_HELLO = 1;
     private static final int LENGTH_BYTES = 2;
 
-    /** Size of the length, type and version fields and of the lengths of cipher specs, session ID and challenge. */
+    /**
+     * Size of the length, type and version fields and of the lengths of cipher specs, session ID
+     * and challenge.
+     */
     private static final int HEAD_BYTES = 11;
 
     private Ssl2Hello() {}
 
-    /** Returns the offered version with the major number in the high byte, or -1 without a complete hello. */
+    /**
+     * Returns the offered version with the major number in the high byte, or -1 without a complete
+     * hello.
+     */
     static int version(@Nullable Payload payload) {
-        return payload != null && size(payload) > 0 && !isPartial(payload) ? uint16(payload, 3) : -1;
+        return payload != null && size(payload) > 0 && !isPartial(payload)
+                ? uint16(payload, 3)
+                : -1;
     }
 
     /** Returns whether more input may complete a hello. */

@@ -15,7 +15,10 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches for the timers and counters that appear in log lines (manual sections 7.3 and 8.2.6). A timer yields no sample until the event that ends it has occurred. */
+/**
+ * Fetches for the timers and counters that appear in log lines (manual sections 7.3 and 8.2.6). A
+ * timer yields no sample until the event that ends it has occurred.
+ */
 final class StreamMetricFetches {
 
     private static final int MICROS = 1_000_000;

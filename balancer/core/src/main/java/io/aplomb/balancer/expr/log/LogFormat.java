@@ -22,7 +22,9 @@ public interface LogFormat {
         return Set.of();
     }
 
-    /** Returns whether the format may print a value that is not yet known when the server responds. */
+    /**
+     * Returns whether the format may print a value that is not yet known when the server responds.
+     */
     default boolean awaitsEnd() {
         return true;
     }

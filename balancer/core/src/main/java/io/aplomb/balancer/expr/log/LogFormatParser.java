@@ -20,7 +20,10 @@ public final class LogFormatParser {
         this.samples = samples;
     }
 
-    /** Compiles a format string. @param text one token, with the configuration's own quoting already resolved @return the format, or null after reporting an error */
+    /**
+     * Compiles a format string. @param text one token, with the configuration's own quoting already
+     * resolved @return the format, or null after reporting an error
+     */
     public @Nullable LogFormat parse(
             String text, LogUse use, SourcePosition position, Diagnostics out) {
         return new Compilation(text, use, position, out).format();
@@ -106,8 +109,7 @@ public final class LogFormatParser {
                     abort(
                             at,
                             end - at + 1,
-                            "unknown log-format flag '%s': expected Q, X, E or M"
-                                    .formatted(flag));
+                            "unknown log-format flag '%s': expected Q, X, E or M".formatted(flag));
                     return null;
                 }
                 // As in HAProxy, a flag without a sign does nothing.
@@ -136,7 +138,10 @@ public final class LogFormatParser {
             return true;
         }
 
-        /** Returns the index of the bracket that closes an expression, ignoring brackets in its arguments or quotes. */
+        /**
+         * Returns the index of the bracket that closes an expression, ignoring brackets in its
+         * arguments or quotes.
+         */
         private int closingBracket(int from) {
             char quote = 0;
             boolean inArguments = false;

@@ -42,7 +42,10 @@ public final class LogFormats {
     public static final LogFormat CONNECT =
             new Connect(compile("%ci:%cp to %fi:%fp"), compile("%ci:%cp"));
 
-    /** The format for a connection that fails before it has a stream, unless {@code error-log-format} is set. */
+    /**
+     * The format for a connection that fails before it has a stream, unless {@code
+     * error-log-format} is set.
+     */
     public static final LogFormat CONNECTION_ERROR = new ConnectionError(compile("%ci:%cp [%t]"));
 
     private LogFormats() {}

@@ -1,6 +1,9 @@
 package io.aplomb.balancer.expr.log;
 
-/** Destination of a rendered format string, which determines how absent values and special characters are written. */
+/**
+ * Destination of a rendered format string, which determines how absent values and special
+ * characters are written.
+ */
 public enum LogUse {
     /** A log line: an absent value is a dash. */
     LOG,
@@ -8,6 +11,9 @@ public enum LogUse {
     MESSAGE,
     /** A unique ID: like a message, but consecutive spaces collapse as in a log line. */
     IDENTIFIER,
-    /** A variable, or data that a check sends or expects: an absent value is empty, and nothing is encoded. */
+    /**
+     * A variable, or data that a check sends or expects: an absent value is empty, and nothing is
+     * encoded.
+     */
     DATA
 }

@@ -76,7 +76,9 @@ public enum LogVariable {
 
     private static final Map<String, LogVariable> BY_KEYWORD =
             Arrays.stream(values())
-                    .collect(Collectors.toUnmodifiableMap(LogVariable::keyword, Function.identity()));
+                    .collect(
+                            Collectors.toUnmodifiableMap(
+                                    LogVariable::keyword, Function.identity()));
 
     private final String keyword;
     private final boolean http;

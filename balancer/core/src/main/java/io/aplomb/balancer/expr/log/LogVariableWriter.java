@@ -43,7 +43,10 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
         }
     }
 
-    /** Writes a variable that does not need the stream's log data. Returns false for any other variable. */
+    /**
+     * Writes a variable that does not need the stream's log data. Returns false for any other
+     * variable.
+     */
     private boolean writeConnection(LogVariable variable) {
         ConnectionFacts client = context.clientConnection();
         ConnectionFacts server = context.serverConnection();
@@ -82,7 +85,10 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
         return true;
     }
 
-    /** Returns whether the client uses TLS. Also checks the listener, because a connection may end before its handshake. */
+    /**
+     * Returns whether the client uses TLS. Also checks the listener, because a connection may end
+     * before its handshake.
+     */
     private static boolean overTls(SampleContext context) {
         ListenerFacts listener = context.listener();
         return context.clientConnection().tls() != null || (listener != null && listener.overTls());
@@ -295,7 +301,10 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
         return server == null ? 0 : server.port();
     }
 
-    /** Returns the selected server, or null if the stream never left the queue or was served locally. */
+    /**
+     * Returns the selected server, or null if the stream never left the queue or was served
+     * locally.
+     */
     private @Nullable ServerFacts contactedServer() {
         LogFacts log = context.logFacts();
         return log != null && (log.queueMs() < 0 || log.terminationState().startsWith("L"))

@@ -4,10 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tokenizer that splits an expression into keywords and their raw arguments: {@code name(arg,"a,b",'c)'),name}. It resolves quotes and backslashes only inside arguments, like HAProxy's second level of quoting (manual section 2.2). */
+/**
+ * Tokenizer that splits an expression into keywords and their raw arguments: {@code
+ * name(arg,"a,b",'c)'),name}. It resolves quotes and backslashes only inside arguments, like
+ * HAProxy's second level of quoting (manual section 2.2).
+ */
 final class ExpressionText {
 
-    /** One keyword with its arguments. @param offset the start of its name in the expression @param arguments null if there are no parentheses */
+    /**
+     * One keyword with its arguments. @param offset the start of its name in the expression @param
+     * arguments null if there are no parentheses
+     */
     record Part(String name, int offset, @Nullable List<RawArgument> arguments) {}
 
     /** One unquoted argument and its offset in the expression. */
@@ -111,7 +118,9 @@ final class ExpressionText {
         throw new SyntaxException(start, where + " : expected ')'");
     }
 
-    /** Appends an escaped character. For an unknown escape, appends the backslash and returns false. */
+    /**
+     * Appends an escaped character. For an unknown escape, appends the backslash and returns false.
+     */
     private static boolean appendEscaped(char c, StringBuilder out) {
         switch (c) {
             case 'r' -> out.append('\r');

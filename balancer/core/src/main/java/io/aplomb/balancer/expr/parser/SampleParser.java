@@ -27,7 +27,9 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Compiler for sample expressions such as {@code hdr(host),lower} (HAProxy manual, section 7.3). */
+/**
+ * Compiler for sample expressions such as {@code hdr(host),lower} (HAProxy manual, section 7.3).
+ */
 public final class SampleParser {
 
     /** Maximum length of an expression. A configuration line cannot be longer. */
@@ -50,7 +52,10 @@ public final class SampleParser {
         return new SampleParser(SampleResources.NONE).read(text, position, out);
     }
 
-    /** Returns whether the token starts with a converter, and so can continue the preceding expression. */
+    /**
+     * Returns whether the token starts with a converter, and so can continue the preceding
+     * expression.
+     */
     public static boolean beginsWithConverter(String token) {
         return Converters.find(token.split("[(,]", 2)[0]) != null;
     }
@@ -60,7 +65,11 @@ public final class SampleParser {
         return patterns;
     }
 
-    /** Compiles an expression. @param text one token, with the configuration's own quoting already resolved @param position the start of the text @return the expression, or null after reporting an error */
+    /**
+     * Compiles an expression. @param text one token, with the configuration's own quoting already
+     * resolved @param position the start of the text @return the expression, or null after
+     * reporting an error
+     */
     public @Nullable SampleExpression read(String text, SourcePosition position, Diagnostics out) {
         if (text.length() > MAX_EXPRESSION_CHARS) {
             out.error(position, 0, "expression is too long");
@@ -176,7 +185,8 @@ public final class SampleParser {
             }
         }
 
-        private Arguments arguments(Part part, String kind, Signature signature) throws CompilationAborted {
+        private Arguments arguments(Part part, String kind, Signature signature)
+                throws CompilationAborted {
             List<RawArgument> raw = writtenArguments(part);
             List<Parameter> parameters = signature.parameters();
             int required = signature.requiredCount();
@@ -206,8 +216,12 @@ public final class SampleParser {
             return new Arguments(values, resources, patterns, position);
         }
 
-        /** Reports an invalid argument with HAProxy's message, which differs between fetches and converters. */
-        private CompilationAborted invalidArgument(Part part, String kind, int number, int offset, String problem) {
+        /**
+         * Reports an invalid argument with HAProxy's message, which differs between fetches and
+         * converters.
+         */
+        private CompilationAborted invalidArgument(
+                Part part, String kind, int number, int offset, String problem) {
             String start =
                     kind.equals(FETCH)
                             ? "%s '%s'".formatted(kind, part.name())
@@ -216,7 +230,10 @@ public final class SampleParser {
             return new CompilationAborted();
         }
 
-        /** Returns the arguments as written. The single empty argument of {@code name()} counts as none, except for {@code str()}. */
+        /**
+         * Returns the arguments as written. The single empty argument of {@code name()} counts as
+         * none, except for {@code str()}.
+         */
         private List<RawArgument> writtenArguments(Part part) {
             List<RawArgument> raw = part.arguments();
             if (raw == null) {
@@ -234,7 +251,9 @@ public final class SampleParser {
                 RawArgument raw, int index, Parameter parameter, String kind, Part part)
                 throws CompilationAborted {
             String argument = raw.text();
-            if (argument.isEmpty() && !parameter.required() && parameter.type() != ArgumentType.TEXT) {
+            if (argument.isEmpty()
+                    && !parameter.required()
+                    && parameter.type() != ArgumentType.TEXT) {
                 return null;
             }
             Object value = ArgumentReader.read(argument, parameter.type());

@@ -1,6 +1,8 @@
 package io.aplomb.balancer.expr.pattern;
 
-/** Signals a pattern that is invalid for its matching method. The message is shown to the operator. */
+/**
+ * Signals a pattern that is invalid for its matching method. The message is shown to the operator.
+ */
 public final class BadPatternException extends Exception {
 
     private final int line;

@@ -5,7 +5,9 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** List with one writer at a time and lock-free readers. Each reader works on an immutable snapshot. */
+/**
+ * List with one writer at a time and lock-free readers. Each reader works on an immutable snapshot.
+ */
 final class GrowingList<E> {
 
     /** Immutable view of the first {@code size} items. */

@@ -34,7 +34,10 @@ public enum MatchMethod {
     REG,
     /** The sample is the HTTP method. Implied by the sample type; not accepted after {@code -m}. */
     METH,
-    /** The sample is a version such as {@code 3.1}. Implied by the fetch; not accepted after {@code -m}. */
+    /**
+     * The sample is a version such as {@code 3.1}. Implied by the fetch; not accepted after {@code
+     * -m}.
+     */
     VERSION;
 
     /** Returns the keyword that follows {@code -m}. */

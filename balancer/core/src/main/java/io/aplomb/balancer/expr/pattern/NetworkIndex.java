@@ -12,7 +12,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Index of networks, searched with one lookup per prefix length in use, longest first. Addresses of the other family are compared as described in manual section 7.1.6. */
+/**
+ * Index of networks, searched with one lookup per prefix length in use, longest first. Addresses of
+ * the other family are compared as described in manual section 7.1.6.
+ */
 final class NetworkIndex<T> implements PatternIndex<T> {
 
     private static final Pattern OCTAL_PART = Pattern.compile("(?<![^.])0[0-7]{2,3}(?![^./])");
@@ -78,7 +81,8 @@ final class NetworkIndex<T> implements PatternIndex<T> {
     @Override
     public boolean remove(String pattern) {
         IpNetwork network = hasDuplicates ? null : network(pattern);
-        Map<IpAddress, T> bucket = network == null ? null : family(network).get(network.prefixBits());
+        Map<IpAddress, T> bucket =
+                network == null ? null : family(network).get(network.prefixBits());
         if (network != null && bucket != null) {
             bucket.remove(network.address());
         }
@@ -99,7 +103,10 @@ final class NetworkIndex<T> implements PatternIndex<T> {
         return null;
     }
 
-    /** Parses a network. Like HAProxy and inet_aton(3), reads a part with a leading zero as octal: 010 is 8. */
+    /**
+     * Parses a network. Like HAProxy and inet_aton(3), reads a part with a leading zero as octal:
+     * 010 is 8.
+     */
     private static @Nullable IpNetwork network(String pattern) {
         return IpNetwork.parse(
                 OCTAL_PART

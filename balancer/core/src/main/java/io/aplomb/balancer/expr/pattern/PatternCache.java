@@ -3,7 +3,12 @@ package io.aplomb.balancer.expr.pattern;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Direct-mapped cache of the results of linear pattern searches ({@code tune.pattern.cache-size}). <p>Thread-safe without locking: entries are immutable, and a lost update only costs another search. */
+/**
+ * Direct-mapped cache of the results of linear pattern searches ({@code tune.pattern.cache-size}).
+ *
+ * <p>Thread-safe without locking: entries are immutable, and a lost update only costs another
+ * search.
+ */
 final class PatternCache {
     private static final int DEFAULT_ENTRIES = 10_000;
 
@@ -19,7 +24,10 @@ final class PatternCache {
         entries = new Entry[count];
     }
 
-    /** Returns the cached result, or runs the lookup and caches it. @param revision identifies the state of the patterns before the lookup */
+    /**
+     * Returns the cached result, or runs the lookup and caches it. @param revision identifies the
+     * state of the patterns before the lookup
+     */
     @Nullable PatternEntry find(
             Object revision, String text, Supplier<@Nullable PatternEntry> lookUp) {
         @Nullable Entry[] all = entries;

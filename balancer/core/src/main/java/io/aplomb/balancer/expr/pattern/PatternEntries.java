@@ -17,7 +17,8 @@ final class PatternEntries {
         byPattern.merge(entry.pattern(), List.of(entry), PatternEntries::joined);
     }
 
-    private static List<PatternEntry> joined(List<PatternEntry> existing, List<PatternEntry> added) {
+    private static List<PatternEntry> joined(
+            List<PatternEntry> existing, List<PatternEntry> added) {
         List<PatternEntry> both = new ArrayList<>(existing);
         both.addAll(added);
         return both;

@@ -19,10 +19,15 @@ public final class PatternEntry {
     private final int line;
     private volatile @Nullable TypedValue typedValue;
 
-    /** The value converted to every map output type in advance, so that a lookup does not allocate. */
+    /**
+     * The value converted to every map output type in advance, so that a lookup does not allocate.
+     */
     private record TypedValue(Value text, @Nullable Value integer, @Nullable Value address) {}
 
-    /** Creates an entry. @param value null in a plain pattern list @param line the line in the file, or 0 for an entry added at run time */
+    /**
+     * Creates an entry. @param value null in a plain pattern list @param line the line in the file,
+     * or 0 for an entry added at run time
+     */
     PatternEntry(String pattern, @Nullable String value, int line) {
         this.pattern = pattern;
         this.line = line;

@@ -12,7 +12,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Set of patterns that rules and the runtime API can modify. It holds either the patterns of a file, shared by all ACLs and maps that name the file, or the inline patterns of one ACL (management guide 9.3, "show acl" and "show map"). <p>Thread-safe. The next lookup sees each change. To replace all patterns atomically, call {@link #prepare}, add to the new version, then {@link #commit}. */
+/**
+ * Set of patterns that rules and the runtime API can modify. It holds either the patterns of a
+ * file, shared by all ACLs and maps that name the file, or the inline patterns of one ACL
+ * (management guide 9.3, "show acl" and "show map").
+ *
+ * <p>Thread-safe. The next lookup sees each change. To replace all patterns atomically, call {@link
+ * #prepare}, add to the new version, then {@link #commit}.
+ */
 public final class PatternSet {
 
     /** A host name with an optional mask. */
@@ -94,7 +101,10 @@ public final class PatternSet {
         return networks.getOrDefault(pattern, pattern);
     }
 
-    /** Returns true if the file was read as two columns, false if as one, and null if it has not been read. */
+    /**
+     * Returns true if the file was read as two columns, false if as one, and null if it has not
+     * been read.
+     */
     synchronized @Nullable Boolean readAsMap() {
         return map;
     }
@@ -104,7 +114,11 @@ public final class PatternSet {
         entries.forEach(currentEntries()::add);
     }
 
-    /** Returns the view for a matching method. Callers with equal arguments share one view. @param output the output type of a map, or null for an ACL @throws BadPatternException if an entry is invalid for the method; it carries the entry's line */
+    /**
+     * Returns the view for a matching method. Callers with equal arguments share one view. @param
+     * output the output type of a map, or null for an ACL @throws BadPatternException if an entry
+     * is invalid for the method; it carries the entry's line
+     */
     public synchronized PatternView view(
             MatchMethod method, boolean ignoreCase, @Nullable SampleType output)
             throws BadPatternException {
@@ -124,7 +138,11 @@ public final class PatternSet {
         return !currentEntries().of(pattern).isEmpty();
     }
 
-    /** Adds a pattern. If it is a duplicate, lookups still find the earlier entry. @param value null in a plain pattern list @throws BadPatternException if a view rejects the pattern; the set is then unchanged */
+    /**
+     * Adds a pattern. If it is a duplicate, lookups still find the earlier entry. @param value null
+     * in a plain pattern list @throws BadPatternException if a view rejects the pattern; the set is
+     * then unchanged
+     */
     public synchronized void add(String pattern, @Nullable String value)
             throws BadPatternException {
         add(current, pattern, value);
@@ -148,14 +166,20 @@ public final class PatternSet {
         }
     }
 
-    /** Sets the value of all entries with this pattern, including those in prepared versions. @return whether any entry exists @throws BadPatternException if the value has the wrong type; the set is then unchanged */
+    /**
+     * Sets the value of all entries with this pattern, including those in prepared
+     * versions. @return whether any entry exists @throws BadPatternException if the value has the
+     * wrong type; the set is then unchanged
+     */
     public synchronized boolean set(String pattern, String value) throws BadPatternException {
         return set(
                 versions.values().stream().flatMap(each -> each.of(pattern).stream()).toList(),
                 value);
     }
 
-    /** Like {@link #set(String, String)}, for the entry with the given {@link PatternEntry#number}. */
+    /**
+     * Like {@link #set(String, String)}, for the entry with the given {@link PatternEntry#number}.
+     */
     public synchronized boolean set(long number, String value) throws BadPatternException {
         return set(currentEntries().numbered(number), value);
     }
@@ -171,7 +195,10 @@ public final class PatternSet {
         return !entries.isEmpty();
     }
 
-    /** Removes all entries with this pattern, including those in prepared versions. Returns false if there are none. */
+    /**
+     * Removes all entries with this pattern, including those in prepared versions. Returns false if
+     * there are none.
+     */
     public synchronized boolean remove(String pattern) {
         boolean prepared = false;
         for (PatternEntries entries : versions.tailMap(current, false).values()) {
@@ -189,7 +216,9 @@ public final class PatternSet {
         return true;
     }
 
-    /** Removes the entry with the given {@link PatternEntry#number}. Returns false if there is none. */
+    /**
+     * Removes the entry with the given {@link PatternEntry#number}. Returns false if there is none.
+     */
     public synchronized boolean remove(long number) {
         List<PatternEntry> found = currentEntries().numbered(number);
         found.forEach(currentEntries()::remove);
@@ -216,7 +245,10 @@ public final class PatternSet {
         return newest;
     }
 
-    /** Makes a prepared version current and discards older ones. Returns false if there is no such version. */
+    /**
+     * Makes a prepared version current and discards older ones. Returns false if there is no such
+     * version.
+     */
     public synchronized boolean commit(int version) {
         if (version <= current || version > newest) {
             return false;
@@ -238,18 +270,26 @@ public final class PatternSet {
         }
     }
 
-    /** Returns a version's entries in insertion order, or an empty list if the version does not exist. */
+    /**
+     * Returns a version's entries in insertion order, or an empty list if the version does not
+     * exist.
+     */
     public synchronized List<PatternEntry> entries(int version) {
         PatternEntries entries = versions.get(version);
         return entries == null ? List.of() : entries.all();
     }
 
-    /** Returns whether a set of the previous configuration was never edited and has the same content as this one. */
+    /**
+     * Returns whether a set of the previous configuration was never edited and has the same content
+     * as this one.
+     */
     public boolean isSameAs(PatternSet previous) {
         return !previous.isEdited() && content().equals(previous.content());
     }
 
-    /** Marks the current content as loaded from the configuration rather than edited at run time. */
+    /**
+     * Marks the current content as loaded from the configuration rather than edited at run time.
+     */
     public synchronized void markLoaded() {
         edited = false;
     }

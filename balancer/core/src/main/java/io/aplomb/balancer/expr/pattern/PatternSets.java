@@ -10,7 +10,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Registry of all pattern sets of a configuration. One thread fills it during parsing; afterwards any thread may read it. */
+/**
+ * Registry of all pattern sets of a configuration. One thread fills it during parsing; afterwards
+ * any thread may read it.
+ */
 public final class PatternSets {
 
     private final SampleResources files;
@@ -25,7 +28,10 @@ public final class PatternSets {
         this.files = files;
     }
 
-    /** Returns a file's set, for a rule that modifies it. The file is not loaded unless an ACL or map uses it. */
+    /**
+     * Returns a file's set, for a rule that modifies it. The file is not loaded unless an ACL or
+     * map uses it.
+     */
     public PatternSet named(String file) {
         return named.computeIfAbsent(file, name -> new PatternSet(name, cache));
     }
@@ -35,7 +41,10 @@ public final class PatternSets {
         cache.resize(entries);
     }
 
-    /** Returns the public keys loaded by {@code jwt_verify}, by file name, so that variables can also refer to them. The map is thread-safe. */
+    /**
+     * Returns the public keys loaded by {@code jwt_verify}, by file name, so that variables can
+     * also refer to them. The map is thread-safe.
+     */
     public Map<String, PublicKey> publicKeys() {
         return publicKeys;
     }
@@ -45,11 +54,15 @@ public final class PatternSets {
     }
 
     /** Returns a file's set for a map converter, or null if the file cannot be read. */
-    public @Nullable PatternSet ofMap(String file, SourcePosition usedAt) throws BadPatternException {
+    public @Nullable PatternSet ofMap(String file, SourcePosition usedAt)
+            throws BadPatternException {
         return read(file, true, usedAt, "map");
     }
 
-    /** Returns a file's set for an ACL, or null if the file cannot be read. @param twoColumns whether values follow the patterns (flag {@code -M}) */
+    /**
+     * Returns a file's set for an ACL, or null if the file cannot be read. @param twoColumns
+     * whether values follow the patterns (flag {@code -M})
+     */
     public @Nullable PatternSet ofAcl(String file, boolean twoColumns, SourcePosition usedAt)
             throws BadPatternException {
         return read(file, twoColumns, usedAt, "acl");
@@ -76,7 +89,10 @@ public final class PatternSets {
         return set;
     }
 
-    /** Creates the set for an ACL's inline patterns. @param number the ID given with {@code -u}, or -1 */
+    /**
+     * Creates the set for an ACL's inline patterns. @param number the ID given with {@code -u}, or
+     * -1
+     */
     public PatternSet inline(String criterion, int number, SourcePosition usedAt) {
         PatternSet set = new PatternSet(null, null);
         set.usedBy("acl '" + criterion.split("[(,]", 2)[0] + "'", usedAt, false);
@@ -92,7 +108,10 @@ public final class PatternSets {
         return named.values().stream().filter(PatternSet::isMap).toList();
     }
 
-    /** Returns the sets in use by ID: the one given with {@code -u}, otherwise the next free one from 0. */
+    /**
+     * Returns the sets in use by ID: the one given with {@code -u}, otherwise the next free one
+     * from 0.
+     */
     public Map<Integer, PatternSet> numbered() {
         Map<Integer, PatternSet> all = new TreeMap<>(explicitIds);
         int next = 0;

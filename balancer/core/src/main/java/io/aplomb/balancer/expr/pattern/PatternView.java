@@ -5,7 +5,9 @@ import io.aplomb.balancer.expr.value.Value;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
-/** Index of a pattern set for one matching method. Any thread may search it while the set changes. */
+/**
+ * Index of a pattern set for one matching method. Any thread may search it while the set changes.
+ */
 public final class PatternView {
 
     private final PatternSet set;
@@ -18,7 +20,10 @@ public final class PatternView {
     /** Replaced after each change to invalidate cached results. */
     private volatile Object revision = new Object();
 
-    /** Creates an empty view. @param output the required type of the values, or null if values are ignored */
+    /**
+     * Creates an empty view. @param output the required type of the values, or null if values are
+     * ignored
+     */
     PatternView(
             PatternSet set, MatchMethod method, boolean ignoreCase, @Nullable SampleType output) {
         this.set = set;
@@ -62,14 +67,20 @@ public final class PatternView {
         return method == MatchMethod.IP || (text && !ignoreCase);
     }
 
-    /** Returns the matching entry, or null. See {@link PatternIndex#find}. @param value the sample, already cast to the type that the method compares */
+    /**
+     * Returns the matching entry, or null. See {@link PatternIndex#find}. @param value the sample,
+     * already cast to the type that the method compares
+     */
     public @Nullable PatternEntry find(Value value) {
         return cache != null && value instanceof Value.TextValue(String text)
                 ? cache.find(revision, text, () -> index.find(value))
                 : index.find(value);
     }
 
-    /** Like {@link #find}, but also returns the regex match. Returns null for other matching methods. */
+    /**
+     * Like {@link #find}, but also returns the regex match. Returns null for other matching
+     * methods.
+     */
     public @Nullable RegexHit search(String text) {
         return index instanceof RegexIndex<PatternEntry> regexes
                 ? regexes.search(text, RegexHit::new)

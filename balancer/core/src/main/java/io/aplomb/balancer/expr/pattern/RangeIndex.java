@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Index of integers and of ranges written {@code low:high} or {@code low-high}, where either bound may be omitted (manual section 7.1.2). */
+/**
+ * Index of integers and of ranges written {@code low:high} or {@code low-high}, where either bound
+ * may be omitted (manual section 7.1.2).
+ */
 public final class RangeIndex<T> implements PatternIndex<T> {
 
     public enum Measure {

@@ -45,7 +45,10 @@ final class RegexIndex<T> implements PatternIndex<T> {
         return null;
     }
 
-    /** Applies the function to the payload and match of the first expression that matches. Returns null if none does. */
+    /**
+     * Applies the function to the payload and match of the first expression that matches. Returns
+     * null if none does.
+     */
     <R> @Nullable R search(String text, BiFunction<T, Matcher, R> mapper) {
         GrowingList.Snapshot<Entry<T>> snapshot = entries.snapshot();
         for (int i = 0; i < snapshot.size(); i++) {

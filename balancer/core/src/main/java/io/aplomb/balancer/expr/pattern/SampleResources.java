@@ -3,7 +3,10 @@ package io.aplomb.balancer.expr.pattern;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Provider of the files that expressions refer to (pattern lists and maps). This module does no file I/O itself. */
+/**
+ * Provider of the files that expressions refer to (pattern lists and maps). This module does no
+ * file I/O itself.
+ */
 public interface SampleResources {
 
     /** Provider without any files, for standalone expressions. */

@@ -4,7 +4,10 @@ import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.base.Check;
 import org.jspecify.annotations.Nullable;
 
-/** Index for substring matches: anywhere ({@code sub}), between slashes ({@code dir}) or between URL delimiters ({@code dom}). */
+/**
+ * Index for substring matches: anywhere ({@code sub}), between slashes ({@code dir}) or between URL
+ * delimiters ({@code dom}).
+ */
 final class SubstringIndex<T> implements PatternIndex<T> {
 
     private static final String DIRECTORY_DELIMITERS = "/?";

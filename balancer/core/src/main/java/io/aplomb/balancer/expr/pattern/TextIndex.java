@@ -7,7 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/** Index for exact, prefix or suffix matches. Prefixes and suffixes take one lookup per pattern length in use, longest first. */
+/**
+ * Index for exact, prefix or suffix matches. Prefixes and suffixes take one lookup per pattern
+ * length in use, longest first.
+ */
 final class TextIndex<T> implements PatternIndex<T> {
 
     enum Side {

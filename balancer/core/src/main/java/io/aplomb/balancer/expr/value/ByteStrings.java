@@ -8,7 +8,9 @@ public final class ByteStrings {
 
     private ByteStrings() {}
 
-    /** Returns the bytes of a byte string. Text that contains wider characters is encoded as UTF-8. */
+    /**
+     * Returns the bytes of a byte string. Text that contains wider characters is encoded as UTF-8.
+     */
     public static byte[] of(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) > 0xFF) {
@@ -33,7 +35,10 @@ public final class ByteStrings {
         return text(unicode.getBytes(UTF_8));
     }
 
-    /** Decodes a UTF-8 byte string to Unicode text. Returns the input unchanged if it is not valid UTF-8. */
+    /**
+     * Decodes a UTF-8 byte string to Unicode text. Returns the input unchanged if it is not valid
+     * UTF-8.
+     */
     public static String decodeUtf8(String bytes) {
         String unicode = new String(bytes.getBytes(ISO_8859_1), UTF_8);
         return encodeUtf8(unicode).equals(bytes) ? unicode : bytes;

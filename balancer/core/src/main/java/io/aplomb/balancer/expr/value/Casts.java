@@ -44,7 +44,10 @@ final class Casts {
         };
     }
 
-    /** Returns the signed decimal number at the start of the text, or 0 if there is none. Saturates at 64 bits. */
+    /**
+     * Returns the signed decimal number at the start of the text, or 0 if there is none. Saturates
+     * at 64 bits.
+     */
     static long leadingInteger(String text) {
         int at = 0;
         boolean negative = false;
@@ -99,7 +102,10 @@ final class Casts {
         };
     }
 
-    /** Parses an address as HAProxy does: ignores text after an IPv4 address and rejects brackets around an IPv6 address. */
+    /**
+     * Parses an address as HAProxy does: ignores text after an IPv4 address and rejects brackets
+     * around an IPv6 address.
+     */
     private static @Nullable IpAddress address(String text) {
         int end = 0;
         while (end < text.length() && "0123456789.".indexOf(text.charAt(end)) >= 0) {

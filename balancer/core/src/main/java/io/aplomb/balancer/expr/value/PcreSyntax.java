@@ -7,7 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Translator from PCRE syntax (pcre2pattern(3)) to java.util.regex, for constructs that Java would reject or interpret differently. Recursion, conditionals and verbs are not translated, so Java rejects them. Use one instance per expression. Not thread-safe. */
+/**
+ * Translator from PCRE syntax (pcre2pattern(3)) to java.util.regex, for constructs that Java would
+ * reject or interpret differently. Recursion, conditionals and verbs are not translated, so Java
+ * rejects them. Use one instance per expression. Not thread-safe.
+ */
 final class PcreSyntax {
     private static final Pattern COMMENT = Pattern.compile("\\(\\?#[^)]*\\)");
     private static final Pattern CAPTURE = Pattern.compile("\\((?:\\?(?:P?<|')(\\w+)[>']|(?!\\?))");
@@ -59,7 +63,10 @@ final class PcreSyntax {
         this.token = PLAIN.matcher(regex);
     }
 
-    /** Translates an expression for java.util.regex. Use {@link RegexGroups} to read the groups of a match. */
+    /**
+     * Translates an expression for java.util.regex. Use {@link RegexGroups} to read the groups of a
+     * match.
+     */
     static String translate(String regex) {
         PcreSyntax plain = new PcreSyntax(regex, false);
         String translated = plain.translateAll();
@@ -167,7 +174,9 @@ final class PcreSyntax {
         }
     }
 
-    /** Handles inline options. In PCRE, {@code U} makes quantifiers lazy; in Java, it means Unicode. */
+    /**
+     * Handles inline options. In PCRE, {@code U} makes quantifiers lazy; in Java, it means Unicode.
+     */
     private void options(String set, String unset, String end) {
         if (end.equals(":")) {
             open.push(new Group(false));

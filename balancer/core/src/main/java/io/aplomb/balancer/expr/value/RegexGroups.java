@@ -4,13 +4,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 
-/** Access to the groups of a match by their PCRE numbers. Java numbers groups differently in expressions with {@code \K} or {@code (?|}. For those, {@link PcreSyntax} encodes the PCRE number in each group's name, with 0 for a {@code \K}. */
+/**
+ * Access to the groups of a match by their PCRE numbers. Java numbers groups differently in
+ * expressions with {@code \K} or {@code (?|}. For those, {@link PcreSyntax} encodes the PCRE number
+ * in each group's name, with 0 for a {@code \K}.
+ */
 public final class RegexGroups {
     private static final String LABEL = "PcreGroupNo";
 
     private RegexGroups() {}
 
-    /** Returns the text of a group, where 0 is the whole match. Returns an empty string if the group did not match or does not exist. */
+    /**
+     * Returns the text of a group, where 0 is the whole match. Returns an empty string if the group
+     * did not match or does not exist.
+     */
     public static String text(Matcher match, int number) {
         if (number == 0) {
             return match.group().substring(start(match) - match.start());
@@ -26,7 +33,9 @@ public final class RegexGroups {
         return Math.clamp(match.start(last(match, 0)), match.start(), match.end());
     }
 
-    /** Returns the Java name for the group with this PCRE number at this offset of the expression. */
+    /**
+     * Returns the Java name for the group with this PCRE number at this offset of the expression.
+     */
     static String label(int number, int offset) {
         return prefix(number) + offset;
     }

@@ -3,7 +3,6 @@ package io.aplomb.balancer.expr.value;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /** PCRE-compatible regular expressions on top of java.util.regex. See {@link PcreSyntax}. */
@@ -21,12 +20,18 @@ public final class Regexes {
 
     private Regexes() {}
 
-    /** Sets the listener that receives the expression whenever a search on the calling thread reaches the match limit. */
+    /**
+     * Sets the listener that receives the expression whenever a search on the calling thread
+     * reaches the match limit.
+     */
     public static void onLimit(Consumer<String> listener) {
         LIMIT_LISTENER.set(listener);
     }
 
-    /** Compiles an expression for searching byte strings (ISO-8859-1). @throws PatternSyntaxException if the expression is invalid; the message is meant for the operator */
+    /**
+     * Compiles an expression for searching byte strings (ISO-8859-1). @throws
+     * PatternSyntaxException if the expression is invalid; the message is meant for the operator
+     */
     public static Pattern compile(String regex, boolean ignoreCase) {
         int flags = Pattern.UNIX_LINES | (ignoreCase ? Pattern.CASE_INSENSITIVE : 0);
         String translated = PcreSyntax.translate(regex);
@@ -39,12 +44,17 @@ public final class Regexes {
         return anchored ? Pattern.compile(ANCHOR + translated, flags) : plain;
     }
 
-    /** Returns the first match in untrusted text, or null if there is none. As in HAProxy, a search that exceeds the backtracking limit counts as no match. */
+    /**
+     * Returns the first match in untrusted text, or null if there is none. As in HAProxy, a search
+     * that exceeds the backtracking limit counts as no match.
+     */
     public static @Nullable Matcher search(Pattern pattern, String text) {
         return searchNext(pattern.matcher(new MeteredText(text)));
     }
 
-    /** Continues a {@link #search} under the same limit. Returns null if there is no further match. */
+    /**
+     * Continues a {@link #search} under the same limit. Returns null if there is no further match.
+     */
     public static @Nullable Matcher searchNext(Matcher matcher) {
         try {
             return matcher.find() ? matcher : null;

@@ -2,12 +2,18 @@ package io.aplomb.balancer.expr.value;
 
 import java.util.regex.Matcher;
 
-/** Expansion of the replacement string of a {@code replace-} action or of {@code regsub}, in which {@code \0} to {@code \9} refer to groups. */
+/**
+ * Expansion of the replacement string of a {@code replace-} action or of {@code regsub}, in which
+ * {@code \0} to {@code \9} refer to groups.
+ */
 public final class Replacement {
 
     private Replacement() {}
 
-    /** Returns the template with its references expanded. A group that did not match expands to nothing. */
+    /**
+     * Returns the template with its references expanded. A group that did not match expands to
+     * nothing.
+     */
     public static String expand(Matcher matcher, String template) {
         if (template.indexOf('\\') < 0) {
             return template;

@@ -27,7 +27,10 @@ public enum SampleType {
         return label;
     }
 
-    /** Returns whether a cast to the given type exists. The cast may still fail for a particular value. */
+    /**
+     * Returns whether a cast to the given type exists. The cast may still fail for a particular
+     * value.
+     */
     public boolean castsTo(SampleType wanted) {
         return Casts.possible(this, wanted);
     }

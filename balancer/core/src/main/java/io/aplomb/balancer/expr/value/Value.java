@@ -5,7 +5,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** One sample. Text is a byte string: every char is below 256 (ISO-8859-1), because wire data has no declared encoding. Immutable. */
+/**
+ * One sample. Text is a byte string: every char is below 256 (ISO-8859-1), because wire data has no
+ * declared encoding. Immutable.
+ */
 public sealed interface Value {
 
     /** Returns the type, which is never ANY or ADDR. */
@@ -107,7 +110,8 @@ public sealed interface Value {
 
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof BinaryValue(byte[] otherBytes) && Arrays.equals(bytes, otherBytes);
+            return other instanceof BinaryValue(byte[] otherBytes)
+                    && Arrays.equals(bytes, otherBytes);
         }
 
         @Override

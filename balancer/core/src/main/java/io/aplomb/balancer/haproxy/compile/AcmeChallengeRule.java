@@ -13,7 +13,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Adds the rule that answers ACME HTTP-01 challenges (RFC 8555 section 8.3) to every HTTP frontend. HAProxy's manual has operators write this rule by hand. It runs first, so that no redirect or authentication blocks it, and matches only pending tokens. */
+/**
+ * Adds the rule that answers ACME HTTP-01 challenges (RFC 8555 section 8.3) to every HTTP frontend.
+ * HAProxy's manual has operators write this rule by hand. It runs first, so that no redirect or
+ * authentication blocks it, and matches only pending tokens.
+ */
 final class AcmeChallengeRule {
 
     private AcmeChallengeRule() {}

@@ -39,8 +39,7 @@ final class AcmeReader {
                 (line, draft) ->
                         draft.rsa = line.oneOf("type", List.of("RSA", "ECDSA")).equals("RSA"));
         registry.on(
-                "bits",
-                (line, draft) -> draft.bits = line.integer("bits", DEFAULT_BITS, MAX_BITS));
+                "bits", (line, draft) -> draft.bits = line.integer("bits", DEFAULT_BITS, MAX_BITS));
         registry.on(
                 "curves",
                 (line, draft) ->
@@ -64,8 +63,7 @@ final class AcmeReader {
                     .error(
                             at.position(),
                             at.width(),
-                            "'%s' has no 'directory'"
-                                    .formatted(section.label()),
+                            "'%s' has no 'directory'".formatted(section.label()),
                             "add: directory https://acme-v02.api.letsencrypt.org/directory");
             return;
         }

@@ -26,7 +26,11 @@ final class ActionTable<A> {
         return this;
     }
 
-    /** Registers actions whose names end in a number, which the reader receives as its argument. @param listed the number of such actions by default; the configuration may enable more */
+    /**
+     * Registers actions whose names end in a number, which the reader receives as its
+     * argument. @param listed the number of such actions by default; the configuration may enable
+     * more
+     */
     ActionTable<A> onNumbered(String prefix, int listed, ActionReader<? extends A> reader) {
         Check.state(numbered.put(prefix, reader) == null, prefix);
         for (int number = 0; number < listed; number++) {

@@ -36,7 +36,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Parser for runtime additions, based on the drafts of a completed load, which it does not modify. Each call collects its own diagnostics. */
+/**
+ * Parser for runtime additions, based on the drafts of a completed load, which it does not modify.
+ * Each call collects its own diagnostics.
+ */
 final class AdditionParser implements RuntimeParser {
     private static final SourcePosition COMMAND = SourcePosition.ofFile("CLI");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.:-]*");
@@ -60,7 +63,8 @@ final class AdditionParser implements RuntimeParser {
     }
 
     @Override
-    public Server server(String backend, List<String> arguments, int id) throws RefusedChangeException {
+    public Server server(String backend, List<String> arguments, int id)
+            throws RefusedChangeException {
         if (arguments.size() < 2) {
             throw new RefusedChangeException(
                     "'server' expects <name> and <addr>[:<port>] as arguments.\n");
@@ -96,7 +100,8 @@ final class AdditionParser implements RuntimeParser {
         String path = Check.present(proxy.backend.serversFile, "servers-file").path();
         ServersFileReader reader = new ServersFileReader(load, new BackendDirectives(load));
         List<ServersFile.Entry> entries = new ArrayList<>();
-        for (ServersFileReader.ServerLine each : reader.read(path, text, proxy.backend.serversFileDefaults)) {
+        for (ServersFileReader.ServerLine each :
+                reader.read(path, text, proxy.backend.serversFileDefaults)) {
             int id = ids.applyAsInt(each.server().name);
             entries.add(new ServersFile.Entry(each.line(), build(load, proxy, each.server(), id)));
         }
@@ -268,7 +273,10 @@ final class AdditionParser implements RuntimeParser {
         return RuntimeErrorTranslator.of(error);
     }
 
-    /** Resolver that assumes every file exists, because a certificate may exist only in memory ({@code new ssl cert}). The certificate loader performs the real check. */
+    /**
+     * Resolver that assumes every file exists, because a certificate may exist only in memory
+     * ({@code new ssl cert}). The certificate loader performs the real check.
+     */
     private record AssumedFiles(FileResolver files) implements FileResolver {
         @Override
         public FileResolver.Kind kind(String path) {

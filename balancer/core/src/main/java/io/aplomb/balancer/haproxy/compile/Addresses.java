@@ -30,11 +30,15 @@ final class Addresses {
 
     private Addresses() {}
 
-    static Address parse(Line line, ConfigToken token, Set<AddressParser.Rule> rules) throws InvalidLineException {
+    static Address parse(Line line, ConfigToken token, Set<AddressParser.Rule> rules)
+            throws InvalidLineException {
         return line.value(expanded(line, token), text -> AddressParser.parse(text, rules));
     }
 
-    /** Expands environment variables, which need no double quotes in an address (manual 4.2, "bind" and "server"). */
+    /**
+     * Expands environment variables, which need no double quotes in an address (manual 4.2, "bind"
+     * and "server").
+     */
     private static ConfigToken expanded(Line line, ConfigToken token) {
         Map<String, String> environment = line.environment();
         if (environment == null) {
@@ -54,7 +58,10 @@ final class Addresses {
             variable.appendReplacement(text, Matcher.quoteReplacement(value));
         }
         return new ConfigToken(
-                variable.appendTail(text).toString(), token.quoted(), token.position(), token.width());
+                variable.appendTail(text).toString(),
+                token.quoted(),
+                token.position(),
+                token.width());
     }
 
     /** Parses the address of a check, agent or source. */
@@ -63,7 +70,9 @@ final class Addresses {
         return usable(line, token, address).endpoint();
     }
 
-    /** Resolves a host name with the system resolver. Returns the endpoint unchanged if that fails. */
+    /**
+     * Resolves a host name with the system resolver. Returns the endpoint unchanged if that fails.
+     */
     static EndpointSpec resolved(LoadContext load, EndpointSpec endpoint) {
         if (endpoint instanceof EndpointSpec.Host(String name, int port)) {
             String address = load.paths().address(name);
@@ -92,7 +101,10 @@ final class Addresses {
         return usable(line, token, address);
     }
 
-    /** Removes a path after the port, with a warning. HAProxy 2.6 reads the port's digits and ignores the rest. */
+    /**
+     * Removes a path after the port, with a warning. HAProxy 2.6 reads the port's digits and
+     * ignores the rest.
+     */
     private static ConfigToken withoutPath(Line line, ConfigToken token) {
         Matcher parts = WITH_PATH.matcher(token.text());
         if (!parts.matches()) {
@@ -105,14 +117,19 @@ final class Addresses {
         return new ConfigToken(parts.group(1), token.quoted(), token.position(), token.width());
     }
 
-    /** Parses the addresses of a {@code bind} line: a list in which each has a port or a port range. */
+    /**
+     * Parses the addresses of a {@code bind} line: a list in which each has a port or a port range.
+     */
     static List<EndpointSpec> listening(Line line, ConfigToken token, @Nullable String unixPrefix)
             throws InvalidLineException {
         return listening(line, token, AddressParser.BIND, unixPrefix);
     }
 
     static List<EndpointSpec> listening(
-            Line line, ConfigToken token, Set<AddressParser.Rule> rules, @Nullable String unixPrefix)
+            Line line,
+            ConfigToken token,
+            Set<AddressParser.Rule> rules,
+            @Nullable String unixPrefix)
             throws InvalidLineException {
         List<EndpointSpec> endpoints = new ArrayList<>();
         List<Address> addresses =
@@ -130,7 +147,8 @@ final class Addresses {
         return endpoints;
     }
 
-    private static void range(Line line, ConfigToken token, Address address, List<EndpointSpec> endpoints)
+    private static void range(
+            Line line, ConfigToken token, Address address, List<EndpointSpec> endpoints)
             throws InvalidLineException {
         int first =
                 switch (address.endpoint()) {
@@ -159,7 +177,8 @@ final class Addresses {
         };
     }
 
-    private static Address usable(Line line, ConfigToken token, Address address) throws InvalidLineException {
+    private static Address usable(Line line, ConfigToken token, Address address)
+            throws InvalidLineException {
         if (address.transport() == Transport.QUIC) {
             throw line.error(
                     token, "QUIC is not available", "listen with TCP: write the address alone");

@@ -124,7 +124,10 @@ final class Assembler {
         return all;
     }
 
-    /** Reserves and returns the first free ID at or after {@code from}. As in HAProxy, a line with an explicit {@code id} also consumes a number. */
+    /**
+     * Reserves and returns the first free ID at or after {@code from}. As in HAProxy, a line with
+     * an explicit {@code id} also consumes a number.
+     */
     private static int nextFreeId(Set<Integer> taken, int from) {
         int number = from;
         while (!taken.add(number)) {
@@ -285,7 +288,8 @@ final class Assembler {
                 if (!explicit) {
                     next = nextFreeId(taken, next);
                 }
-                binds.add(draft.build(endpoint, explicit ? draft.id : next, load.global(), frontend));
+                binds.add(
+                        draft.build(endpoint, explicit ? draft.id : next, load.global(), frontend));
                 next++;
             }
         }
@@ -336,7 +340,10 @@ final class Assembler {
         return file == null || base == null || file.startsWith("/") ? file : base + "/" + file;
     }
 
-    /** Returns the reuse policy. FastCGI defaults to {@code always}, because an idle connection occupies an application worker. */
+    /**
+     * Returns the reuse policy. FastCGI defaults to {@code always}, because an idle connection
+     * occupies an application worker.
+     */
     private static HttpReuse reuse(BackendDraft backend) {
         HttpReuse defaultPolicy = backend.fastCgiApp == null ? HttpReuse.SAFE : HttpReuse.ALWAYS;
         return backend.httpReuse == null ? defaultPolicy : backend.httpReuse;

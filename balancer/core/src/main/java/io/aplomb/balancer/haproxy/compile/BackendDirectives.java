@@ -127,7 +127,8 @@ final class BackendDirectives {
         server.position = at.position();
     }
 
-    private void address(Line line, ServerDraft server, ConfigToken token) throws InvalidLineException {
+    private void address(Line line, ServerDraft server, ConfigToken token)
+            throws InvalidLineException {
         Address address = Addresses.server(line, token);
         boolean inet =
                 address.endpoint() instanceof EndpointSpec.Inet

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Mutable backend settings of a section being parsed, initialized to the defaults of HAProxy 2.6. */
+/**
+ * Mutable backend settings of a section being parsed, initialized to the defaults of HAProxy 2.6.
+ */
 final class BackendDraft {
 
     /** Default for {@code retries} (manual 4.2 "retries"). */
@@ -60,12 +62,17 @@ final class BackendDraft {
     /** The token that names the {@code fcgi-app} section. */
     @Nullable ConfigToken fastCgiApp;
 
-    /** The target of requests that no cookie routes elsewhere; null if servers are load-balanced. */
+    /**
+     * The target of requests that no cookie routes elsewhere; null if servers are load-balanced.
+     */
     @Nullable ServerDraft dispatch;
 
     boolean transparent;
 
-    /** Whether {@code balance} is set, which disables {@code dispatch} and {@code option transparent}. */
+    /**
+     * Whether {@code balance} is set, which disables {@code dispatch} and {@code option
+     * transparent}.
+     */
     boolean explicitBalance;
 
     @Nullable HoldLimits hold;
@@ -87,7 +94,10 @@ final class BackendDraft {
                 : new Resilience(ejection, breaker, budget);
     }
 
-    /** Returns the settings that a section inherits. Servers, stick rules and server selection rules are not inherited. */
+    /**
+     * Returns the settings that a section inherits. Servers, stick rules and server selection rules
+     * are not inherited.
+     */
     BackendDraft copy() {
         BackendDraft copy = new BackendDraft();
         copy.balance = balance;
@@ -116,7 +126,10 @@ final class BackendDraft {
         return copy;
     }
 
-    /** Disables the servers and their checks, and removes every other route to a server, because no rule would protect it. */
+    /**
+     * Disables the servers and their checks, and removes every other route to a server, because no
+     * rule would protect it.
+     */
     void disable() {
         servers.forEach(server -> server.disabled = true);
         persistRules.clear();

@@ -101,7 +101,8 @@ final class BalanceDirectives {
         };
     }
 
-    private static Balance loadHeader(Line line, ConfigToken token, String name) throws InvalidLineException {
+    private static Balance loadHeader(Line line, ConfigToken token, String name)
+            throws InvalidLineException {
         if (name.isEmpty() || !FieldName.isValid(name)) {
             throw line.error(
                     token,
@@ -141,14 +142,16 @@ final class BalanceDirectives {
         return new Balance.UrlParameter(name, checkPost);
     }
 
-    private static Balance header(Line line, ConfigToken token, String name) throws InvalidLineException {
+    private static Balance header(Line line, ConfigToken token, String name)
+            throws InvalidLineException {
         if (name.isEmpty()) {
             throw line.error(token, "'hdr' needs a header name", "write: balance hdr(User-Agent)");
         }
         return new Balance.Header(name, line.takeIf("use_domain_only"));
     }
 
-    private static int draws(Line line, ConfigToken token, String argument) throws InvalidLineException {
+    private static int draws(Line line, ConfigToken token, String argument)
+            throws InvalidLineException {
         if (argument.isEmpty()) {
             return DEFAULT_DRAWS;
         }

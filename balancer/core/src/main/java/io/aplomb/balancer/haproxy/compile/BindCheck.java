@@ -33,7 +33,10 @@ final class BindCheck {
         proxies.forEach(this::ownServers);
     }
 
-    /** Reports servers at an address that this process listens on, which means a loop or an address conflict. */
+    /**
+     * Reports servers at an address that this process listens on, which means a loop or an address
+     * conflict.
+     */
     private void ownServers(ProxyDraft proxy) {
         if (!proxy.hasBackend()) {
             return;
@@ -54,7 +57,7 @@ final class BindCheck {
                                         own.proxy().section.label(),
                                         own.bind().position()),
                         "traffic would loop back to this proxy, unless the address belongs to"
- + " another machine");
+                                + " another machine");
             }
         }
     }

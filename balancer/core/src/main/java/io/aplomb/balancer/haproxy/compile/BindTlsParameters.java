@@ -123,7 +123,10 @@ final class BindTlsParameters {
         return Arrays.stream(text.split(",")).map(Integer::valueOf).toList();
     }
 
-    /** Parses the argument of {@code crt}: a file, a directory, a bundle, a {@code crt-store} name or a certificate that ACME will provide. */
+    /**
+     * Parses the argument of {@code crt}: a file, a directory, a bundle, a {@code crt-store} name
+     * or a certificate that ACME will provide.
+     */
     private List<String> certificates(Line line) throws InvalidLineException {
         String base = load.global().crtBase;
         String stored = load.shared().storedCertificates.get(line.peek());

@@ -11,7 +11,10 @@ final class BoundedIntegers {
 
     private BoundedIntegers() {}
 
-    /** Parses a decimal number, or returns {@link #NONE} if it is invalid or out of bounds. The lower bound must not be negative. */
+    /**
+     * Parses a decimal number, or returns {@link #NONE} if it is invalid or out of bounds. The
+     * lower bound must not be negative.
+     */
     static int integer(String text, int min, int max) {
         try {
             return (int) SizeValue.parseInteger(text, min, max);

@@ -96,7 +96,10 @@ final class CacheReader {
         directives.checkUnique(section, load.shared().caches.put(section.name(), cache) != null);
     }
 
-    /** Parses seconds. HAProxy ignores any unit, which is harmless only for "s", so only that is accepted. */
+    /**
+     * Parses seconds. HAProxy ignores any unit, which is harmless only for "s", so only that is
+     * accepted.
+     */
     private static int seconds(Line line) throws InvalidLineException {
         return line.value(
                 line.take("a number of seconds"),

@@ -38,7 +38,8 @@ final class CertificateSearchDraft {
                                 line.text("a certificate"), line.text("the file of its key")));
         registry.on(
                 "issuers-chain-path",
-                (line, global) -> global.certificates.issuerDirectories.add(line.text("a directory")));
+                (line, global) ->
+                        global.certificates.issuerDirectories.add(line.text("a directory")));
     }
 
     private void readExtras(Line line) throws InvalidLineException {

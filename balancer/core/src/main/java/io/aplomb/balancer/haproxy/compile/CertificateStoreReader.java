@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reader for {@code crt-store} sections and for {@code ssl-f-use} lines, which take the same parameters (HAProxy 3.2 manual, section 12.7). */
+/**
+ * Reader for {@code crt-store} sections and for {@code ssl-f-use} lines, which take the same
+ * parameters (HAProxy 3.2 manual, section 12.7).
+ */
 final class CertificateStoreReader {
 
     private final LoadContext load;
@@ -35,7 +38,10 @@ final class CertificateStoreReader {
         }
     }
 
-    /** Parses {@code crt FILE [alias NAME] [acme SECTION domains NAME,...]}. @param store the prefix under which {@code crt} refers to it, as in {@code @store/alias} @return the file path */
+    /**
+     * Parses {@code crt FILE [alias NAME] [acme SECTION domains NAME,...]}. @param store the prefix
+     * under which {@code crt} refers to it, as in {@code @store/alias} @return the file path
+     */
     String certificate(Line line, @Nullable String base, String store) throws InvalidLineException {
         ConfigToken file = null;
         ConfigToken alias = null;
@@ -53,7 +59,7 @@ final class CertificateStoreReader {
                                 token,
                                 "unsupported parameter '%s'".formatted(token.text()),
                                 "expected crt, alias, acme or domains; put the key in the"
- + " certificate's file or next to it as FILE.key");
+                                        + " certificate's file or next to it as FILE.key");
             }
         }
         if (file == null) {
@@ -73,7 +79,8 @@ final class CertificateStoreReader {
         return path;
     }
 
-    private AcmeCertificate acmeCertificate(Line line, String path, ConfigToken authority, @Nullable ConfigToken domains)
+    private AcmeCertificate acmeCertificate(
+            Line line, String path, ConfigToken authority, @Nullable ConfigToken domains)
             throws InvalidLineException {
         AcmeAuthority known = load.shared().acme.get(authority.text());
         if (known == null) {

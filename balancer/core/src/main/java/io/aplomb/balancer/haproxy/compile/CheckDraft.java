@@ -10,7 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Mutable health check settings of a section being parsed. {@code http-check} and {@code tcp-check} rules are stored separately, because only those of the selected kind apply. A section's own rules replace inherited ones (manual 4.2 "http-check", "tcp-check"). */
+/**
+ * Mutable health check settings of a section being parsed. {@code http-check} and {@code tcp-check}
+ * rules are stored separately, because only those of the selected kind apply. A section's own rules
+ * replace inherited ones (manual 4.2 "http-check", "tcp-check").
+ */
 final class CheckDraft {
 
     /** The statuses that indicate a healthy HTTP server (manual 4.2 "option httpchk"). */
@@ -117,7 +121,10 @@ final class CheckDraft {
         return tcpSteps;
     }
 
-    /** Applies {@code option httpchk}. Between it and the first {@code http-check send}, the later line wins. */
+    /**
+     * Applies {@code option httpchk}. Between it and the first {@code http-check send}, the later
+     * line wins.
+     */
     void option(HttpRequest specified) {
         kind = HealthCheck.Kind.HTTP;
         protocolSteps = null;
@@ -168,7 +175,10 @@ final class CheckDraft {
         return steps.stream().anyMatch(CheckStep.Connect.class::isInstance);
     }
 
-    /** Builds the check. @param listener the listening address passed to an external check program, or null if the section has none */
+    /**
+     * Builds the check. @param listener the listening address passed to an external check program,
+     * or null if the section has none
+     */
     HealthCheck build(boolean logTransitions, @Nullable EndpointSpec listener) {
         List<CheckStep> steps =
                 switch (kind) {
@@ -186,7 +196,10 @@ final class CheckDraft {
                 run == null ? null : new HealthCheck.Program(run, commandPath, listener));
     }
 
-    /** Returns the HTTP rules, adding HAProxy's default request and expectation where they are missing. */
+    /**
+     * Returns the HTTP rules, adding HAProxy's default request and expectation where they are
+     * missing.
+     */
     private List<CheckStep> completeHttp() {
         List<CheckStep> steps = new ArrayList<>(httpSteps);
         HttpRequest specified = firstSend;

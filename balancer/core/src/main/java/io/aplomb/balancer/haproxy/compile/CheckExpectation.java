@@ -135,7 +135,8 @@ final class CheckExpectation {
         return load.expressions().pattern(line, false);
     }
 
-    private static List<Expectation.Range> ranges(Line line, ConfigToken token) throws InvalidLineException {
+    private static List<Expectation.Range> ranges(Line line, ConfigToken token)
+            throws InvalidLineException {
         List<Expectation.Range> ranges = new ArrayList<>();
         for (String part : token.text().split(",", -1)) {
             int dash = part.indexOf('-');
@@ -145,7 +146,8 @@ final class CheckExpectation {
             int last =
                     dash < 0
                             ? first
-                            : BoundedIntegers.integer(part.substring(dash + 1), 0, Integer.MAX_VALUE);
+                            : BoundedIntegers.integer(
+                                    part.substring(dash + 1), 0, Integer.MAX_VALUE);
             if (first == BoundedIntegers.NONE || last < first) {
                 throw line.error(
                         token,

@@ -102,7 +102,10 @@ final class CheckRules {
         };
     }
 
-    /** Parses {@code set-var(check.x) EXPR}, {@code set-var-fmt(check.x) FORMAT} or {@code unset-var(check.x)}. */
+    /**
+     * Parses {@code set-var(check.x) EXPR}, {@code set-var-fmt(check.x) FORMAT} or {@code
+     * unset-var(check.x)}.
+     */
     CheckStep variable(Line line, String action) throws InvalidLineException {
         ConfigToken token = line.take("an action");
         int open = token.text().indexOf('(');

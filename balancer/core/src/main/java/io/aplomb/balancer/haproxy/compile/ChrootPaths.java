@@ -6,7 +6,11 @@ import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.model.EndpointSpec;
 
-/** Effect of {@code chroot} on socket paths. Aplomb does not chroot, but HAProxy connects to unix sockets from inside that directory, so configurations name them relative to it (manual 4.2 "server", "log"). */
+/**
+ * Effect of {@code chroot} on socket paths. Aplomb does not chroot, but HAProxy connects to unix
+ * sockets from inside that directory, so configurations name them relative to it (manual 4.2
+ * "server", "log").
+ */
 final class ChrootPaths {
 
     private ChrootPaths() {}
@@ -23,7 +27,10 @@ final class ChrootPaths {
         }
     }
 
-    /** Resolves a server's socket, which need not exist yet. Leaves the path unchanged if the chroot directory does not exist. */
+    /**
+     * Resolves a server's socket, which need not exist yet. Leaves the path unchanged if the chroot
+     * directory does not exist.
+     */
     static EndpointSpec server(LoadContext load, EndpointSpec endpoint) {
         String root = load.global().chroot;
         return root != null
@@ -33,7 +40,10 @@ final class ChrootPaths {
                 : endpoint;
     }
 
-    /** Resolves a log socket. Uses the socket outside the chroot if only that one exists, as with {@code /dev/log} when no syslog daemon serves the chroot. HAProxy would lose those lines. */
+    /**
+     * Resolves a log socket. Uses the socket outside the chroot if only that one exists, as with
+     * {@code /dev/log} when no syslog daemon serves the chroot. HAProxy would lose those lines.
+     */
     static EndpointSpec logger(LoadContext load, EndpointSpec endpoint) {
         EndpointSpec inside = server(load, endpoint);
         return exists(load, endpoint) && !exists(load, inside) ? endpoint : inside;

@@ -20,7 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Compiler for one configuration load: parses the sections into drafts, validates them together and builds the model. Sections that others refer to by name are parsed first, so that their order in the file does not matter. */
+/**
+ * Compiler for one configuration load: parses the sections into drafts, validates them together and
+ * builds the model. Sections that others refer to by name are parsed first, so that their order in
+ * the file does not matter.
+ */
 final class Compiler {
 
     private final Diagnostics diagnostics;
@@ -133,7 +137,8 @@ final class Compiler {
             return;
         }
         Line line =
-                new Line(tokens, Statement.Modifier.NONE, diagnostics).in(load.global().environment);
+                new Line(tokens, Statement.Modifier.NONE, diagnostics)
+                        .in(load.global().environment);
         try {
             directives.frontend().inlineBind(line, draft);
         } catch (InvalidLineException invalid) {

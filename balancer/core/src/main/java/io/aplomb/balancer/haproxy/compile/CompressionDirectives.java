@@ -5,7 +5,10 @@ import io.aplomb.base.config.InvalidLineException;
 import java.util.Arrays;
 import java.util.List;
 
-/** Handlers for {@code compression}, {@code filter compression} and the compression limits (manual 3.2, 4.2, 9.2). */
+/**
+ * Handlers for {@code compression}, {@code filter compression} and the compression limits (manual
+ * 3.2, 4.2, 9.2).
+ */
 final class CompressionDirectives {
 
     private static final int BYTES_PER_KB = 1_024;

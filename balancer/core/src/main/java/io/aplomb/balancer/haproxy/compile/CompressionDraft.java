@@ -23,7 +23,10 @@ final class CompressionDraft {
         return copy;
     }
 
-    /** Adds an algorithm with the highest preference. HAProxy prefers those named last, which matters for "*" and between the two deflate variants. */
+    /**
+     * Adds an algorithm with the highest preference. HAProxy prefers those named last, which
+     * matters for "*" and between the two deflate variants.
+     */
     void prefer(Algorithm algorithm) {
         algorithms.addFirst(algorithm);
     }

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Argument parsers shared by the actions on counters and variables (manual 4.2 "http-request track-sc"). */
+/**
+ * Argument parsers shared by the actions on counters and variables (manual 4.2 "http-request
+ * track-sc").
+ */
 final class CounterActions {
 
     /** Default for {@code tune.stick-counters}. */
@@ -40,7 +43,10 @@ final class CounterActions {
         return new Tracked(key, table.text());
     }
 
-    /** Parses the counter number, such as the {@code 0} in {@code sc-inc-gpc0(0)} or {@code track-sc0}. */
+    /**
+     * Parses the counter number, such as the {@code 0} in {@code sc-inc-gpc0(0)} or {@code
+     * track-sc0}.
+     */
     int counter(Line line, RuleSite site) throws InvalidLineException {
         return site.argument().isEmpty() ? 0 : counter(line, site.argument());
     }
@@ -96,14 +102,20 @@ final class CounterActions {
         return new CounterChange(indexes[1], indexes[0], false, null, 1);
     }
 
-    /** Parses {@code sc-add-gpc(INDEX,COUNTER) NUMBER} or {@code sc-set-gpt(INDEX,COUNTER) NUMBER}. */
+    /**
+     * Parses {@code sc-add-gpc(INDEX,COUNTER) NUMBER} or {@code sc-set-gpt(INDEX,COUNTER) NUMBER}.
+     */
     CounterChange change(Line line, RuleSite site, boolean ofTag) throws InvalidLineException {
         int[] indexes = indexAndCounter(line, site);
         Tag number = tag(line, site);
-        return new CounterChange(indexes[1], indexes[0], ofTag, number.expression(), number.value());
+        return new CounterChange(
+                indexes[1], indexes[0], ofTag, number.expression(), number.value());
     }
 
-    /** Parses the value of {@code set-tos} or {@code set-mark}: decimal, hexadecimal with {@code 0x}, or an expression. */
+    /**
+     * Parses the value of {@code set-tos} or {@code set-mark}: decimal, hexadecimal with {@code
+     * 0x}, or an expression.
+     */
     PacketMark mark(Line line, RuleSite site, PacketMark.Kind kind) throws InvalidLineException {
         String text = line.peek();
         long max = kind == PacketMark.Kind.TRAFFIC_CLASS ? 0xFF : 0xFFFF_FFFFL;
@@ -148,7 +160,10 @@ final class CounterActions {
         return target(line, site.argument());
     }
 
-    /** Parses the parenthesized argument of the last token as a variable of any scope with its conditions. */
+    /**
+     * Parses the parenthesized argument of the last token as a variable of any scope with its
+     * conditions.
+     */
     static VariableTarget target(Line line, String argument) throws InvalidLineException {
         String[] parts = argument.split(",", -1);
         VariableName name = VariableName.parse(parts[0].strip());

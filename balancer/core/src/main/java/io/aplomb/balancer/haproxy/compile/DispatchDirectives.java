@@ -6,7 +6,11 @@ import io.aplomb.balancer.model.Server;
 import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
 
-/** Handlers for {@code dispatch} and {@code option transparent} (manual 4.2), which set one target for all requests that no cookie routes to a server. The target is modelled as a server with the name that HAProxy logs for no server. */
+/**
+ * Handlers for {@code dispatch} and {@code option transparent} (manual 4.2), which set one target
+ * for all requests that no cookie routes to a server. The target is modelled as a server with the
+ * name that HAProxy logs for no server.
+ */
 final class DispatchDirectives {
 
     private DispatchDirectives() {}
@@ -18,7 +22,8 @@ final class DispatchDirectives {
                     ConfigToken token = line.take("an address such as 192.168.1.10:80");
                     Address address = Addresses.server(line, token);
                     if (address.ports() != Address.Ports.ONE) {
-                        throw line.error(token, "'dispatch' needs a port", "write: 192.168.1.10:80");
+                        throw line.error(
+                                token, "'dispatch' needs a port", "write: 192.168.1.10:80");
                     }
                     line.end();
                     ServerDraft server = named();
@@ -37,7 +42,10 @@ final class DispatchDirectives {
         proxy.backend.transparent = !line.isModified();
     }
 
-    /** Returns a target that connects to the client's original destination, or to the one set by a rule. */
+    /**
+     * Returns a target that connects to the client's original destination, or to the one set by a
+     * rule.
+     */
     static ServerDraft transparent() {
         ServerDraft server = named();
         server.endpoint = new EndpointSpec.Inet(null, 0);

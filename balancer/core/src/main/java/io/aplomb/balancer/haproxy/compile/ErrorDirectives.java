@@ -62,13 +62,17 @@ final class ErrorDirectives {
         return bytes;
     }
 
-    /** Returns whether the data starts with a status line or is empty, which means a silent close (manual 4.2 "errorfile"). */
+    /**
+     * Returns whether the data starts with a status line or is empty, which means a silent close
+     * (manual 4.2 "errorfile").
+     */
     private static boolean startsLikeAResponse(Bytes bytes) {
         return bytes.length() == 0
                 || ByteStrings.text(bytes.toArray()).stripLeading().startsWith("HTTP/1.");
     }
 
-    private static void location(Line line, ProxyDraft proxy, int redirectStatus) throws InvalidLineException {
+    private static void location(Line line, ProxyDraft proxy, int redirectStatus)
+            throws InvalidLineException {
         int status = status(line);
         proxy.errors.put(status, new ErrorReply.Location(redirectStatus, line.text("a URL")));
         line.end();

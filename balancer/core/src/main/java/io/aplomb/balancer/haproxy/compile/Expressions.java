@@ -35,7 +35,10 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compiler for expressions, conditions and log formats, which also records the names that they refer to. */
+/**
+ * Compiler for expressions, conditions and log formats, which also records the names that they
+ * refer to.
+ */
 final class Expressions {
 
     private final Diagnostics diagnostics;
@@ -79,7 +82,10 @@ final class Expressions {
         ownTables.add(new TableUse(proxy, at));
     }
 
-    /** Parses the next token, plus any space-separated converters, as an expression evaluated at the given point. */
+    /**
+     * Parses the next token, plus any space-separated converters, as an expression evaluated at the
+     * given point.
+     */
     SampleExpression expression(Line line, UsePoint point) throws InvalidLineException {
         ConfigToken token = line.take("a sample expression");
         StringBuilder text = new StringBuilder(token.text());
@@ -90,7 +96,8 @@ final class Expressions {
     }
 
     /** Compiles the text as an expression, reporting errors at the token. */
-    SampleExpression expression(ConfigToken token, String text, UsePoint point) throws InvalidLineException {
+    SampleExpression expression(ConfigToken token, String text, UsePoint point)
+            throws InvalidLineException {
         SampleExpression expression = samples.read(text, token.position(), diagnostics);
         if (expression == null) {
             throw new InvalidLineException();
@@ -121,7 +128,8 @@ final class Expressions {
         }
         // As in HAProxy, an empty token ends the line, so that an unset variable does not become a
         // pattern.
-        List<ConfigToken> tokens = line.rest().stream().takeWhile(token -> !token.text().isEmpty()).toList();
+        List<ConfigToken> tokens =
+                line.rest().stream().takeWhile(token -> !token.text().isEmpty()).toList();
         Criterion criterion = acls.parse(plain(tokens), name.position(), diagnostics);
         if (criterion == null) {
             table.declareBroken(name.text());
@@ -131,7 +139,10 @@ final class Expressions {
         table.declare(name.text(), criterion);
     }
 
-    /** Parses the rest of the line as an {@code if} or {@code unless} condition. Returns null if nothing is left. */
+    /**
+     * Parses the rest of the line as an {@code if} or {@code unless} condition. Returns null if
+     * nothing is left.
+     */
     @Nullable Condition optionalCondition(Line line, ProxyDraft proxy, UsePoint point)
             throws InvalidLineException {
         return optionalCondition(line, proxy.acls, point);
@@ -177,7 +188,8 @@ final class Expressions {
     }
 
     /** Compiles text that the token refers to, such as a file's contents, as a message format. */
-    LogFormat format(Line line, ConfigToken token, String text, UsePoint point) throws InvalidLineException {
+    LogFormat format(Line line, ConfigToken token, String text, UsePoint point)
+            throws InvalidLineException {
         return parsed(token, text, LogUse.MESSAGE, point);
     }
 
@@ -187,7 +199,8 @@ final class Expressions {
         return parsed(token, token.text(), LogUse.DATA, point);
     }
 
-    private LogFormat parsed(ConfigToken token, String text, LogUse use, UsePoint point) throws InvalidLineException {
+    private LogFormat parsed(ConfigToken token, String text, LogUse use, UsePoint point)
+            throws InvalidLineException {
         LogFormat format = formats.parse(text, use, token.position(), diagnostics);
         if (format == null) {
             throw new InvalidLineException();
@@ -201,7 +214,10 @@ final class Expressions {
         return Check.present(formats.parse(text, LogUse.MESSAGE, at.position(), diagnostics), text);
     }
 
-    /** Compiles a token as a log line format. Reports any error and returns an empty format instead of throwing. */
+    /**
+     * Compiles a token as a log line format. Reports any error and returns an empty format instead
+     * of throwing.
+     */
     LogFormat logFormat(ConfigToken token) {
         return parseOrEmpty(token, LogUse.LOG, UsePoint.LOG_LINE);
     }
@@ -243,7 +259,8 @@ final class Expressions {
         return pattern(line, line.take("a regular expression"), ignoreCase);
     }
 
-    static Pattern pattern(Line line, ConfigToken token, boolean ignoreCase) throws InvalidLineException {
+    static Pattern pattern(Line line, ConfigToken token, boolean ignoreCase)
+            throws InvalidLineException {
         try {
             return Regexes.compile(token.text(), ignoreCase);
         } catch (PatternSyntaxException e) {
@@ -275,7 +292,10 @@ final class Expressions {
 
     private static List<io.aplomb.balancer.expr.ExpressionToken> plain(List<ConfigToken> tokens) {
         return tokens.stream()
-                .map(token -> new io.aplomb.balancer.expr.ExpressionToken(token.text(), token.position()))
+                .map(
+                        token ->
+                                new io.aplomb.balancer.expr.ExpressionToken(
+                                        token.text(), token.position()))
                 .toList();
     }
 }

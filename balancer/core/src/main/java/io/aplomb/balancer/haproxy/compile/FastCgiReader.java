@@ -89,7 +89,10 @@ final class FastCgiReader {
         draft.set(parameterName(name), format, condition(line, draft), line.keyword());
     }
 
-    /** Normalizes a parameter name as HAProxy does: upper case, with other characters replaced by underscores. */
+    /**
+     * Normalizes a parameter name as HAProxy does: upper case, with other characters replaced by
+     * underscores.
+     */
     private static String parameterName(String name) {
         return name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
     }

@@ -31,7 +31,10 @@ public interface FileResolver {
         /** The file's contents. */
         record Data(Bytes bytes) implements Content {}
 
-        /** The file cannot be read. @param reason text for a message, such as {@code No such file or directory} */
+        /**
+         * The file cannot be read. @param reason text for a message, such as {@code No such file or
+         * directory}
+         */
         record Unreadable(String reason) implements Content {}
     }
 }

@@ -28,7 +28,8 @@ final class FilterDirectives {
         return new TreeSet<>(Set.of(CACHE, COMPRESSION, FAST_CGI, TRACE));
     }
 
-    private static void filter(Line line, ProxyDraft proxy, LoadContext load) throws InvalidLineException {
+    private static void filter(Line line, ProxyDraft proxy, LoadContext load)
+            throws InvalidLineException {
         switch (line.oneOf("filter", filters())) {
             case CACHE -> cache(line, proxy, load);
             case COMPRESSION -> CompressionDirectives.filter(line, proxy);
@@ -58,15 +59,19 @@ final class FilterDirectives {
                         name + "/" + proxy.name(),
                         options.contains("quiet"),
                         options.contains("hexdump"),
-                        options.contains("random-forwarding") || options.contains("random-parsing")));
+                        options.contains("random-forwarding")
+                                || options.contains("random-parsing")));
     }
 
-    /** Handles {@code filter cache} (manual 9.4). The line declares the filter order, of which only one is supported. */
-    private static void cache(Line line, ProxyDraft proxy, LoadContext load) throws InvalidLineException {
+    /**
+     * Handles {@code filter cache} (manual 9.4). The line declares the filter order, of which only
+     * one is supported.
+     */
+    private static void cache(Line line, ProxyDraft proxy, LoadContext load)
+            throws InvalidLineException {
         String name = CacheReader.name(line, load);
         if (!proxy.http.cacheFilters.add(name)) {
-            throw line.error(
-                    line.last(), "duplicate filter for cache '%s'".formatted(name));
+            throw line.error(line.last(), "duplicate filter for cache '%s'".formatted(name));
         }
         if (proxy.http.compression != null && proxy.http.compression.isFilter) {
             throw line.error(
@@ -81,7 +86,9 @@ final class FilterDirectives {
         ConfigToken other = proxy.backend.fastCgiApp;
         if (other != null && !other.is(name.text())) {
             throw line.error(
-                    name, "a backend can have only one application, and it already uses '%s'".formatted(other.text()));
+                    name,
+                    "a backend can have only one application, and it already uses '%s'"
+                            .formatted(other.text()));
         }
         proxy.backend.fastCgiApp = name;
     }

@@ -76,7 +76,9 @@ final class FrontendDirectives {
                 });
     }
 
-    /** Parses an address after the name on a {@code listen} line, which HAProxy accepted before 1.5. */
+    /**
+     * Parses an address after the name on a {@code listen} line, which HAProxy accepted before 1.5.
+     */
     void inlineBind(Line line, ProxyDraft proxy) throws InvalidLineException {
         proxy.frontend.listens = true;
         ConfigToken address = line.take("an address");

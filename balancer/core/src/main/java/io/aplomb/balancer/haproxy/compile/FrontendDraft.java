@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** Mutable frontend settings of a section being parsed. */
 final class FrontendDraft {
 
-    /** The {@code ssl-f-use} certificates, which apply to all {@code bind} lines with {@code ssl}. */
+    /**
+     * The {@code ssl-f-use} certificates, which apply to all {@code bind} lines with {@code ssl}.
+     */
     final List<String> certificates = new ArrayList<>();
 
     final List<BindDraft> binds = new ArrayList<>();
@@ -50,7 +52,10 @@ final class FrontendDraft {
                 .forEach(bind -> bind.tls.addCertificates(certificates));
     }
 
-    /** Merges the thread sets of lines that repeat an address, which become one listener on all those threads. */
+    /**
+     * Merges the thread sets of lines that repeat an address, which become one listener on all
+     * those threads.
+     */
     void shareThreads() {
         Map<List<EndpointSpec>, Set<Integer>> byAddress = new HashMap<>();
         for (BindDraft bind : binds) {
@@ -61,7 +66,9 @@ final class FrontendDraft {
         }
     }
 
-    /** Returns the settings that a section inherits. Bind and use_backend lines are not inherited. */
+    /**
+     * Returns the settings that a section inherits. Bind and use_backend lines are not inherited.
+     */
     FrontendDraft copy() {
         FrontendDraft copy = new FrontendDraft();
         copy.maxConn = maxConn;

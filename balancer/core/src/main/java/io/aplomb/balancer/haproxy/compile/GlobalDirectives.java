@@ -10,7 +10,9 @@ import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 
-/** Handlers for the {@code global} directives on the process, its limits and its logs (manual 3.1). */
+/**
+ * Handlers for the {@code global} directives on the process, its limits and its logs (manual 3.1).
+ */
 final class GlobalDirectives {
 
     private static final int MAX_CONNECTIONS = 10_000_000;
@@ -36,7 +38,8 @@ final class GlobalDirectives {
         registry.on("debug", (line, global) -> global.debug = true);
         registry.on(
                 "pidfile",
-                (line, global) -> global.pidFile = ByteStrings.decodeUtf8(soleArgument(line, "a path")));
+                (line, global) ->
+                        global.pidFile = ByteStrings.decodeUtf8(soleArgument(line, "a path")));
         registry.on("user", (line, global) -> global.user = soleArgument(line, "a user name"));
         registry.on("group", (line, global) -> global.group = soleArgument(line, "a group name"));
         registry.on("uid", (line, global) -> global.uid = number(line, "a user number"));
@@ -44,8 +47,11 @@ final class GlobalDirectives {
         registry.on("node", (line, global) -> global.node = soleArgument(line, "a name"));
         registry.on(
                 "description",
-                (line, global) -> global.description = ByteStrings.decodeUtf8(line.restText("a text")));
-        registry.on("localpeer", (line, global) -> global.localPeer = soleArgument(line, "a peer name"));
+                (line, global) ->
+                        global.description = ByteStrings.decodeUtf8(line.restText("a text")));
+        registry.on(
+                "localpeer",
+                (line, global) -> global.localPeer = soleArgument(line, "a peer name"));
         registry.on("external-check", (line, global) -> global.externalCheck = true);
         registry.on("zero-warning", (line, global) -> global.zeroWarning = true);
         registry.on("default-path", this::defaultPath);
@@ -61,11 +67,14 @@ final class GlobalDirectives {
                 (line, global) -> global.hardStopAfterMs = line.timeMs("a time"));
         registry.on(
                 "server-state-file",
-                (line, global) -> global.serverStateFile = ByteStrings.decodeUtf8(soleArgument(line, "a path")));
+                (line, global) ->
+                        global.serverStateFile =
+                                ByteStrings.decodeUtf8(soleArgument(line, "a path")));
         registry.on(
                 "server-state-base",
                 (line, global) ->
-                        global.serverStateBase = ByteStrings.decodeUtf8(soleArgument(line, "a directory")));
+                        global.serverStateBase =
+                                ByteStrings.decodeUtf8(soleArgument(line, "a directory")));
     }
 
     private static void limits(Registry<GlobalDraft> registry) {
@@ -82,7 +91,8 @@ final class GlobalDirectives {
         registry.on(
                 "maxsessrate",
                 (line, global) ->
-                        global.maxSessRate = line.integer("sessions per second", 0, MAX_CONNECTIONS));
+                        global.maxSessRate =
+                                line.integer("sessions per second", 0, MAX_CONNECTIONS));
         registry.on(
                 "maxsslconn",
                 (line, global) ->
@@ -135,7 +145,10 @@ final class GlobalDirectives {
                 });
     }
 
-    /** Registers the variable directives. Environment variables were already applied during tokenizing, so only process variables need handling. */
+    /**
+     * Registers the variable directives. Environment variables were already applied during
+     * tokenizing, so only process variables need handling.
+     */
     private void environment(Registry<GlobalDraft> registry) {
         for (String keyword : new String[] {"setenv", "presetenv"}) {
             registry.on(
@@ -166,7 +179,8 @@ final class GlobalDirectives {
                 });
     }
 
-    private static VariableTarget processVariable(Line line, ConfigToken name) throws InvalidLineException {
+    private static VariableTarget processVariable(Line line, ConfigToken name)
+            throws InvalidLineException {
         if (!name.text().startsWith("proc.")) {
             throw line.error(
                     name,

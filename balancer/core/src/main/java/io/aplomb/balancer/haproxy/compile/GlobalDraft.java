@@ -48,14 +48,20 @@ final class GlobalDraft {
     @Nullable String description;
     @Nullable String localPeer;
 
-    /** The environment after {@code setenv} and related directives; null for a configuration translated from another language. */
+    /**
+     * The environment after {@code setenv} and related directives; null for a configuration
+     * translated from another language.
+     */
     @Nullable Map<String, String> environment;
 
     final LimitsDraft limits = new LimitsDraft();
 
     final List<LogTarget> logTargets = new ArrayList<>();
 
-    /** The log targets for {@code log-forward}, where a target without a format keeps the original header. */
+    /**
+     * The log targets for {@code log-forward}, where a target without a format keeps the original
+     * header.
+     */
     final List<LogTarget> forwardTargets = new ArrayList<>();
 
     @Nullable String logTag;

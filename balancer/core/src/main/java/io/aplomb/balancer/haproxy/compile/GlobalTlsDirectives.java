@@ -80,7 +80,8 @@ final class GlobalTlsDirectives {
         }
     }
 
-    private static Bounds options(Line line, List<String> flags, Bounds bounds) throws InvalidLineException {
+    private static Bounds options(Line line, List<String> flags, Bounds bounds)
+            throws InvalidLineException {
 
         while (line.hasNext()) {
             ConfigToken token = line.take("an option");

@@ -13,12 +13,19 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Entry point for loading {@code haproxy.cfg} into a validated, immutable model. Stateless and thread-safe. */
+/**
+ * Entry point for loading {@code haproxy.cfg} into a validated, immutable model. Stateless and
+ * thread-safe.
+ */
 public final class HaproxyConfig {
 
     private HaproxyConfig() {}
 
-    /** Parses, compiles and validates the files as one configuration. Invalid input never causes an exception; all errors are in the result. @param environment the environment variables, for {@code "${NAME}"} @param files the resolver for files that the configuration refers to */
+    /**
+     * Parses, compiles and validates the files as one configuration. Invalid input never causes an
+     * exception; all errors are in the result. @param environment the environment variables, for
+     * {@code "${NAME}"} @param files the resolver for files that the configuration refers to
+     */
     public static LoadResult load(
             List<ConfigSource> sources,
             Map<String, String> environment,
@@ -43,7 +50,10 @@ public final class HaproxyConfig {
                 diagnostics.hasErrors() ? null : config, inFileOrder(diagnostics.all(), names));
     }
 
-    /** Compiles and validates sections translated from another language. @param diagnostics the diagnostics so far, which the result includes */
+    /**
+     * Compiles and validates sections translated from another language. @param diagnostics the
+     * diagnostics so far, which the result includes
+     */
     public static LoadResult compile(
             ConfigTree tree, FileResolver files, LoadOptions options, Diagnostics diagnostics) {
         @Nullable ProxyConfig config = new Compiler(files, options, diagnostics).compile(tree);

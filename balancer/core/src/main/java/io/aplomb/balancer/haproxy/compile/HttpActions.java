@@ -11,7 +11,10 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Parsers for the {@code http-request}, {@code http-response} and {@code http-after-response} actions that do not modify the message (manual 4.2). */
+/**
+ * Parsers for the {@code http-request}, {@code http-response} and {@code http-after-response}
+ * actions that do not modify the message (manual 4.2).
+ */
 final class HttpActions {
 
     private static final int DENY_REQUEST_STATUS = 403;
@@ -220,7 +223,8 @@ final class HttpActions {
     }
 
     private void mark(ActionTable<HttpAction> table, String token, PacketMark.Kind kind) {
-        table.on(token, (line, site) -> new HttpAction.MarkPackets(counters.mark(line, site, kind)));
+        table.on(
+                token, (line, site) -> new HttpAction.MarkPackets(counters.mark(line, site, kind)));
     }
 
     private static HttpAction authenticate(Line line, RuleSite site) throws InvalidLineException {

@@ -80,7 +80,8 @@ final class HttpCheckDirectives {
                 case "body" -> body = Expressions.literal(line.text("a body"));
                 case "body-lf" -> body = rules.format(line);
                 case "comment" -> comment = line.text("a text");
-                default -> throw line.unknown(token, "'http-check send' parameter", SEND_PARAMETERS);
+                default ->
+                        throw line.unknown(token, "'http-check send' parameter", SEND_PARAMETERS);
             }
         }
         CheckDraft.HttpRequest request =

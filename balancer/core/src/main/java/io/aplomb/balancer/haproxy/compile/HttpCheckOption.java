@@ -102,7 +102,7 @@ final class HttpCheckOption {
             line.notice(
                     token,
                     "'/server-status' is a page of Apache httpd: a server without it"
- + " returns 404 and is marked down");
+                            + " returns 404 and is marked down");
         }
         return Expressions.literal(token.text());
     }

@@ -12,7 +12,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parsers for the actions that modify a message's headers, target, method or status (manual 4.2). */
+/**
+ * Parsers for the actions that modify a message's headers, target, method or status (manual 4.2).
+ */
 final class HttpMessageActions {
 
     private static final int MIN_STATUS = 100;
@@ -86,7 +88,8 @@ final class HttpMessageActions {
     private void part(ActionTable<HttpAction> table, String argument, TargetPart part) {
         table.on(
                 "set-" + argument,
-                (line, site) -> new HttpAction.SetTarget(part, format(line, site, "a " + argument)));
+                (line, site) ->
+                        new HttpAction.SetTarget(part, format(line, site, "a " + argument)));
         table.on(
                 "replace-" + argument,
                 (line, site) -> {
@@ -96,7 +99,8 @@ final class HttpMessageActions {
                 });
     }
 
-    private HttpAction replaceHeader(Line line, RuleSite site, boolean eachValue) throws InvalidLineException {
+    private HttpAction replaceHeader(Line line, RuleSite site, boolean eachValue)
+            throws InvalidLineException {
         String name = name(line);
         Pattern pattern = load.expressions().pattern(line, false);
         return new HttpAction.ReplaceHeader(
@@ -123,7 +127,9 @@ final class HttpMessageActions {
         String name = argument.text().replaceFirst("(?<=.):$", "");
         if (!argument.is(name)) {
             line.warning(
-                    argument, "the header is taken to be '%s'".formatted(name), "leave out the colon");
+                    argument,
+                    "the header is taken to be '%s'".formatted(name),
+                    "leave out the colon");
         }
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
@@ -139,7 +145,8 @@ final class HttpMessageActions {
         return name;
     }
 
-    private LogFormat format(Line line, RuleSite site, String expected) throws InvalidLineException {
+    private LogFormat format(Line line, RuleSite site, String expected)
+            throws InvalidLineException {
         return load.expressions().format(line, line.take(expected), site.point());
     }
 }

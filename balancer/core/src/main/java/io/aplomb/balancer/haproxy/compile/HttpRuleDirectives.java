@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Handlers for {@code http-request}, {@code http-response}, {@code http-after-response}, {@code redirect}, {@code http-error} and {@code stats http-request} (manual 4.2). */
+/**
+ * Handlers for {@code http-request}, {@code http-response}, {@code http-after-response}, {@code
+ * redirect}, {@code http-error} and {@code stats http-request} (manual 4.2).
+ */
 final class HttpRuleDirectives {
 
     private final LoadContext load;
@@ -138,7 +141,8 @@ final class HttpRuleDirectives {
     }
 
     /** Adds the rule that replaces an obsolete directive. */
-    void add(Line line, ProxyDraft proxy, HttpAction action, boolean onResponse) throws InvalidLineException {
+    void add(Line line, ProxyDraft proxy, HttpAction action, boolean onResponse)
+            throws InvalidLineException {
         UsePoint point = onResponse ? UsePoint.RESPONSE : UsePoint.REQUEST;
         Condition condition = load.expressions().optionalCondition(line, proxy, point);
         proxy.rules.noteHttpRule(line.keyword());

@@ -7,7 +7,10 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Check that the rules of a {@code defaults} section are inherited by frontends or by backends but not both, since a request would then run them twice (manual 4). */
+/**
+ * Check that the rules of a {@code defaults} section are inherited by frontends or by backends but
+ * not both, since a request would then run them twice (manual 4).
+ */
 final class InheritedRules {
 
     private final Expressions expressions;
@@ -80,6 +83,7 @@ final class InheritedRules {
     }
 
     private static boolean isOnLine(ConfigToken token, SourcePosition line) {
-        return token.position().line() == line.line() && token.position().file().equals(line.file());
+        return token.position().line() == line.line()
+                && token.position().file().equals(line.file());
     }
 }

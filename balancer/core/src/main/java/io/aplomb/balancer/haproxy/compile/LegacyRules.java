@@ -43,8 +43,12 @@ final class LegacyRules {
                                 false));
     }
 
-    /** Handles {@code reqadd NAME: VALUE} or {@code rspadd}. The space after the colon is often left unescaped. */
-    private void addHeader(Line line, ProxyDraft proxy, boolean onResponse) throws InvalidLineException {
+    /**
+     * Handles {@code reqadd NAME: VALUE} or {@code rspadd}. The space after the colon is often left
+     * unescaped.
+     */
+    private void addHeader(Line line, ProxyDraft proxy, boolean onResponse)
+            throws InvalidLineException {
         List<ConfigToken> tokens = new ArrayList<>();
         while (line.hasNext() && !ConditionParser.isStart(line.peek())) {
             tokens.add(line.take("a header"));

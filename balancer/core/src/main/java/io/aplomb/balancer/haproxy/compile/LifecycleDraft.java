@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Mutable state of {@code master-worker}, {@code grace}, {@code close-spread-time} and the {@code program} sections. */
+/**
+ * Mutable state of {@code master-worker}, {@code grace}, {@code close-spread-time} and the {@code
+ * program} sections.
+ */
 final class LifecycleDraft {
     final Map<String, Program> programs = new LinkedHashMap<>();
     private boolean masterWorker;

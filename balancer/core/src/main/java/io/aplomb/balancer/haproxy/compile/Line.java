@@ -64,7 +64,10 @@ final class Line {
         return modifier.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the first tokens joined by spaces, without the last one's parenthesized arguments. For example, {@code http-check set-var(check.x)} yields {@code http-check set-var}. */
+    /**
+     * Returns the first tokens joined by spaces, without the last one's parenthesized arguments.
+     * For example, {@code http-check set-var(check.x)} yields {@code http-check set-var}.
+     */
     String leadingKeyword(int count) {
         String last = tokens.get(count - 1).text();
         int open = last.indexOf('(');
@@ -106,7 +109,10 @@ final class Line {
         return hasNext() ? tokens.get(next).text() : "";
     }
 
-    /** Consumes the next token. @param expected a description of the token, for the error if it is missing */
+    /**
+     * Consumes the next token. @param expected a description of the token, for the error if it is
+     * missing
+     */
     ConfigToken take(String expected) throws InvalidLineException {
         if (!hasNext()) {
             throw missing(expected);
@@ -247,9 +253,7 @@ final class Line {
             return reader.read(token.text());
         } catch (InvalidValueException e) {
             String advice = e.advice().orElse(null);
-            throw advice == null
-                    ? error(token, e.problem())
-                    : error(token, e.problem(), advice);
+            throw advice == null ? error(token, e.problem()) : error(token, e.problem(), advice);
         }
     }
 

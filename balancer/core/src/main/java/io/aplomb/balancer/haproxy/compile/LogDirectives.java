@@ -3,7 +3,9 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
 
-/** Handlers for a proxy's logging directives (manual 4.2 "log", "log-format" and related keywords). */
+/**
+ * Handlers for a proxy's logging directives (manual 4.2 "log", "log-format" and related keywords).
+ */
 final class LogDirectives {
 
     private final LogLines lines;

@@ -15,7 +15,10 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Parser for {@code log ADDRESS [len N] [format F] [sample R:S] FACILITY [LEVEL [MINLEVEL]]} (manual 3.1). */
+/**
+ * Parser for {@code log ADDRESS [len N] [format F] [sample R:S] FACILITY [LEVEL [MINLEVEL]]}
+ * (manual 3.1).
+ */
 final class LogLines {
 
     private static final int SYSLOG_PORT = 514;
@@ -52,7 +55,9 @@ final class LogLines {
         this.load = load;
     }
 
-    /** A parsed line, which can serve as a target for the process's own logs or for forwarded ones. */
+    /**
+     * A parsed line, which can serve as a target for the process's own logs or for forwarded ones.
+     */
     record Parsed(LogTarget target, boolean hasFormat) {
         LogTarget forwarding() {
             return hasFormat ? target : target.as(Format.AS_RECEIVED);
@@ -96,7 +101,10 @@ final class LogLines {
         return new Parsed(target, format != null);
     }
 
-    /** Returns the default format, which omits the host name unless {@code log-send-hostname} is set (manual 3.1). */
+    /**
+     * Returns the default format, which omits the host name unless {@code log-send-hostname} is set
+     * (manual 3.1).
+     */
     private Format defaultFormat() {
         return load.global().logSendHostname == null ? Format.LOCAL : Format.RFC3164;
     }
@@ -129,7 +137,8 @@ final class LogLines {
                         ? Addresses.withPort(address.endpoint(), SYSLOG_PORT)
                         : address.endpoint();
         return new Destination.Socket(
-                ChrootPaths.logger(load, endpoint), address.transport() == Address.Transport.STREAM);
+                ChrootPaths.logger(load, endpoint),
+                address.transport() == Address.Transport.STREAM);
     }
 
     private static int facility(Line line) throws InvalidLineException {
@@ -143,7 +152,10 @@ final class LogLines {
     /** The level that suppresses a log line. */
     static final int SILENT = -1;
 
-    /** Returns the number of a {@code set-log-level} level, or a value below {@link #SILENT} for an unknown name. */
+    /**
+     * Returns the number of a {@code set-log-level} level, or a value below {@link #SILENT} for an
+     * unknown name.
+     */
     static int levelNumber(String token) {
         String lower = token.toLowerCase(Locale.ROOT);
         if (lower.equals("silent")) {
@@ -172,7 +184,8 @@ final class LogLines {
         return new Sampling(ranges, size);
     }
 
-    private static int positive(Line line, ConfigToken token, String digits) throws InvalidLineException {
+    private static int positive(Line line, ConfigToken token, String digits)
+            throws InvalidLineException {
         int number = BoundedIntegers.integer(digits, 1, Integer.MAX_VALUE);
         if (number < 0) {
             throw line.error(token, "'%s' is not a positive number".formatted(digits));

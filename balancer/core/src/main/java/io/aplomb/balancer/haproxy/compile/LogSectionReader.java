@@ -39,7 +39,10 @@ final class LogSectionReader {
     private final Directives directives;
     private final Registry<ServerDraft> effective = new Registry<>();
 
-    /** Server parameters that HAProxy accepts in a ring without effect: it neither checks nor balances a ring's servers. */
+    /**
+     * Server parameters that HAProxy accepts in a ring without effect: it neither checks nor
+     * balances a ring's servers.
+     */
     private final Registry<ServerDraft> ineffective = new Registry<>();
 
     private final Registry<RingDraft> rings = new Registry<>();
@@ -160,9 +163,11 @@ final class LogSectionReader {
                         address.position()));
     }
 
-    private void parameter(ConfigToken token, Line line, ServerDraft server) throws InvalidLineException {
+    private void parameter(ConfigToken token, Line line, ServerDraft server)
+            throws InvalidLineException {
         Handler<ServerDraft> effectiveHandler = effective.named(token.text());
-        Handler<ServerDraft> handler = effectiveHandler == null ? ineffective.named(token.text()) : effectiveHandler;
+        Handler<ServerDraft> handler =
+                effectiveHandler == null ? ineffective.named(token.text()) : effectiveHandler;
         if (handler == null) {
             throw line.error(
                     token,
@@ -189,7 +194,9 @@ final class LogSectionReader {
         server.connect.source = source;
     }
 
-    /** Parses the SNI name, which must be a constant because there is no request to evaluate it on. */
+    /**
+     * Parses the SNI name, which must be a constant because there is no request to evaluate it on.
+     */
     private static String constantName(Line line) throws InvalidLineException {
         ConfigToken token = line.take("a name such as str(logs.example.org)");
         Matcher constant = CONSTANT_NAME.matcher(token.text());
@@ -260,12 +267,13 @@ final class LogSectionReader {
                     bind.addressAt,
                     "'log-forward' with the PROXY protocol is not available",
                     "receive the lines with a 'listen' in mode tcp that accepts it, and"
- + " forward them here");
+                            + " forward them here");
         }
         return bind;
     }
 
-    private static BindDraft datagrams(Line line, BindParameters parameters) throws InvalidLineException {
+    private static BindDraft datagrams(Line line, BindParameters parameters)
+            throws InvalidLineException {
         ConfigToken address = line.take("an address such as :514");
         BindDraft bind = parameters.ofDatagrams(line, address);
         parameters.parameters(line, bind);
@@ -299,7 +307,8 @@ final class LogSectionReader {
         for (Statement statement : section.statements()) {
             directives.read(section, statement, rings, draft);
         }
-        directives.checkUnique(section, load.shared().rings.put(section.name(), draft.build()) != null);
+        directives.checkUnique(
+                section, load.shared().rings.put(section.name(), draft.build()) != null);
     }
 
     private void readForward(Section section) {
@@ -307,6 +316,7 @@ final class LogSectionReader {
         for (Statement statement : section.statements()) {
             directives.read(section, statement, forwards, draft);
         }
-        directives.checkUnique(section, load.shared().logForwards.put(section.name(), draft) != null);
+        directives.checkUnique(
+                section, load.shared().logForwards.put(section.name(), draft) != null);
     }
 }

@@ -9,7 +9,9 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Set;
 
-/** Reader for {@code mailers} sections and handlers for {@code email-alert} (manual 3.6 and 4.2). */
+/**
+ * Reader for {@code mailers} sections and handlers for {@code email-alert} (manual 3.6 and 4.2).
+ */
 final class MailDirectives {
 
     /** Syslog severities, indexed by number. */
@@ -56,7 +58,8 @@ final class MailDirectives {
                 (line, mail) -> mail.level = LEVELS.indexOf(line.oneOf("level", LEVELS)));
     }
 
-    private static void on(Registry<ProxyDraft> registry, String token, Handler<MailDraft> handler) {
+    private static void on(
+            Registry<ProxyDraft> registry, String token, Handler<MailDraft> handler) {
         registry.on(
                 "email-alert " + token,
                 (line, proxy) -> {

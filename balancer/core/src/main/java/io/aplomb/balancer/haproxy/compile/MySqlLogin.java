@@ -5,7 +5,10 @@ import io.aplomb.base.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** Packets that a MySQL health check sends: a login without a password, followed by a quit (client/server protocol, "HandshakeResponse320", "HandshakeResponse41", "COM_QUIT"). */
+/**
+ * Packets that a MySQL health check sends: a login without a password, followed by a quit
+ * (client/server protocol, "HandshakeResponse320", "HandshakeResponse41", "COM_QUIT").
+ */
 final class MySqlLogin {
 
     private static final int HEADER_BYTES = 4;

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Mutable DNS resolution settings of a server being parsed. */
 final class NamingDraft {
 
-    private static final List<InitAddress> DEFAULT_INIT_ADDRESSES = List.of(new InitAddress.Last(), new InitAddress.Libc());
+    private static final List<InitAddress> DEFAULT_INIT_ADDRESSES =
+            List.of(new InitAddress.Last(), new InitAddress.Libc());
 
     @Nullable Resolvers resolvers;
 
@@ -36,13 +37,20 @@ final class NamingDraft {
 
     /** Appends {@code none} to {@code init-addr}. */
     void allowNone() {
-        initAddresses = new ArrayList<>(initAddresses == null ? DEFAULT_INIT_ADDRESSES : initAddresses);
+        initAddresses =
+                new ArrayList<>(initAddresses == null ? DEFAULT_INIT_ADDRESSES : initAddresses);
         initAddresses.add(new InitAddress.Deferred());
     }
 
     ServerName build(String name) {
         return new ServerName(
-                name, initAddresses(name), resolvers, prefersV4, networks, sharesAddresses, keepsWeight);
+                name,
+                initAddresses(name),
+                resolvers,
+                prefersV4,
+                networks,
+                sharesAddresses,
+                keepsWeight);
     }
 
     /** Returns the initial address sources. The system resolver cannot look up SRV names. */

@@ -89,7 +89,10 @@ final class OptionDirectives {
         registry.onInvertible("option " + token, (line, proxy) -> connection(line, proxy, mode));
     }
 
-    /** Handles {@code option httpclose} with a warning: old configurations carry it from before keep-alive was safe. */
+    /**
+     * Handles {@code option httpclose} with a warning: old configurations carry it from before
+     * keep-alive was safe.
+     */
     private static void closeBoth(Line line, ProxyDraft proxy) throws InvalidLineException {
         connection(line, proxy, ConnectionMode.CLOSE);
         if (!line.isModified()) {
@@ -100,7 +103,9 @@ final class OptionDirectives {
         }
     }
 
-    /** Sets the connection mode. Negating the current mode restores keep-alive, HAProxy's default. */
+    /**
+     * Sets the connection mode. Negating the current mode restores keep-alive, HAProxy's default.
+     */
     private static void connection(Line line, ProxyDraft proxy, ConnectionMode mode)
             throws InvalidLineException {
         line.end();

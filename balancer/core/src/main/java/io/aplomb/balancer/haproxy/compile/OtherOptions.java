@@ -8,13 +8,17 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Handling of {@code bind} and {@code server} options that are in the keyword table but have no effect. */
+/**
+ * Handling of {@code bind} and {@code server} options that are in the keyword table but have no
+ * effect.
+ */
 final class OtherOptions {
 
     private OtherOptions() {}
 
     /** Skips the arguments of an option that the keyword check has already reported. */
-    static void skip(Line line, ConfigToken token, Scope scope, Set<String> handled) throws InvalidLineException {
+    static void skip(Line line, ConfigToken token, Scope scope, Set<String> handled)
+            throws InvalidLineException {
         @Nullable Keyword keyword = KeywordTable.standard().find(scope, token.text()).orElse(null);
         if (keyword == null) {
             throw line.unknown(token, scope.label() + " parameter", handled);

@@ -34,7 +34,8 @@ final class Paths {
     }
 
     /** Fails if the file does not exist. */
-    void check(Line line, ConfigToken token, String path, String expected) throws InvalidLineException {
+    void check(Line line, ConfigToken token, String path, String expected)
+            throws InvalidLineException {
         if (files.kindAt(path) != FileResolver.Kind.FILE) {
             failIfDenied(line, token, path);
             throw line.error(token, "no file '%s'".formatted(path), "expected " + expected);
@@ -42,7 +43,8 @@ final class Paths {
     }
 
     /** Parses the next token as the path of an existing file or directory. */
-    String fileOrDirectory(Line line, @Nullable String base, String expected) throws InvalidLineException {
+    String fileOrDirectory(Line line, @Nullable String base, String expected)
+            throws InvalidLineException {
         ConfigToken token = line.take(expected);
         String path = resolved(base, token.text());
         if (files.kindAt(path) == FileResolver.Kind.ABSENT) {
@@ -60,13 +62,14 @@ final class Paths {
                 : fileOrDirectory(line, base, "a file of CAs");
     }
 
-    private void failIfDenied(Line line, ConfigToken token, String path) throws InvalidLineException {
+    private void failIfDenied(Line line, ConfigToken token, String path)
+            throws InvalidLineException {
         if (files.isDeniedAt(path)) {
             throw line.error(
                     token,
                     "cannot read '%s': Permission denied".formatted(path),
                     "make it readable by the 'user' of the process, or restart; a reload"
- + " reads files as root only in master mode");
+                            + " reads files as root only in master mode");
         }
     }
 

@@ -63,7 +63,8 @@ final class PeersReader {
         for (Statement statement : section.statements().stream().sorted(bindsFirst).toList()) {
             directives.read(section, statement, registry, draft);
         }
-        boolean duplicate = load.shared().peers.put(section.name(), draft.build(load.global())) != null;
+        boolean duplicate =
+                load.shared().peers.put(section.name(), draft.build(load.global())) != null;
         directives.checkUnique(section, duplicate);
         if (!draft.disabled && draft.bind == null && !draft.peers.isEmpty()) {
             load.diagnostics()
@@ -78,7 +79,9 @@ final class PeersReader {
 
     private String localPeer() {
         String named = load.global().localPeer;
-        return named == null || load.options().hasExplicitPeer() ? load.options().localPeer() : named;
+        return named == null || load.options().hasExplicitPeer()
+                ? load.options().localPeer()
+                : named;
     }
 
     private void bind(Line line, Draft draft) throws InvalidLineException {

@@ -6,7 +6,10 @@ import io.aplomb.balancer.model.PersistRule;
 import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
 
-/** Handlers for {@code force-persist}, {@code ignore-persist} and {@code persist rdp-cookie} (manual 4.2). */
+/**
+ * Handlers for {@code force-persist}, {@code ignore-persist} and {@code persist rdp-cookie} (manual
+ * 4.2).
+ */
 final class PersistDirectives {
 
     private static final String DEFAULT_RDP_COOKIE = "msts";
@@ -25,7 +28,8 @@ final class PersistDirectives {
         registry.on("persist rdp-cookie", PersistDirectives::rdpCookie);
     }
 
-    private void exception(Line line, ProxyDraft proxy, PersistRule.Kind kind) throws InvalidLineException {
+    private void exception(Line line, ProxyDraft proxy, PersistRule.Kind kind)
+            throws InvalidLineException {
         Condition condition = load.expressions().optionalCondition(line, proxy, UsePoint.REQUEST);
         if (condition == null) {
             throw line.missing("'if' or 'unless' with a condition");

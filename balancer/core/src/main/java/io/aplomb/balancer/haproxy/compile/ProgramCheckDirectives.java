@@ -20,12 +20,14 @@ final class ProgramCheckDirectives {
         registry.on(
                 "external-check command",
                 (line, proxy) ->
-                        proxy.backend.check.command = GlobalDirectives.soleArgument(line, "a program"));
+                        proxy.backend.check.command =
+                                GlobalDirectives.soleArgument(line, "a program"));
         registry.on(
                 "external-check path",
                 (line, proxy) ->
                         proxy.backend.check.commandPath =
-                                GlobalDirectives.soleArgument(line, "directories such as /usr/bin:/bin"));
+                                GlobalDirectives.soleArgument(
+                                        line, "directories such as /usr/bin:/bin"));
     }
 
     /** Checks that external checks are allowed and that a command is set. */
@@ -43,7 +45,8 @@ final class ProgramCheckDirectives {
         if (proxy.backend.check.command == null) {
             findings.error(
                     Findings.nameOf(proxy.section),
-                    "'%s' is checked by a program, but no command is set".formatted(proxy.section.label()),
+                    "'%s' is checked by a program, but no command is set"
+                            .formatted(proxy.section.label()),
                     "add: external-check command PROGRAM");
         }
     }

@@ -26,7 +26,8 @@ final class ProgramReader {
         this.directives = directives;
         registry.on(
                 "command",
-                (line, draft) -> draft.command = line.rest().stream().map(ConfigToken::text).toList());
+                (line, draft) ->
+                        draft.command = line.rest().stream().map(ConfigToken::text).toList());
         registry.on("user", (line, draft) -> draft.user = account(line, load.global().user));
         registry.on("group", (line, draft) -> draft.group = account(line, load.global().group));
         registry.onInvertible(
@@ -59,7 +60,10 @@ final class ProgramReader {
                 section, load.global().lifecycle.programs.put(section.name(), program) != null);
     }
 
-    /** Parses a user or group, returning null if it is the proxy's own. Another account requires a root proxy, because no master process retains root. */
+    /**
+     * Parses a user or group, returning null if it is the proxy's own. Another account requires a
+     * root proxy, because no master process retains root.
+     */
     private @Nullable String account(Line line, @Nullable String own) throws InvalidLineException {
         ConfigToken name = line.take("a name");
         if (name.text().equals(own)) {

@@ -112,16 +112,29 @@ final class ProtocolChecks {
                 smtpReply(line, "^2\\d\\d[- \r]", 4));
     }
 
-    private CheckStep smtpReply(Line line, String pattern, int minBytes) throws InvalidLineException {
+    private CheckStep smtpReply(Line line, String pattern, int minBytes)
+            throws InvalidLineException {
         LogFormat replyText = format(line, SMTP_TEXT);
         SampleExpression code =
                 load.expressions()
                         .expression(line.keyword(), "res.payload(0,3)", UsePoint.HEALTH_CHECK);
         return new CheckStep.Expect(
-                null, false, text(pattern), minBytes, null, "L7STS", null, replyText, replyText, code);
+                null,
+                false,
+                text(pattern),
+                minBytes,
+                null,
+                "L7STS",
+                null,
+                replyText,
+                replyText,
+                code);
     }
 
-    /** Returns the script of {@code ssl-hello-chk}. Any TLS server replies to a hello with a handshake record or an alert. */
+    /**
+     * Returns the script of {@code ssl-hello-chk}. Any TLS server replies to a hello with a
+     * handshake record or an alert.
+     */
     private List<CheckStep> sslHello(Line line) {
         return List.of(
                 new CheckStep.Send(null, SslHello.bytes()),

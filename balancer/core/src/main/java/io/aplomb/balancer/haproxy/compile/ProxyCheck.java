@@ -48,7 +48,10 @@ final class ProxyCheck {
         }
     }
 
-    /** Warns, as HAProxy does, about missing timeouts, without which dead peers hold connections forever. */
+    /**
+     * Warns, as HAProxy does, about missing timeouts, without which dead peers hold connections
+     * forever.
+     */
     private void timeouts() {
         List<String> missing = new ArrayList<>();
         if (proxy.hasFrontend() && !proxy.timeouts.isSet(TimeoutKind.CLIENT)) {
@@ -223,7 +226,8 @@ final class ProxyCheck {
         if (!backend.dynamicCookie) {
             findings.advice(
                     name,
-                    "no server of '%s' has a cookie value: its 'cookie' line has no effect".formatted(proxy.section.label()),
+                    "no server of '%s' has a cookie value: its 'cookie' line has no effect"
+                            .formatted(proxy.section.label()),
                     "add to each server: cookie VALUE");
         } else if (backend.dynamicCookieKey == null) {
             findings.warning(

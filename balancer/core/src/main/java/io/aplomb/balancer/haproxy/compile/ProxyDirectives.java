@@ -19,7 +19,8 @@ final class ProxyDirectives {
         registry.on("enabled", (line, proxy) -> proxy.disabled = false);
         registry.on(
                 "description",
-                (line, proxy) -> proxy.description = ByteStrings.decodeUtf8(line.restText("a text")));
+                (line, proxy) ->
+                        proxy.description = ByteStrings.decodeUtf8(line.restText("a text")));
         registry.on(
                 "id",
                 (line, proxy) -> {

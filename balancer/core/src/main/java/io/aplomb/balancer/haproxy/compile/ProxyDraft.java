@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Mutable state of a {@code defaults}, {@code frontend}, {@code backend} or {@code listen} section being parsed. */
+/**
+ * Mutable state of a {@code defaults}, {@code frontend}, {@code backend} or {@code listen} section
+ * being parsed.
+ */
 final class ProxyDraft {
 
     final Section section;
@@ -74,7 +77,10 @@ final class ProxyDraft {
         this.backend = defaults.backend.copy();
     }
 
-    /** Returns the statistics settings for a {@code stats} line to modify. As in HAProxy, the first such line discards all inherited ones. */
+    /**
+     * Returns the statistics settings for a {@code stats} line to modify. As in HAProxy, the first
+     * such line discards all inherited ones.
+     */
     StatsDraft ownStats() {
         if (statsInherited) {
             statsInherited = false;

@@ -12,7 +12,10 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Parser for {@code redirect location|prefix|scheme TARGET ...}, as a directive or an action (manual 4.2). */
+/**
+ * Parser for {@code redirect location|prefix|scheme TARGET ...}, as a directive or an action
+ * (manual 4.2).
+ */
 final class RedirectReader {
 
     private static final Set<Integer> CODES = Set.of(301, 302, 303, 307, 308);
@@ -33,7 +36,10 @@ final class RedirectReader {
         this.load = load;
     }
 
-    /** Parses a redirect, up to its condition. @param point null to treat the target as a literal, as the {@code redirect} directive does */
+    /**
+     * Parses a redirect, up to its condition. @param point null to treat the target as a literal,
+     * as the {@code redirect} directive does
+     */
     Redirect read(Line line, @Nullable UsePoint point) throws InvalidLineException {
         Redirect.@Nullable Kind kind = null;
         ConfigToken target = line.keyword();

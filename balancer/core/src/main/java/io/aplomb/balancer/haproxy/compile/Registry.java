@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Registry of the directive handlers for one kind of section. The longest keyword wins, such as {@code timeout client} over {@code timeout}. @param <D> the draft that the directives fill */
+/**
+ * Registry of the directive handlers for one kind of section. The longest keyword wins, such as
+ * {@code timeout client} over {@code timeout}. @param <D> the draft that the directives fill
+ */
 final class Registry<D> {
 
     /** Number of tokens in the longest keyword, {@code capture request header}. */

@@ -3,7 +3,10 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.value.ByteStrings;
 import org.jspecify.annotations.Nullable;
 
-/** File resolver that resolves relative paths against {@code default-path} (manual 3.1). Confined to the loading thread. */
+/**
+ * File resolver that resolves relative paths against {@code default-path} (manual 3.1). Confined to
+ * the loading thread.
+ */
 final class RelativeFiles implements FileResolver {
 
     private final FileResolver files;

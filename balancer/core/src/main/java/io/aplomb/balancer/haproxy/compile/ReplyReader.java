@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Parser for a response specification: {@code [status N] [content-type T] [BODY] [hdr NAME FORMAT]...} (manual 4.2 "http-request return"). */
+/**
+ * Parser for a response specification: {@code [status N] [content-type T] [BODY] [hdr NAME
+ * FORMAT]...} (manual 4.2 "http-request return").
+ */
 final class ReplyReader {
 
     private static final int MIN_STATUS = 200;
@@ -40,7 +43,8 @@ final class ReplyReader {
     }
 
     /** Parses a response, up to the condition. @param defaultBody the default body */
-    Reply read(Line line, int defaultStatus, Reply.Body defaultBody, UsePoint point) throws InvalidLineException {
+    Reply read(Line line, int defaultStatus, Reply.Body defaultBody, UsePoint point)
+            throws InvalidLineException {
         ReplyDraft draft = new ReplyDraft(line, point, defaultStatus);
         while (line.hasNext() && !ConditionParser.isStart(line.peek())) {
             draft.parameter(line.take("a parameter"));
@@ -53,7 +57,10 @@ final class ReplyReader {
         private final UsePoint point;
         private int status;
 
-        /** Whether {@code status} was used, which implies no default body, unlike {@code deny_status}. */
+        /**
+         * Whether {@code status} was used, which implies no default body, unlike {@code
+         * deny_status}.
+         */
         private boolean bare;
 
         private @Nullable String contentType;

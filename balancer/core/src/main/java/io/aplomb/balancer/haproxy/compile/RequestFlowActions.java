@@ -10,7 +10,10 @@ import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
 import org.jspecify.annotations.Nullable;
 
-/** Parsers for the {@code do-resolve}, {@code pause}, {@code early-hint} and {@code set-retries} actions. */
+/**
+ * Parsers for the {@code do-resolve}, {@code pause}, {@code early-hint} and {@code set-retries}
+ * actions.
+ */
 final class RequestFlowActions {
 
     private static final int MAX_RETRIES = 100;
@@ -57,7 +60,9 @@ final class RequestFlowActions {
                 CounterActions.variable(line, new RuleSite(site.proxy(), site.point(), parts[0]));
         Resolvers section =
                 ServerNameParameters.section(
-                        load, line, new ConfigToken(parts[1].strip(), false, at.position(), at.width()));
+                        load,
+                        line,
+                        new ConfigToken(parts[1].strip(), false, at.position(), at.width()));
         String family = parts.length == 3 ? parts[2].strip() : "ipv6";
         if (!family.equals("ipv4") && !family.equals("ipv6")) {
             throw line.error(at, "'%s' is neither ipv4 nor ipv6".formatted(family));
@@ -79,7 +84,10 @@ final class RequestFlowActions {
         return new HttpAction.EarlyHint(name, value);
     }
 
-    /** Consumes and returns the next token if it is a number, otherwise returns {@link BoundedIntegers#NONE}. */
+    /**
+     * Consumes and returns the next token if it is a number, otherwise returns {@link
+     * BoundedIntegers#NONE}.
+     */
     private static int retries(Line line) throws InvalidLineException {
         boolean fixed = !line.peek().isEmpty() && Character.isDigit(line.peek().charAt(0));
         return fixed ? line.integer("a number", 0, MAX_RETRIES) : BoundedIntegers.NONE;
@@ -87,6 +95,8 @@ final class RequestFlowActions {
 
     private @Nullable SampleExpression expressionUnless(int number, Line line, RuleSite site)
             throws InvalidLineException {
-        return number == BoundedIntegers.NONE ? load.expressions().expression(line, site.point()) : null;
+        return number == BoundedIntegers.NONE
+                ? load.expressions().expression(line, site.point())
+                : null;
     }
 }

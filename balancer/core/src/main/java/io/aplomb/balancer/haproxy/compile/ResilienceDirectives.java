@@ -5,7 +5,10 @@ import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 
-/** Handlers for {@code option outlier-ejection}, {@code option circuit-breaker} and {@code option retry-budget}. */
+/**
+ * Handlers for {@code option outlier-ejection}, {@code option circuit-breaker} and {@code option
+ * retry-budget}.
+ */
 final class ResilienceDirectives {
     private static final int MAX_COUNT = 1_000_000;
 
@@ -119,7 +122,9 @@ final class ResilienceDirectives {
         ConfigToken token = line.take("a percentage such as 50%");
         if (!token.text().matches("(100|[1-9][0-9]?)%")) {
             throw line.error(
-                    token, "'%s' is not a percentage".formatted(token.text()), "expected 1% to 100%");
+                    token,
+                    "'%s' is not a percentage".formatted(token.text()),
+                    "expected 1% to 100%");
         }
         return Integer.parseInt(token.text().replace("%", ""));
     }

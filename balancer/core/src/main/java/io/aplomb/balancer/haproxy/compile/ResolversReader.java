@@ -45,14 +45,14 @@ final class ResolversReader {
         registry.on("hold", ResolversReader::hold);
         registry.on(
                 "resolve_retries",
-                (line, draft) ->
-                        draft.tries = Math.max(1, line.integer("a number", 0, MAX_TRIES)));
+                (line, draft) -> draft.tries = Math.max(1, line.integer("a number", 0, MAX_TRIES)));
         registry.on("timeout resolve", (line, draft) -> draft.resolveMs = period(line));
         registry.on("timeout retry", (line, draft) -> draft.retryMs = period(line));
         registry.on(
                 "accepted_payload_size",
                 (line, draft) ->
-                        draft.payload = line.integer("a number of bytes", MIN_PAYLOAD, MAX_PAYLOAD));
+                        draft.payload =
+                                line.integer("a number of bytes", MIN_PAYLOAD, MAX_PAYLOAD));
     }
 
     Set<String> keywords() {
@@ -82,10 +82,7 @@ final class ResolversReader {
     private static long period(Line line) throws InvalidLineException {
         long periodMs = line.timeMs("a time");
         if (periodMs == 0) {
-            line.warning(
-                    line.last(),
-                    "this time cannot be zero: 1s is used",
-                    "write: 1s");
+            line.warning(line.last(), "this time cannot be zero: 1s is used", "write: 1s");
             return DEFAULT_PERIOD_MS;
         }
         return periodMs;
@@ -117,7 +114,8 @@ final class ResolversReader {
         return draft.build(DEFAULT_NAME);
     }
 
-    private static List<NameServer> systemServers(LoadContext load, Line line) throws InvalidLineException {
+    private static List<NameServer> systemServers(LoadContext load, Line line)
+            throws InvalidLineException {
         ConfigToken at = line.last();
         ConfigToken file = new ConfigToken(SYSTEM_FILE, false, at.position(), at.width());
         List<NameServer> found = new ArrayList<>();

@@ -45,7 +45,9 @@ final class RulesDraft {
         return copy;
     }
 
-    /** Copies inherited rules. A {@code strict-mode} setting in the defaults ends with those rules. */
+    /**
+     * Copies inherited rules. A {@code strict-mode} setting in the defaults ends with those rules.
+     */
     private static void inherit(List<Rule<HttpAction>> defaults, List<Rule<HttpAction>> own) {
         own.addAll(defaults);
         if (defaults.stream().anyMatch(rule -> rule.action() instanceof HttpAction.StrictMode)) {

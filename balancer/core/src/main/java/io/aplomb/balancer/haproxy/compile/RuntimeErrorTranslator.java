@@ -3,10 +3,16 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.base.Diagnostic;
 import java.util.List;
 
-/** Translates errors of {@code add server} and {@code set var} into the HAProxy messages that scripts expect. */
+/**
+ * Translates errors of {@code add server} and {@code set var} into the HAProxy messages that
+ * scripts expect.
+ */
 final class RuntimeErrorTranslator {
 
-    /** A regular expression for a complete Aplomb message including its suggestion, and the replacement. */
+    /**
+     * A regular expression for a complete Aplomb message including its suggestion, and the
+     * replacement.
+     */
     private record Translation(String regex, String replacement) {}
 
     private static final List<Translation> TRANSLATIONS =
@@ -41,12 +47,13 @@ final class RuntimeErrorTranslator {
 
     static String of(Diagnostic error) {
         String text =
-                error.message()
-                        + (error.suggestion() == null ? "" : "; " + error.suggestion());
+                error.message() + (error.suggestion() == null ? "" : "; " + error.suggestion());
         return TRANSLATIONS.stream()
                 .filter(translation -> text.matches(translation.regex()))
                 .findFirst()
-                .map(translation -> text.replaceFirst(translation.regex(), translation.replacement()))
+                .map(
+                        translation ->
+                                text.replaceFirst(translation.regex(), translation.replacement()))
                 .orElse(text);
     }
 }

@@ -8,7 +8,10 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Mutable check parameters of a {@code server} line being parsed, initialized to the defaults of HAProxy 2.6. */
+/**
+ * Mutable check parameters of a {@code server} line being parsed, initialized to the defaults of
+ * HAProxy 2.6.
+ */
 final class ServerCheckDraft {
 
     boolean enabled;
@@ -22,7 +25,9 @@ final class ServerCheckDraft {
     int rise = 2;
     int fall = 3;
 
-    /** Null to follow the traffic setting, provided that the check uses the same address and port. */
+    /**
+     * Null to follow the traffic setting, provided that the check uses the same address and port.
+     */
     @Nullable Boolean overTls;
 
     @Nullable String sni;
@@ -86,7 +91,11 @@ final class ServerCheckDraft {
         return copy;
     }
 
-    /** Builds the settings. @param own the TLS settings if only checks use TLS @param proxied whether traffic to the checked address carries a PROXY header @param traffic the traffic's protocol */
+    /**
+     * Builds the settings. @param own the TLS settings if only checks use TLS @param proxied
+     * whether traffic to the checked address carries a PROXY header @param traffic the traffic's
+     * protocol
+     */
     ServerCheck build(
             boolean tls, @Nullable TlsClient own, boolean proxied, Server.Protocol traffic) {
         return new ServerCheck(
@@ -114,7 +123,9 @@ final class ServerCheckDraft {
                 maxFails > 0 ? new ServerCheck.FailureLimit(maxFails, failTimeoutMs) : null);
     }
 
-    /** Returns the agent settings. The agent defaults to {@code addr} and {@code port} (manual 5.2). */
+    /**
+     * Returns the agent settings. The agent defaults to {@code addr} and {@code port} (manual 5.2).
+     */
     ServerCheck.Agent agent() {
         return new ServerCheck.Agent(
                 agentAddress == null ? address : agentAddress,

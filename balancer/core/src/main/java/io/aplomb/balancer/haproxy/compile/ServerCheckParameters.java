@@ -15,7 +15,10 @@ final class ServerCheckParameters {
 
     private static final int MAX_PORT = 65_535;
 
-    /** Limit for rise and fall, whose sum must not overflow. Operators use {@code rise 99999999} to keep a server from coming back. */
+    /**
+     * Limit for rise and fall, whose sum must not overflow. Operators use {@code rise 99999999} to
+     * keep a server from coming back.
+     */
     private static final int MAX_COUNT = Integer.MAX_VALUE / 2;
 
     private static final Map<String, ServerCheck.Observe> OBSERVE =
@@ -154,7 +157,8 @@ final class ServerCheckParameters {
         return ms;
     }
 
-    private static <T> T chosen(Line line, String what, Map<String, T> choices) throws InvalidLineException {
+    private static <T> T chosen(Line line, String what, Map<String, T> choices)
+            throws InvalidLineException {
         String token = line.oneOf(what, choices.keySet());
         return Check.present(choices.get(token), what);
     }

@@ -11,7 +11,10 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Mutable state of a {@code server} or {@code default-server} line being parsed, initialized to the defaults of HAProxy 2.6. */
+/**
+ * Mutable state of a {@code server} or {@code default-server} line being parsed, initialized to the
+ * defaults of HAProxy 2.6.
+ */
 final class ServerDraft {
 
     String name = "";
@@ -46,7 +49,10 @@ final class ServerDraft {
     boolean nonStick;
     boolean explicitNoTls;
 
-    /** Whether checks inherit TLS and the PROXY header from the traffic settings. False for "add server". */
+    /**
+     * Whether checks inherit TLS and the PROXY header from the traffic settings. False for "add
+     * server".
+     */
     boolean checkedLikeTraffic = true;
 
     Server.HashKey hashKey = Server.HashKey.ID;
@@ -170,7 +176,10 @@ final class ServerDraft {
                 : null;
     }
 
-    /** Returns the WebSocket protocol. Prefers HTTP/1.1 if TLS could negotiate either, because few servers support RFC 8441. */
+    /**
+     * Returns the WebSocket protocol. Prefers HTTP/1.1 if TLS could negotiate either, because few
+     * servers support RFC 8441.
+     */
     private Server.@Nullable Protocol webSocket() {
         boolean either =
                 tls.enabled

@@ -30,7 +30,8 @@ final class ServerNameParameters {
                                 line.oneOf("family", List.of("ipv4", "ipv6")).equals("ipv4"));
         registry.on("resolve-net", (line, server) -> server.naming.networks = networks(line));
         registry.on("resolve-opts", (line, server) -> options(line, server.naming));
-        registry.on("init-addr", (line, server) -> server.naming.initAddresses = initAddresses(line));
+        registry.on(
+                "init-addr", (line, server) -> server.naming.initAddresses = initAddresses(line));
     }
 
     private Resolvers resolvers(Line line) throws InvalidLineException {
@@ -38,7 +39,8 @@ final class ServerNameParameters {
     }
 
     /** Returns the resolvers section with this name. */
-    static Resolvers section(LoadContext load, Line line, ConfigToken name) throws InvalidLineException {
+    static Resolvers section(LoadContext load, Line line, ConfigToken name)
+            throws InvalidLineException {
         Resolvers section = load.shared().resolvers.get(name.text());
         if (section == null && name.is(ResolversReader.DEFAULT_NAME)) {
             return ResolversReader.ofSystem(load, line);

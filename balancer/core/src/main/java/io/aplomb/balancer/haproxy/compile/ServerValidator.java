@@ -22,7 +22,8 @@ final class ServerValidator {
     private final ProxyDraft proxy;
     private final Findings findings;
 
-    ServerValidator(LoadContext load, List<ProxyDraft> proxies, ProxyDraft proxy, Findings findings) {
+    ServerValidator(
+            LoadContext load, List<ProxyDraft> proxies, ProxyDraft proxy, Findings findings) {
         this.load = load;
         this.proxies = proxies;
         this.proxy = proxy;
@@ -113,7 +114,8 @@ final class ServerValidator {
         if (!server.check.enabled) {
             return;
         }
-        ConfigToken elsewhere = server.check.portAt == null ? server.check.addressAt : server.check.portAt;
+        ConfigToken elsewhere =
+                server.check.portAt == null ? server.check.addressAt : server.check.portAt;
         if (server.tls.enabled && server.check.overTls == null && elsewhere != null) {
             findings.notice(
                     elsewhere,
@@ -136,7 +138,10 @@ final class ServerValidator {
         }
     }
 
-    /** Returns whether the server is at 0.0.0.0, where it fails its checks until a command sets its address. */
+    /**
+     * Returns whether the server is at 0.0.0.0, where it fails its checks until a command sets its
+     * address.
+     */
     private static boolean awaitsAddress(ServerDraft server) {
         return server.check.address == null
                 && server.endpoint instanceof EndpointSpec.Inet(IpAddress address, int _)

@@ -72,7 +72,8 @@ final class ServersFileReader {
             try {
                 if (line.takeIf("server")) {
                     listed.add(
-                            new ServerLine(statement.toString(), servers.readServer(line, defaults)));
+                            new ServerLine(
+                                    statement.toString(), servers.readServer(line, defaults)));
                 } else {
                     misplaced(statement.keyword());
                 }

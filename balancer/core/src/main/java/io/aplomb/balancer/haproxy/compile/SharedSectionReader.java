@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reader for the sections that proxies refer to by name, such as peers and http-errors (manual 3.5, 3.8). */
+/**
+ * Reader for the sections that proxies refer to by name, such as peers and http-errors (manual 3.5,
+ * 3.8).
+ */
 final class SharedSectionReader {
 
     private final LoadContext load;
@@ -57,6 +60,7 @@ final class SharedSectionReader {
         for (Statement statement : section.statements()) {
             directives.read(section, statement, httpErrors, errors);
         }
-        directives.checkUnique(section, load.shared().httpErrors.put(section.name(), errors) != null);
+        directives.checkUnique(
+                section, load.shared().httpErrors.put(section.name(), errors) != null);
     }
 }

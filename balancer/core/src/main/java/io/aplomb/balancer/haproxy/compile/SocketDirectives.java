@@ -8,7 +8,10 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** Handlers for socket options and splicing in {@code global}, in proxies, and on bind and server lines. */
+/**
+ * Handlers for socket options and splicing in {@code global}, in proxies, and on bind and server
+ * lines.
+ */
 final class SocketDirectives {
 
     // Linux's MAX_TCP_KEEPCNT; MAX_TCP_KEEPIDLE and MAX_TCP_KEEPINTVL.
@@ -93,7 +96,9 @@ final class SocketDirectives {
                 "option " + smart,
                 (line, proxy) ->
                         side.apply(proxy).smart =
-                                line.modifierKeyword().equals("default") ? null : !line.isModified());
+                                line.modifierKeyword().equals("default")
+                                        ? null
+                                        : !line.isModified());
         registry.onInvertible(
                 "option " + probes,
                 (line, proxy) -> side.apply(proxy).keepAlive = !line.isModified());

@@ -11,7 +11,10 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Set;
 
-/** Parser for {@code source ADDRESS[:PORT[-PORT]] [usesrc ...] [interface NAME]}, the source address of server connections. */
+/**
+ * Parser for {@code source ADDRESS[:PORT[-PORT]] [usesrc ...] [interface NAME]}, the source address
+ * of server connections.
+ */
 final class SourceAddress {
 
     private static final Set<AddressParser.Rule> RANGE =

@@ -17,7 +17,10 @@ final class StatsDraft {
     /** The last {@code stats admin} line. */
     @Nullable ConfigToken adminAt;
 
-    /** Whether the defaults that these lines replace, directly or indirectly, had users or access rules. */
+    /**
+     * Whether the defaults that these lines replace, directly or indirectly, had users or access
+     * rules.
+     */
     boolean replacesProtected;
 
     String uri = StatsPage.NONE.uri();

@@ -43,7 +43,8 @@ final class StickDirectives {
                 (line, proxy) -> stick(line, proxy, StickRule.Kind.STORE_RESPONSE));
     }
 
-    private void stick(Line line, ProxyDraft proxy, StickRule.Kind... kinds) throws InvalidLineException {
+    private void stick(Line line, ProxyDraft proxy, StickRule.Kind... kinds)
+            throws InvalidLineException {
         UsePoint point =
                 kinds[0] == StickRule.Kind.STORE_RESPONSE ? UsePoint.RESPONSE : UsePoint.REQUEST;
         SampleExpression key = load.expressions().expression(line, point);
@@ -147,12 +148,16 @@ final class StickDirectives {
                     };
         }
 
-        /** Returns the default key length. For a string, HAProxy's default includes the terminating NUL. */
+        /**
+         * Returns the default key length. For a string, HAProxy's default includes the terminating
+         * NUL.
+         */
         private static int defaultLength(StickTableSpec.KeyType type) {
             return type == StickTableSpec.KeyType.STRING ? DEFAULT_LENGTH - 1 : DEFAULT_LENGTH;
         }
 
-        StickTableSpec build(Line line, String name, @Nullable String sharedBy) throws InvalidLineException {
+        StickTableSpec build(Line line, String name, @Nullable String sharedBy)
+                throws InvalidLineException {
             StickTableSpec.KeyType chosen = type;
             if (chosen == null) {
                 throw line.error(
@@ -195,7 +200,8 @@ final class StickDirectives {
     }
 
     private static StickTableSpec.Store store(
-            Line line, ConfigToken token, TableDataType type, String arguments) throws InvalidLineException {
+            Line line, ConfigToken token, TableDataType type, String arguments)
+            throws InvalidLineException {
         String[] parts = arguments.isEmpty() ? new String[0] : arguments.split(",", -1);
         int expected = (type.isArray() ? 1 : 0) + (type.isRate() ? 1 : 0);
         if (parts.length != expected) {

@@ -68,7 +68,8 @@ final class TcpCheckDirectives {
         proxy.backend.check.ownTcpSteps().add(step);
     }
 
-    private void sendFormat(Line line, ProxyDraft proxy, boolean binary) throws InvalidLineException {
+    private void sendFormat(Line line, ProxyDraft proxy, boolean binary)
+            throws InvalidLineException {
         var format = rules.format(line);
         add(proxy, new CheckStep.SendFormat(comment(line), format, binary));
     }

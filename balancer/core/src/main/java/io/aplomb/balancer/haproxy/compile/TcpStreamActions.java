@@ -4,7 +4,10 @@ import io.aplomb.balancer.model.PacketMark;
 import io.aplomb.balancer.model.TcpAction;
 import java.util.List;
 
-/** Parsers for the {@code tcp-request} and {@code tcp-response} actions on counters, packets, logs and queues. */
+/**
+ * Parsers for the {@code tcp-request} and {@code tcp-response} actions on counters, packets, logs
+ * and queues.
+ */
 final class TcpStreamActions {
 
     private final LoadContext load;

@@ -9,7 +9,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Thread numbering defined by {@code thread-groups} and {@code thread-group}, for use by {@code thread} and {@code cpu-map} (manual 3.1). Event loops share nothing, so groups have no other effect. */
+/**
+ * Thread numbering defined by {@code thread-groups} and {@code thread-group}, for use by {@code
+ * thread} and {@code cpu-map} (manual 3.1). Event loops share nothing, so groups have no other
+ * effect.
+ */
 final class ThreadGroups {
     private static final int MAX_GROUPS = 64;
     private static final List<String> READ_FIRST =
@@ -18,7 +22,10 @@ final class ThreadGroups {
     private final Map<Integer, List<Integer>> assigned = new HashMap<>();
     private int count = 1;
 
-    /** Returns the sort key of a {@code global} line, so that lines that number threads precede their uses. */
+    /**
+     * Returns the sort key of a {@code global} line, so that lines that number threads precede
+     * their uses.
+     */
     static int readingOrder(Statement statement) {
         int rank = READ_FIRST.indexOf(statement.keyword().text());
         return rank < 0 ? READ_FIRST.size() : rank;
@@ -60,7 +67,10 @@ final class ThreadGroups {
         return assigned.values().stream().anyMatch(members -> members.contains(thread));
     }
 
-    /** Maps group-relative thread numbers to process-wide ones, omitting those that the group lacks. @param threads {@code nbthread}, or 0 for automatic */
+    /**
+     * Maps group-relative thread numbers to process-wide ones, omitting those that the group
+     * lacks. @param threads {@code nbthread}, or 0 for automatic
+     */
     List<Integer> resolve(int group, List<Integer> relative, int threads) {
         if (count == 1) {
             return group == 1 ? relative : List.of();
@@ -72,7 +82,10 @@ final class ThreadGroups {
                 .toList();
     }
 
-    /** Returns a group's share of the unassigned threads, which are divided evenly among the groups without an explicit assignment. */
+    /**
+     * Returns a group's share of the unassigned threads, which are divided evenly among the groups
+     * without an explicit assignment.
+     */
     private List<Integer> share(int group, int threads) {
         List<Integer> open =
                 IntStream.rangeClosed(1, count)

@@ -31,7 +31,10 @@ final class ThreadSets {
         return threads.size() == MAX_THREAD && chosen.equals(threads) ? List.of() : chosen;
     }
 
-    /** Parses the older form {@code process PROCESSES[/THREADS]}. Returns an empty list for all threads. */
+    /**
+     * Parses the older form {@code process PROCESSES[/THREADS]}. Returns an empty list for all
+     * threads.
+     */
     static List<Integer> ofProcess(Line line) throws InvalidLineException {
         ConfigToken token = line.take("threads such as 1/1-4");
         String[] parts = token.text().split("/", 2);
@@ -95,7 +98,8 @@ final class ThreadSets {
         return found;
     }
 
-    private static List<Integer> threads(Line line, ConfigToken token, String text) throws InvalidLineException {
+    private static List<Integer> threads(Line line, ConfigToken token, String text)
+            throws InvalidLineException {
         return switch (text) {
             case "all" -> every(1, 1);
             case "odd" -> every(1, 2);
@@ -108,7 +112,9 @@ final class ThreadSets {
         return IntStream.iterate(first, n -> n <= MAX_THREAD, n -> n + step).boxed().toList();
     }
 
-    /** Parses comma-separated {@code N}, {@code N-M} and {@code N-} items into an ascending list. */
+    /**
+     * Parses comma-separated {@code N}, {@code N-M} and {@code N-} items into an ascending list.
+     */
     private static List<Integer> ranges(Line line, ConfigToken token, String text, int min, int max)
             throws InvalidLineException {
         Set<Integer> numbers = new TreeSet<>();

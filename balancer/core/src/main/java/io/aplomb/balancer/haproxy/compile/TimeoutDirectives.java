@@ -1,6 +1,9 @@
 package io.aplomb.balancer.haproxy.compile;
 
-/** Handlers for {@code timeout ...} and its spellings from before HAProxy 1.3.14 (manual 4.2 "timeout ..."). */
+/**
+ * Handlers for {@code timeout ...} and its spellings from before HAProxy 1.3.14 (manual 4.2
+ * "timeout ...").
+ */
 final class TimeoutDirectives {
 
     private TimeoutDirectives() {}
@@ -19,7 +22,9 @@ final class TimeoutDirectives {
         obsolete(registry, "srvtimeout", TimeoutKind.SERVER);
     }
 
-    /** Registers an obsolete spelling. The keyword table provides the modern form for the warning. */
+    /**
+     * Registers an obsolete spelling. The keyword table provides the modern form for the warning.
+     */
     private static void obsolete(Registry<ProxyDraft> registry, String keyword, TimeoutKind kind) {
         for (String spelling : new String[] {keyword, "timeout " + keyword}) {
             registry.on(

@@ -22,7 +22,10 @@ final class TlsVersions {
         return name;
     }
 
-    /** Returns the version for the suffix of a keyword such as {@code force-tlsv12} or {@code no-tlsv12}. */
+    /**
+     * Returns the version for the suffix of a keyword such as {@code force-tlsv12} or {@code
+     * no-tlsv12}.
+     */
     static String ofSuffix(String suffix) {
         return switch (suffix) {
             case "tlsv10" -> "TLSv1.0";
@@ -32,7 +35,10 @@ final class TlsVersions {
         };
     }
 
-    /** Returns the minimum version after a {@code no-...} option, which never lowers it. @param minimum the current minimum, or null for the default */
+    /**
+     * Returns the minimum version after a {@code no-...} option, which never lowers it. @param
+     * minimum the current minimum, or null for the default
+     */
     static String above(String excluded, @Nullable String minimum) {
         int min = NAMES.indexOf(minimum == null ? "TLSv1.2" : minimum);
         return NAMES.get(Math.clamp(NAMES.indexOf(excluded) + 1L, min, NAMES.size() - 1));

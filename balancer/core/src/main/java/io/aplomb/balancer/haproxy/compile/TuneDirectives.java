@@ -2,7 +2,9 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.expr.facts.VariableScope;
 
-/** Handlers for the {@code tune.*} settings in {@code global} that affect behaviour (manual 3.2). */
+/**
+ * Handlers for the {@code tune.*} settings in {@code global} that affect behaviour (manual 3.2).
+ */
 final class TuneDirectives {
 
     private static final int MAX_BUFFER_BYTES = 1 << 28;

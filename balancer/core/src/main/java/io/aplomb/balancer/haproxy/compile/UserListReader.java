@@ -86,8 +86,7 @@ final class UserListReader {
             }
         }
         if (draft.users.putIfAbsent(user.name, user) != null) {
-            line.warning(
-                    name, "duplicate user '%s': the first line applies".formatted(user.name));
+            line.warning(name, "duplicate user '%s': the first line applies".formatted(user.name));
         }
     }
 
@@ -95,8 +94,7 @@ final class UserListReader {
         ConfigToken name = line.take("a group name");
         if (!draft.groups.add(name.text())) {
             line.warning(
-                    name,
-                    "duplicate group '%s': the first line applies".formatted(name.text()));
+                    name, "duplicate group '%s': the first line applies".formatted(name.text()));
             line.rest();
         }
         if (line.takeIf("users")) {

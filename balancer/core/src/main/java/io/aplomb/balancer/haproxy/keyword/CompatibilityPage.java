@@ -46,7 +46,9 @@ public final class CompatibilityPage {
         return page.toString();
     }
 
-    /** Summarizes the coverage of version 2.6: the rows that were neither added later nor removed. */
+    /**
+     * Summarizes the coverage of version 2.6: the rows that were neither added later nor removed.
+     */
     private static String baseline(KeywordTable table) {
         List<Keyword> rows =
                 table.all().stream()

@@ -16,14 +16,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Check of a syntax tree against the keyword table. It reports unknown, refused, ineffective and misplaced keywords and placeholder addresses, and keeps the statements that the compiler must handle. */
+/**
+ * Check of a syntax tree against the keyword table. It reports unknown, refused, ineffective and
+ * misplaced keywords and placeholder addresses, and keeps the statements that the compiler must
+ * handle.
+ */
 public final class KeywordCheck {
 
-    /** Keywords for which HAProxy treats the wrong section as an error rather than a warning (cfgparse). */
+    /**
+     * Keywords for which HAProxy treats the wrong section as an error rather than a warning
+     * (cfgparse).
+     */
     private static final Set<String> FATAL_ELSEWHERE =
             Set.of("server", "server-template", "default-server");
 
-    /** Keywords that may follow {@code no} or {@code default} (manual section 4.1 and HAProxy's parser). */
+    /**
+     * Keywords that may follow {@code no} or {@code default} (manual section 4.1 and HAProxy's
+     * parser).
+     */
     private static final Set<String> NEGATABLE =
             Set.of(
                     "option",
@@ -228,7 +238,10 @@ public final class KeywordCheck {
         }
     }
 
-    /** Suggests a section keyword, because a mistyped one is parsed as a keyword of the preceding section. */
+    /**
+     * Suggests a section keyword, because a mistyped one is parsed as a keyword of the preceding
+     * section.
+     */
     private static Optional<String> section(String token) {
         return Suggestions.nearest(
                 token, Arrays.stream(SectionKind.values()).map(SectionKind::keyword).toList());

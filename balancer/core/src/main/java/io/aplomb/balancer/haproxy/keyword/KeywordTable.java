@@ -20,14 +20,19 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Table of every keyword in HAProxy's manual with its support status. Immutable and thread-safe. */
+/**
+ * Table of every keyword in HAProxy's manual with its support status. Immutable and thread-safe.
+ */
 public final class KeywordTable {
 
     private static final String RESOURCE = "keywords.tsv";
     private static final int COLUMNS = 7;
     private static final int MAX_KEYWORD_TOKENS = 3;
 
-    /** Matches any {@code track-sc} action, since {@code tune.stick-counters} allows more than the table lists. */
+    /**
+     * Matches any {@code track-sc} action, since {@code tune.stick-counters} allows more than the
+     * table lists.
+     */
     private static final Pattern TRACKING = Pattern.compile("track-sc[0-9]+");
 
     private final Map<Scope, Map<String, Keyword>> byScope;
@@ -117,7 +122,10 @@ public final class KeywordTable {
         return kinds;
     }
 
-    /** Returns the keyword with exactly this name. An unlisted {@code track-scN} maps to {@code track-sc0}. */
+    /**
+     * Returns the keyword with exactly this name. An unlisted {@code track-scN} maps to {@code
+     * track-sc0}.
+     */
     public Optional<Keyword> find(Scope scope, String name) {
         Map<String, Keyword> keywords = byScope.getOrDefault(scope, Map.of());
         Keyword found = keywords.get(name);
@@ -126,7 +134,10 @@ public final class KeywordTable {
                 : Optional.ofNullable(found);
     }
 
-    /** Returns the longest keyword at the start of the tokens. Ignores parenthesized arguments, so {@code set-var(txn.x)} matches {@code set-var}. */
+    /**
+     * Returns the longest keyword at the start of the tokens. Ignores parenthesized arguments, so
+     * {@code set-var(txn.x)} matches {@code set-var}.
+     */
     public Optional<Keyword> match(Scope scope, List<ConfigToken> tokens) {
         for (int count = Math.min(MAX_KEYWORD_TOKENS, tokens.size()); count > 0; count--) {
             Optional<Keyword> keyword = find(scope, joined(tokens, count));
@@ -159,7 +170,9 @@ public final class KeywordTable {
 
     private static String joined(List<ConfigToken> tokens, int count) {
         String text =
-                tokens.subList(0, count).stream().map(ConfigToken::text).collect(Collectors.joining(" "));
+                tokens.subList(0, count).stream()
+                        .map(ConfigToken::text)
+                        .collect(Collectors.joining(" "));
         int parenthesis = text.indexOf('(');
         return parenthesis > 0 ? text.substring(0, parenthesis) : text;
     }

@@ -31,7 +31,10 @@ public final class OptionScanner {
         this.diagnostics = diagnostics;
     }
 
-    /** Returns the options that have an effect, in order, and reports the others. @param scope {@link Scope#BIND} or {@link Scope#SERVER} @param tokens the tokens after the address */
+    /**
+     * Returns the options that have an effect, in order, and reports the others. @param scope
+     * {@link Scope#BIND} or {@link Scope#SERVER} @param tokens the tokens after the address
+     */
     public List<Option> scan(Scope scope, List<ConfigToken> tokens) {
         List<Option> options = new ArrayList<>();
         int index = 0;
@@ -59,7 +62,10 @@ public final class OptionScanner {
         return options;
     }
 
-    /** Returns an option's name without parenthesized arguments, as in {@code set-proxy-v2-tlv-fmt(1)}. */
+    /**
+     * Returns an option's name without parenthesized arguments, as in {@code
+     * set-proxy-v2-tlv-fmt(1)}.
+     */
     public static String nameOf(ConfigToken token) {
         String text = token.text();
         int open = text.indexOf('(');
@@ -75,7 +81,10 @@ public final class OptionScanner {
                 : Math.min(tokens.size(), from + keyword.arguments());
     }
 
-    /** Returns the end index of {@code source ADDRESS [usesrc ADDRESS] [interface NAME]} (manual section 5.2). */
+    /**
+     * Returns the end index of {@code source ADDRESS [usesrc ADDRESS] [interface NAME]} (manual
+     * section 5.2).
+     */
     private static int sourceEnd(List<ConfigToken> tokens, int from) {
         int end = Math.min(tokens.size(), from + 1);
         while (end + 1 < tokens.size()

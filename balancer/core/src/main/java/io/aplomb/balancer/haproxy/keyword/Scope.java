@@ -97,7 +97,10 @@ public enum Scope {
         };
     }
 
-    /** Returns the scope of the token after a rule keyword, such as {@code deny} in {@code http-request deny}. */
+    /**
+     * Returns the scope of the token after a rule keyword, such as {@code deny} in {@code
+     * http-request deny}.
+     */
     public static Optional<Scope> ofActions(String keyword) {
         return switch (keyword) {
             case "http-request" -> Optional.of(HTTP_REQUEST);

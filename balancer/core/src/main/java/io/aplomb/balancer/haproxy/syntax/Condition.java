@@ -20,7 +20,10 @@ import java.util.regex.Pattern;
  */
 final class Condition {
 
-    /** Maximum depth of parentheses. HAProxy allows 1024, but real configurations stay far below 100. */
+    /**
+     * Maximum depth of parentheses. HAProxy allows 1024, but real configurations stay far below
+     * 100.
+     */
     private static final int MAX_DEPTH = 100;
 
     /** An integer as C's strtol() reads it with base 0. */
@@ -216,7 +219,10 @@ final class Condition {
         throw new ConditionException("expected ')' to close predicate '" + predicate + "'");
     }
 
-    /** Compares with OpenSSL 1.1.1, the version that BoringSSL declares. Ignores patch release letters. */
+    /**
+     * Compares with OpenSSL 1.1.1, the version that BoringSSL declares. Ignores patch release
+     * letters.
+     */
     private static int compareOpenSsl(String other) throws ConditionException {
         return VersionNumber.parse("1.1.1")
                 .compareTo(VersionNumber.parse(other.replaceFirst("[-a-z].*", "")));

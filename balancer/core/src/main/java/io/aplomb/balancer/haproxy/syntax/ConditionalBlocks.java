@@ -5,7 +5,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** Stack of the {@code .if} blocks around the current line, which determines whether the line is active. */
+/**
+ * Stack of the {@code .if} blocks around the current line, which determines whether the line is
+ * active.
+ */
 final class ConditionalBlocks {
 
     /** Nesting limit, so that hostile input cannot exhaust memory. */

@@ -10,7 +10,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Parser from configuration files to a syntax tree. It reports each error with its position and continues; invalid input never causes an exception. It interprets only the keywords that affect parsing: sections, conditional blocks, and {@code setenv} and related directives in global. */
+/**
+ * Parser from configuration files to a syntax tree. It reports each error with its position and
+ * continues; invalid input never causes an exception. It interprets only the keywords that affect
+ * parsing: sections, conditional blocks, and {@code setenv} and related directives in global.
+ */
 public final class ConfigReader {
 
     private final ReadOptions options;
@@ -98,7 +102,10 @@ public final class ConfigReader {
         }
     }
 
-    /** Warns about an empty token, which ends the line for most HAProxy keywords. HAProxy also warns since 3.1. */
+    /**
+     * Warns about an empty token, which ends the line for most HAProxy keywords. HAProxy also warns
+     * since 3.1.
+     */
     private void warnOfEmptyToken(List<ConfigToken> tokens) {
         tokens.subList(0, tokens.size() - 1).stream()
                 .filter(token -> token.text().isEmpty())
@@ -151,7 +158,8 @@ public final class ConfigReader {
     }
 
     private boolean condition(List<ConfigToken> tokens) {
-        String text = tokens.stream().skip(1).map(ConfigToken::text).collect(Collectors.joining(" "));
+        String text =
+                tokens.stream().skip(1).map(ConfigToken::text).collect(Collectors.joining(" "));
         try {
             return Condition.holds(text, environment, options);
         } catch (ConditionException invalid) {

@@ -6,7 +6,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Environment variables and the current position during parsing. Values are stored as byte strings, like the text into which they expand, and converted from and to Unicode at the boundary. Not thread-safe. */
+/**
+ * Environment variables and the current position during parsing. Values are stored as byte strings,
+ * like the text into which they expand, and converted from and to Unicode at the boundary. Not
+ * thread-safe.
+ */
 final class Environment {
 
     private final Map<String, String> variables;
@@ -36,7 +40,10 @@ final class Environment {
         return variables.get(name);
     }
 
-    /** Returns a pseudo-variable ({@code .FILE}, {@code .LINE} or {@code .SECTION}; manual section 2.3), or null if it is unknown. */
+    /**
+     * Returns a pseudo-variable ({@code .FILE}, {@code .LINE} or {@code .SECTION}; manual section
+     * 2.3), or null if it is unknown.
+     */
     @Nullable String pseudo(String name) {
         return switch (name) {
             case ".FILE" -> file;

@@ -6,7 +6,20 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tokenizer that splits a line exactly as HAProxy 2.6 does (manual sections 2.2 and 2.3). <p>Behaviour that the manual leaves open was determined by testing HAProxy: <ul> <li>a carriage return ends the line anywhere, even inside quotes; <li>a backslash before a character that has no escape is kept along with that character; <li>escapes mean the same inside and outside double quotes, except that {@code \$} is an escape only inside them; <li>an unset variable yields an empty token if the token contains nothing else; <li>an empty token ({@code ""}) is kept, except at the end of the line. </ul> */
+/**
+ * Tokenizer that splits a line exactly as HAProxy 2.6 does (manual sections 2.2 and 2.3).
+ *
+ * <p>Behaviour that the manual leaves open was determined by testing HAProxy:
+ *
+ * <ul>
+ *   <li>a carriage return ends the line anywhere, even inside quotes;
+ *   <li>a backslash before a character that has no escape is kept along with that character;
+ *   <li>escapes mean the same inside and outside double quotes, except that {@code \$} is an escape
+ *       only inside them;
+ *   <li>an unset variable yields an empty token if the token contains nothing else;
+ *   <li>an empty token ({@code ""}) is kept, except at the end of the line.
+ * </ul>
+ */
 final class LineLexer {
 
     /** HAProxy's MAX_LINE_ARGS. */
@@ -166,7 +179,9 @@ final class LineLexer {
         return true;
     }
 
-    /** Consumes an optional {@code -default} and the closing brace, and returns the effective value. */
+    /**
+     * Consumes an optional {@code -default} and the closing brace, and returns the effective value.
+     */
     private @Nullable String closeBrace(int brace, @Nullable String value) {
         int from = index;
         boolean hasDefault = charAt(index) == '-';

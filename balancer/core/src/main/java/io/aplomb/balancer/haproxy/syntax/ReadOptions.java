@@ -3,7 +3,13 @@ package io.aplomb.balancer.haproxy.syntax;
 import java.util.Map;
 import java.util.Set;
 
-/** Environment that a configuration can query while it is parsed. @param environment the process's variables, including {@code HAPROXY_LOCALPEER} @param features the names for which {@code feature(NAME)} is true @param version the emulated HAProxy version, for {@code version_atleast()} @param diag whether {@code .diag} lines are reported (HAProxy's {@code -dD}) @param explicitPeer whether {@code -L} overrides {@code localpeer} */
+/**
+ * Environment that a configuration can query while it is parsed. @param environment the process's
+ * variables, including {@code HAPROXY_LOCALPEER} @param features the names for which {@code
+ * feature(NAME)} is true @param version the emulated HAProxy version, for {@code
+ * version_atleast()} @param diag whether {@code .diag} lines are reported (HAProxy's {@code
+ * -dD}) @param explicitPeer whether {@code -L} overrides {@code localpeer}
+ */
 public record ReadOptions(
         Map<String, String> environment,
         Set<String> features,
@@ -11,7 +17,9 @@ public record ReadOptions(
         boolean diag,
         boolean explicitPeer) {
 
-    /** The newest HAProxy version whose grammar is fully accepted. Used by the version predicates. */
+    /**
+     * The newest HAProxy version whose grammar is fully accepted. Used by the version predicates.
+     */
     public static final String LANGUAGE_VERSION = "3.2.0";
 
     /** Supported features, named as in {@code haproxy -vv}. */

@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Kinds of section in HAProxy 2.6 to 3.2. A line that starts with one of these keywords opens a section. */
+/**
+ * Kinds of section in HAProxy 2.6 to 3.2. A line that starts with one of these keywords opens a
+ * section.
+ */
 public enum SectionKind {
     GLOBAL(Naming.NONE),
     DEFAULTS(Naming.OPTIONAL),

@@ -5,7 +5,10 @@ import io.aplomb.base.SourcePosition;
 import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 
-/** One line inside a section. @param tokens at least one token, without any {@code no} or {@code default} prefix */
+/**
+ * One line inside a section. @param tokens at least one token, without any {@code no} or {@code
+ * default} prefix
+ */
 public record Statement(Modifier modifier, List<ConfigToken> tokens) {
 
     /** Prefix before the keyword (manual section 4.1 "no option"). */
@@ -40,7 +43,10 @@ public record Statement(Modifier modifier, List<ConfigToken> tokens) {
         return tokens.size();
     }
 
-    /** Returns the text of a token, where the keyword is at index 0. As in HAProxy, it is empty past the end. */
+    /**
+     * Returns the text of a token, where the keyword is at index 0. As in HAProxy, it is empty past
+     * the end.
+     */
     public String text(int index) {
         return index < tokens.size() ? tokens.get(index).text() : "";
     }

@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Builder that groups lines into sections and applies the global directives that change environment variables. */
+/**
+ * Builder that groups lines into sections and applies the global directives that change environment
+ * variables.
+ */
 final class TreeBuilder {
 
     private final Diagnostics diagnostics;
@@ -49,7 +52,8 @@ final class TreeBuilder {
     }
 
     private void outOfSection(ConfigToken first) {
-        String message = "unknown keyword '" + DisplayText.display(first.text()) + "' out of section";
+        String message =
+                "unknown keyword '" + DisplayText.display(first.text()) + "' out of section";
         List<String> names = Arrays.stream(SectionKind.values()).map(SectionKind::keyword).toList();
         String advice =
                 Suggestions.nearest(first.text(), names)
@@ -96,7 +100,10 @@ final class TreeBuilder {
         return new Section(kind, tokens.getFirst(), name, from, rest, List.of());
     }
 
-    /** Validates a section name: letters, digits, dash, underscore, dot and colon (manual section 4). Names of defaults sections are unrestricted. */
+    /**
+     * Validates a section name: letters, digits, dash, underscore, dot and colon (manual section
+     * 4). Names of defaults sections are unrestricted.
+     */
     private void checkName(SectionKind kind, ConfigToken name) {
         if (kind == SectionKind.DEFAULTS) {
             return;
@@ -136,7 +143,10 @@ final class TreeBuilder {
                 "no 'defaults' section named '" + DisplayText.display(from.text()) + "' above",
                 Suggestions.nearest(from.text(), known)
                         .map(name -> "did you mean '" + name + "'?")
-                        .orElse("put 'defaults " + DisplayText.display(from.text()) + "' before it"));
+                        .orElse(
+                                "put 'defaults "
+                                        + DisplayText.display(from.text())
+                                        + "' before it"));
     }
 
     private void changeEnvironment(Statement statement) {
@@ -160,7 +170,9 @@ final class TreeBuilder {
             case "unsetenv" -> statement.from(1).forEach(token -> environment.unset(token.text()));
             case "resetenv" ->
                     environment.retainOnly(
-                            statement.from(1).stream().map(ConfigToken::text).collect(Collectors.toSet()));
+                            statement.from(1).stream()
+                                    .map(ConfigToken::text)
+                                    .collect(Collectors.toSet()));
             default -> {
                 return;
             }

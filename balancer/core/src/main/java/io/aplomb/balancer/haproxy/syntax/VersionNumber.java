@@ -5,7 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A HAProxy version such as {@code 2.4-dev19} or {@code 2.6.12}. Missing parts are 0, and a development version sorts before its release. */
+/**
+ * A HAProxy version such as {@code 2.4-dev19} or {@code 2.6.12}. Missing parts are 0, and a
+ * development version sorts before its release.
+ */
 record VersionNumber(int major, int minor, int patch, int development)
         implements Comparable<VersionNumber> {
 

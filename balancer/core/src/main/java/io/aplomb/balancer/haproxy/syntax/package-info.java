@@ -1,4 +1,7 @@
-/** Syntax of HAProxy's configuration files: lines, tokens, conditional blocks and the resulting tree. */
+/**
+ * Syntax of HAProxy's configuration files: lines, tokens, conditional blocks and the resulting
+ * tree.
+ */
 @NullMarked
 package io.aplomb.balancer.haproxy.syntax;
 

@@ -13,7 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Parser for addresses (manual section 11): {@code *:80}, {@code :80}, {@code 10.0.0.1:8000-8010}, {@code ::1:80} (split at the last colon), {@code [::1]:80}, {@code name:80} and {@code /path}, with optional family, socket type and protocol prefixes. */
+/**
+ * Parser for addresses (manual section 11): {@code *:80}, {@code :80}, {@code 10.0.0.1:8000-8010},
+ * {@code ::1:80} (split at the last colon), {@code [::1]:80}, {@code name:80} and {@code /path},
+ * with optional family, socket type and protocol prefixes.
+ */
 public final class AddressParser {
 
     /** Feature that a keyword permits or requires in its address. */
@@ -172,7 +176,9 @@ public final class AddressParser {
     }
 
     private int descriptor(String rest) throws InvalidValueException {
-        if (rest.isEmpty() || rest.length() > 9 || CappedNumbers.leadingDigits(rest) != rest.length()) {
+        if (rest.isEmpty()
+                || rest.length() > 9
+                || CappedNumbers.leadingDigits(rest) != rest.length()) {
             throw new InvalidValueException(
                     "file descriptor '" + rest + "' is not a valid integer in '" + whole + "'");
         }

@@ -3,7 +3,10 @@ package io.aplomb.balancer.haproxy.value;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Signals a token that is not a valid value of the expected kind. The message is suitable for display. */
+/**
+ * Signals a token that is not a valid value of the expected kind. The message is suitable for
+ * display.
+ */
 public final class InvalidValueException extends Exception {
 
     private static final long serialVersionUID = 1L;

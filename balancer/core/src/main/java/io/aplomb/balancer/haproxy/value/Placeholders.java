@@ -2,7 +2,11 @@ package io.aplomb.balancer.haproxy.value;
 
 import java.util.regex.Pattern;
 
-/** Detection of placeholder addresses copied from documentation, such as {@code 192.168.6.ABC:8989} or {@code 10.0.x.x}. A placeholder has four parts: the first is a number, and at least one other consists of up to three capital letters or of x, y, z or n. */
+/**
+ * Detection of placeholder addresses copied from documentation, such as {@code 192.168.6.ABC:8989}
+ * or {@code 10.0.x.x}. A placeholder has four parts: the first is a number, and at least one other
+ * consists of up to three capital letters or of x, y, z or n.
+ */
 public final class Placeholders {
 
     public static final String MESSAGE_SUFFIX = "is a placeholder; put your own address";

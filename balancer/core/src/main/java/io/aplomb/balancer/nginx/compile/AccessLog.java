@@ -9,14 +9,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Translator of {@code access_log} and {@code log_format}, for syslog, standard output and standard error. */
+/**
+ * Translator of {@code access_log} and {@code log_format}, for syslog, standard output and standard
+ * error.
+ */
 final class AccessLog {
 
     private static final String COMBINED =
             "$remote_addr - $remote_user [$time_local] \"$request\" $status $body_bytes_sent"
                     + " \"$http_referer\" \"$http_user_agent\"";
 
-    /** HAProxy log formats for the nginx variables that are evaluated when the request is logged. */
+    /**
+     * HAProxy log formats for the nginx variables that are evaluated when the request is logged.
+     */
     private static final Map<String, String> LOG_VARIABLES =
             Map.ofEntries(
                     entry("remote_addr", "%ci"),
@@ -60,8 +65,12 @@ final class AccessLog {
         return all;
     }
 
-    /** Writes the effective log targets. The format of the first applies to all. @param own formats for variables that differ in this kind of block */
-    void write(Level level, Interpolator text, Map<String, String> own) throws InvalidLineException {
+    /**
+     * Writes the effective log targets. The format of the first applies to all. @param own formats
+     * for variables that differ in this kind of block
+     */
+    void write(Level level, Interpolator text, Map<String, String> own)
+            throws InvalidLineException {
         for (Directive line : level.all("access_log")) {
             ConfigToken destination = line.at(0);
             List<String> target = target(destination);
@@ -71,16 +80,25 @@ final class AccessLog {
             section.add(destination, target);
             line.arguments().stream()
                     .filter(token -> token.text().startsWith("if="))
-                    .forEach(token -> findings.notice(token, "this has no effect: all requests are logged"));
+                    .forEach(
+                            token ->
+                                    findings.notice(
+                                            token, "this has no effect: all requests are logged"));
             if (!formatted) {
-                String format = text.with(LOG_VARIABLES).with(own).formatForResponse(destination, format(line));
+                String format =
+                        text.with(LOG_VARIABLES)
+                                .with(own)
+                                .formatForResponse(destination, format(line));
                 section.add(destination, "log-format", format);
                 formatted = true;
             }
         }
     }
 
-    /** Writes the rule for {@code access_log off} in the responding block. Call it after {@link #write}. */
+    /**
+     * Writes the rule for {@code access_log off} in the responding block. Call it after {@link
+     * #write}.
+     */
     void silence(Level level, RuleCondition guard) {
         for (Directive line : level.all("access_log")) {
             if (formatted && line.at(0).is("off")) {

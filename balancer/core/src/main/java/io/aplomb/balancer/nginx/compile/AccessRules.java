@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Translator of a location's access control: body size limit, {@code allow}, {@code deny} and basic authentication. */
+/**
+ * Translator of a location's access control: body size limit, {@code allow}, {@code deny} and basic
+ * authentication.
+ */
 final class AccessRules {
 
     private static final long DEFAULT_BODY_BYTES = 1 << 20;
@@ -18,7 +21,11 @@ final class AccessRules {
     private final UserFiles users;
     private final NginxDiagnostics findings;
 
-    AccessRules(SectionDraft rules, LocalResponses responses, UserFiles users, NginxDiagnostics findings) {
+    AccessRules(
+            SectionDraft rules,
+            LocalResponses responses,
+            UserFiles users,
+            NginxDiagnostics findings) {
         this.rules = rules;
         this.responses = responses;
         this.users = users;
@@ -42,9 +49,12 @@ final class AccessRules {
         }
     }
 
-    /** Writes the address and password checks. Both must pass, or either with {@code satisfy any}. */
+    /**
+     * Writes the address and password checks. Both must pass, or either with {@code satisfy any}.
+     */
     void write(Level level, RuleCondition guard) throws InvalidLineException {
-        ConfigToken realm = level.value("auth_basic").filter(token -> !token.is("off")).orElse(null);
+        ConfigToken realm =
+                level.value("auth_basic").filter(token -> !token.is("off")).orElse(null);
         ConfigToken file = level.value("auth_basic_user_file").orElse(null);
         List<Denial> denials = denials(level, guard);
         if (realm == null || file == null || !satisfiesAny(level)) {
@@ -67,7 +77,8 @@ final class AccessRules {
         }
     }
 
-    private void requireAuthentication(ConfigToken realm, ConfigToken file, RuleCondition guard) throws InvalidLineException {
+    private void requireAuthentication(ConfigToken realm, ConfigToken file, RuleCondition guard)
+            throws InvalidLineException {
         if (Interpolator.hasVariables(realm.text())) {
             throw findings.refuse(
                     realm,
@@ -138,7 +149,10 @@ final class AccessRules {
         return new String[] {ofFamily(sample, address), "-m", "ip", network(address)};
     }
 
-    /** Restricts the sample to the network's family. A plain ACL would find 2002:a00:1:: in 10.0.0.0/8, and every IPv4 address in ::/0. */
+    /**
+     * Restricts the sample to the network's family. A plain ACL would find 2002:a00:1:: in
+     * 10.0.0.0/8, and every IPv4 address in ::/0.
+     */
     static String ofFamily(String sample, ConfigToken address) {
         return sample + (address.text().contains(":") ? ",ip_only(6)" : ",ip_only(4)");
     }

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Generator of backend sections: one per upstream, plus one for each additional combination of settings (timeouts, TLS, retries) with which locations use it. */
+/**
+ * Generator of backend sections: one per upstream, plus one for each additional combination of
+ * settings (timeouts, TLS, retries) with which locations use it.
+ */
 final class Backends {
 
     private static final int DNS_PORT = 53;
@@ -22,7 +25,10 @@ final class Backends {
     private final Map<List<List<String>>, String> suffixes = new LinkedHashMap<>();
     private final Map<String, Section> sections = new LinkedHashMap<>();
 
-    /** Creates a generator. @param taken the names of other sections, since {@code http} and {@code stream} have separate upstreams */
+    /**
+     * Creates a generator. @param taken the names of other sections, since {@code http} and {@code
+     * stream} have separate upstreams
+     */
     Backends(Map<String, Upstream> upstreams, Set<String> taken, NginxDiagnostics findings) {
         this.taken = taken;
         this.upstreams = upstreams;
@@ -37,9 +43,13 @@ final class Backends {
         return upstreams;
     }
 
-    /** Returns the name of the backend for an upstream with these settings, creating it if necessary. */
+    /**
+     * Returns the name of the backend for an upstream with these settings, creating it if
+     * necessary.
+     */
     String use(Upstream upstream, UpstreamSettings wanted) {
-        UpstreamSettings settings = upstream.idleConnections() > 0 ? wanted : wanted.withoutConnections();
+        UpstreamSettings settings =
+                upstream.idleConnections() > 0 ? wanted : wanted.withoutConnections();
         return make(upstream, settings);
     }
 
@@ -64,7 +74,10 @@ final class Backends {
         return name;
     }
 
-    /** Creates a backend for every upstream, for selection by name at run time. @return the suffix that follows the upstream's name in the backend's name */
+    /**
+     * Creates a backend for every upstream, for selection by name at run time. @return the suffix
+     * that follows the upstream's name in the backend's name
+     */
     String useAll(UpstreamSettings settings) {
         upstreams.values().forEach(each -> make(each, settings));
         return suffix(settings);
@@ -86,8 +99,7 @@ final class Backends {
         section.append(rules);
         settings.lines().forEach(line -> section.add(at, line));
         upstream.balancing().forEach(line -> section.add(at, line));
-        section.add(
-                at, "retries", Integer.toString(settings.tries(upstream.servers().size()) - 1));
+        section.add(at, "retries", Integer.toString(settings.tries(upstream.servers().size()) - 1));
         if (upstream.idleConnections() > 0 && settings.keepsConnections()) {
             section.add(at, "option", "http-keep-alive").add(at, "http-reuse", "always");
         } else if (settings.http()) {
@@ -109,7 +121,10 @@ final class Backends {
         return section.build();
     }
 
-    /** Returns an upstream for a server named through a variable. nginx starts even if the name does not resolve and then uses its {@code resolver}, which is why sites use this form. */
+    /**
+     * Returns an upstream for a server named through a variable. nginx starts even if the name does
+     * not resolve and then uses its {@code resolver}, which is why sites use this form.
+     */
     Upstream resolvedAtRuntime(Upstream server, Level level) {
         String address = server.name();
         if (address.matches("[0-9.:]+|\\[.*|unix@.*")) {
@@ -140,13 +155,18 @@ final class Backends {
         SectionDraft section = new SectionDraft(SectionKind.RESOLVERS, line.name(), name);
         for (int i = 0; i < addresses.size(); i++) {
             section.add(
-                    line.name(), "nameserver", "n" + i, Upstream.address(addresses.get(i), DNS_PORT));
+                    line.name(),
+                    "nameserver",
+                    "n" + i,
+                    Upstream.address(addresses.get(i), DNS_PORT));
         }
         sections.putIfAbsent("resolvers " + name, section.build());
         return name;
     }
 
-    /** Returns the upstream with this name or, if there is none, treats the name as a single server. */
+    /**
+     * Returns the upstream with this name or, if there is none, treats the name as a single server.
+     */
     Upstream named(ConfigToken at, String name, int defaultPort) throws InvalidLineException {
         Upstream known = upstreams.get(name);
         if (known != null) {

@@ -17,7 +17,10 @@ final class Binding {
     private final SectionDraft global;
     private final NginxDiagnostics findings;
 
-    /** Creates a translator. @param directory the configuration directory, the base of relative paths; ends with a slash or is empty @param global receives the locations of the key files */
+    /**
+     * Creates a translator. @param directory the configuration directory, the base of relative
+     * paths; ends with a slash or is empty @param global receives the locations of the key files
+     */
     Binding(String directory, SectionDraft global, NginxDiagnostics findings) {
         this.global = global;
         this.directory = directory;
@@ -33,7 +36,8 @@ final class Binding {
             Level level = servers.getFirst().level();
             versions(level, tokens);
             tokens.addAll(ClientCertificates.bindTokens(servers, this::absolute, findings));
-            level.value("ssl_ciphers").ifPresent(it -> tokens.addAll(List.of("ciphers", it.text())));
+            level.value("ssl_ciphers")
+                    .ifPresent(it -> tokens.addAll(List.of("ciphers", it.text())));
             if (listen.http2() || level.isOn("http2", false)) {
                 tokens.addAll(List.of("alpn", "h2,http/1.1"));
             }
@@ -41,7 +45,8 @@ final class Binding {
         return tokens;
     }
 
-    private Set<String> certificates(Listen listen, List<VirtualServer> servers) throws InvalidLineException {
+    private Set<String> certificates(Listen listen, List<VirtualServer> servers)
+            throws InvalidLineException {
         Set<String> files = new LinkedHashSet<>();
         for (VirtualServer server : servers) {
             List<Directive> own = server.level().all("ssl_certificate");

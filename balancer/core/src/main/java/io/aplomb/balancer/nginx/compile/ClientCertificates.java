@@ -6,7 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Translator of {@code ssl_verify_client}. The handshake verifies any certificate that the client presents. A rule of the server that the request names then requires one, so a client cannot bypass the requirement with a different SNI name. */
+/**
+ * Translator of {@code ssl_verify_client}. The handshake verifies any certificate that the client
+ * presents. A rule of the server that the request names then requires one, so a client cannot
+ * bypass the requirement with a different SNI name.
+ */
 final class ClientCertificates {
 
     private static final List<String> MODES = List.of("on", "off", "optional", "optional_no_ca");
@@ -18,9 +22,14 @@ final class ClientCertificates {
 
     private ClientCertificates() {}
 
-    /** Returns the tokens to add to the {@code bind} line of these servers. @param path makes a file name absolute */
+    /**
+     * Returns the tokens to add to the {@code bind} line of these servers. @param path makes a file
+     * name absolute
+     */
     static List<String> bindTokens(
-            List<VirtualServer> servers, Function<ConfigToken, String> path, NginxDiagnostics findings)
+            List<VirtualServer> servers,
+            Function<ConfigToken, String> path,
+            NginxDiagnostics findings)
             throws InvalidLineException {
         List<String> agreed = List.of();
         for (VirtualServer server : servers) {
@@ -54,22 +63,26 @@ final class ClientCertificates {
                         authorities == null ? mode : authorities,
                         "another server at this address has different client verification settings",
                         "give each its own address, or both the same ssl_client_certificate,"
- + " ssl_crl and ssl_verify_depth; optional_no_ca must apply to all or"
- + " none");
+                                + " ssl_crl and ssl_verify_depth; optional_no_ca must apply to all or"
+                                + " none");
             }
             agreed = tokens;
         }
         return agreed;
     }
 
-    private static int depth(VirtualServer server, NginxDiagnostics findings) throws InvalidLineException {
+    private static int depth(VirtualServer server, NginxDiagnostics findings)
+            throws InvalidLineException {
         ConfigToken configured = server.level().value("ssl_verify_depth").orElse(null);
         return configured == null
                 ? DEFAULT_DEPTH
                 : Quantities.number(configured, configured.text(), 0, Integer.MAX_VALUE, findings);
     }
 
-    /** Rejects clients without a certificate if the server requires one. As in nginx, this does not apply on a port without TLS. */
+    /**
+     * Rejects clients without a certificate if the server requires one. As in nginx, this does not
+     * apply on a port without TLS.
+     */
     static void require(VirtualServer server, RuleCondition guard, LocalResponses responses) {
         if (server.level().isOn("ssl_verify_client", false)) {
             responses.page(guard.and("ssl_fc").andNot("ssl_c_used"), server.at(), 400);

@@ -6,7 +6,10 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Translator of {@code if} conditions: a variable alone, or compared with a string or a regular expression. */
+/**
+ * Translator of {@code if} conditions: a variable alone, or compared with a string or a regular
+ * expression.
+ */
 final class Conditions {
 
     private static final List<String> OPERATORS = List.of("=", "!=", "~", "~*", "!~", "!~*");
@@ -15,19 +18,30 @@ final class Conditions {
 
     private Conditions() {}
 
-    /** A translated condition. @param guard equivalent to the condition immediately after the rules that were written @param text includes the captures of the regular expression */
+    /**
+     * A translated condition. @param guard equivalent to the condition immediately after the rules
+     * that were written @param text includes the captures of the regular expression
+     */
     record Test(RuleCondition guard, Interpolator text) {}
 
-    /** Translates a condition. Values are copied before comparison, so that a missing one compares as an empty string. */
+    /**
+     * Translates a condition. Values are copied before comparison, so that a missing one compares
+     * as an empty string.
+     */
     static Test read(
-            Directive block, RuleCondition outer, Interpolator text, SectionDraft rules, NginxDiagnostics findings)
+            Directive block,
+            RuleCondition outer,
+            Interpolator text,
+            SectionDraft rules,
+            NginxDiagnostics findings)
             throws InvalidLineException {
         List<ConfigToken> tokens = withoutParentheses(block, findings);
         ConfigToken first = tokens.getFirst();
         if (!first.text().startsWith("$")) {
             throw findings.refuse(
                     first,
-                    "'%s' is not a variable, and file tests are not supported".formatted(first.text()),
+                    "'%s' is not a variable, and file tests are not supported"
+                            .formatted(first.text()),
                     "test one variable, such as $host; for files keep a web server");
         }
         rules.add(outer, first, "http-request", "set-var-fmt(txn.tested)", text.format(first));
@@ -58,10 +72,13 @@ final class Conditions {
         }
         return new Test(
                 outer.and(match),
-                operator.is("=") ? text : text.with(RegexCaptures.of(TESTED, wanted.text(), ignoreCase)));
+                operator.is("=")
+                        ? text
+                        : text.with(RegexCaptures.of(TESTED, wanted.text(), ignoreCase)));
     }
 
-    private static List<ConfigToken> withoutParentheses(Directive block, NginxDiagnostics findings) throws InvalidLineException {
+    private static List<ConfigToken> withoutParentheses(Directive block, NginxDiagnostics findings)
+            throws InvalidLineException {
         List<ConfigToken> tokens = new ArrayList<>(block.arguments());
         ConfigToken first = tokens.getFirst();
         ConfigToken last = tokens.getLast();
@@ -71,7 +88,8 @@ final class Conditions {
         }
         tokens.set(0, cut(first, first.text().substring(1)));
         last = tokens.getLast();
-        tokens.set(tokens.size() - 1, cut(last, last.text().substring(0, last.text().length() - 1)));
+        tokens.set(
+                tokens.size() - 1, cut(last, last.text().substring(0, last.text().length() - 1)));
         tokens.removeIf(token -> token.text().isEmpty() && !token.quoted());
         if (tokens.isEmpty()) {
             throw findings.refuse(first, "an empty condition", "write: if ($variable = text) {");

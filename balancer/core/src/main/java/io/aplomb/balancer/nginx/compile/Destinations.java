@@ -10,10 +10,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Enumeration of the addresses to which a {@code proxy_pass} with variables can expand, if {@code set} and {@code map} assign them only constants. */
+/**
+ * Enumeration of the addresses to which a {@code proxy_pass} with variables can expand, if {@code
+ * set} and {@code map} assign them only constants.
+ */
 final class Destinations {
 
-    /** Limit on the addresses, each of which gets its own rules. Beyond it, upstreams are selected by name. */
+    /**
+     * Limit on the addresses, each of which gets its own rules. Beyond it, upstreams are selected
+     * by name.
+     */
     private static final int MAX_ADDRESSES = 64;
 
     /** An address with a constant server part. The rest may vary. */
@@ -26,7 +32,8 @@ final class Destinations {
     private Destinations() {}
 
     /** Returns the addresses, or an empty list if they cannot be determined at load time. */
-    static List<Destination> of(ConfigToken at, Level level, RuleCondition guard, Interpolator text) throws InvalidLineException {
+    static List<Destination> of(ConfigToken at, Level level, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
         List<Destination> known = new ArrayList<>();
         List<Destination> open = new ArrayList<>(List.of(new Destination(at.text(), guard)));
         for (int steps = 0; !open.isEmpty(); steps++) {
@@ -47,13 +54,17 @@ final class Destinations {
                         next.address().substring(0, variable.start())
                                 + value
                                 + next.address().substring(variable.end());
-                open.add(new Destination(address, next.guard().and(sample, "-m", "str", "--", value)));
+                open.add(
+                        new Destination(
+                                address, next.guard().and(sample, "-m", "str", "--", value)));
             }
         }
         return known;
     }
 
-    static List<Destination> ofStream(ConfigToken at, Level level, Interpolator text, NginxDiagnostics findings) throws InvalidLineException {
+    static List<Destination> ofStream(
+            ConfigToken at, Level level, Interpolator text, NginxDiagnostics findings)
+            throws InvalidLineException {
         List<Destination> all = of(at, level, RuleCondition.ALWAYS, text);
         if (all.isEmpty()) {
             throw findings.refuse(
@@ -64,7 +75,10 @@ final class Destinations {
         return all;
     }
 
-    /** Returns a variable's possible values except the empty string, which names no server. Returns none if any contains a variable. */
+    /**
+     * Returns a variable's possible values except the empty string, which names no server. Returns
+     * none if any contains a variable.
+     */
     private static Set<String> values(String name, Level level, Interpolator text) {
         Set<String> values = new LinkedHashSet<>();
         text.variables()

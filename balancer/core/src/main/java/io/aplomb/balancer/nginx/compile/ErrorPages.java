@@ -27,7 +27,10 @@ final class ErrorPages {
         /** The built-in page. */
         record Plain(int status) implements Page {}
 
-        /** A named location whose response is not known at load time. @param status the status to set on its servers' responses, or 0 to keep theirs */
+        /**
+         * A named location whose response is not known at load time. @param status the status to
+         * set on its servers' responses, or 0 to keep theirs
+         */
         record Named(int status, ConfigToken name) implements Page {}
 
         /** A target that cannot be served. */
@@ -61,7 +64,8 @@ final class ErrorPages {
     /** Resolves a target. @param status the status to send, or 0 for the target's own */
     private static Page of(Level level, ConfigToken target, int status) {
         if (!target.text().matches("[/@$].*") || target.text().startsWith("$scheme")) {
-            return new Page.Redirect(LocalResponses.REDIRECTS.contains(status) ? status : FOUND, target);
+            return new Page.Redirect(
+                    LocalResponses.REDIRECTS.contains(status) ? status : FOUND, target);
         }
         Level location = locationOf(level, target.text()).orElse(null);
         if (location == null) {
@@ -76,13 +80,17 @@ final class ErrorPages {
     }
 
     private static Optional<Page> known(Level location, String path, int status) {
-        Optional<Directive> returnLine = location.own().stream().filter(it -> it.is("return")).findFirst();
+        Optional<Directive> returnLine =
+                location.own().stream().filter(it -> it.is("return")).findFirst();
         if (returnLine.isPresent()) {
-            return has(location, "rewrite") ? Optional.empty() : returned(returnLine.get(), location, status);
+            return has(location, "rewrite")
+                    ? Optional.empty()
+                    : returned(returnLine.get(), location, status);
         }
         return has(location, "proxy_pass") || has(location, "grpc_pass")
                 ? Optional.empty()
-                : onlyFile(location, path).map(file -> new Page.File(status == 0 ? OK : status, file));
+                : onlyFile(location, path)
+                        .map(file -> new Page.File(status == 0 ? OK : status, file));
     }
 
     /** Resolves a {@code return}. Only one with a body takes the error's status. */
@@ -100,10 +108,15 @@ final class ErrorPages {
                 LocalResponses.REDIRECTS.contains(own)
                         ? new Page.Redirect(own, line.at(1))
                         : new Page.Inline(
-                                status == 0 ? own : status, LocalResponses.typeIn(location), line.at(1)));
+                                status == 0 ? own : status,
+                                LocalResponses.typeIn(location),
+                                line.at(1)));
     }
 
-    /** Returns the single file that a location serves for every request, if there is one. @param path the requested path; empty for any */
+    /**
+     * Returns the single file that a location serves for every request, if there is one. @param
+     * path the requested path; empty for any
+     */
     static Optional<String> onlyFile(Level location, String path) {
         String only = path;
         for (Directive each : location.own()) {

@@ -10,10 +10,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Translator of {@code error_page} to rules that send error responses or jump to named locations. */
+/**
+ * Translator of {@code error_page} to rules that send error responses or jump to named locations.
+ */
 final class ErrorResponses {
 
-    /** The named location to which the request is being passed. The rules of named locations come last. */
+    /**
+     * The named location to which the request is being passed. The rules of named locations come
+     * last.
+     */
     static final String NAMED = "var(txn.named)";
 
     private static final int TOO_LARGE = 413;
@@ -25,7 +30,8 @@ final class ErrorResponses {
     private final NginxDiagnostics findings;
     private final Set<ConfigToken> reported = new HashSet<>();
 
-    ErrorResponses(SectionDraft rules, Interpolator text, FileResolver files, NginxDiagnostics findings) {
+    ErrorResponses(
+            SectionDraft rules, Interpolator text, FileResolver files, NginxDiagnostics findings) {
         this.rules = rules;
         this.text = text;
         this.files = files;
@@ -40,7 +46,8 @@ final class ErrorResponses {
         if (page instanceof Page.Named named && status != TOO_LARGE && !Location.isNamed(level)) {
             if (named.status() != 0) {
                 String sent = "" + named.status();
-                RuleCondition changed = RuleCondition.ALWAYS.and("var(txn.error_status)", "-m", "int", sent);
+                RuleCondition changed =
+                        RuleCondition.ALWAYS.and("var(txn.error_status)", "-m", "int", sent);
                 rules.add(
                         guard,
                         at,
@@ -57,7 +64,12 @@ final class ErrorResponses {
 
     /** Passes a request to a named location. */
     void jumpTo(RuleCondition guard, ConfigToken name) {
-        rules.add(guard, name, "http-request", "set-var-fmt(txn.named)", Interpolator.literal(name.text()));
+        rules.add(
+                guard,
+                name,
+                "http-request",
+                "set-var-fmt(txn.named)",
+                Interpolator.literal(name.text()));
         RuleCondition leaving = RuleCondition.ALWAYS.and(NAMED, "-m", "found");
         rules.add(leaving, name, "http-request", "unset-var(txn.moved)");
         rules.add(leaving, name, "http-request", "set-var(txn.location)", "int(0)");
@@ -89,7 +101,7 @@ final class ErrorResponses {
                     reportOnce(
                             line.name(),
                             "a page for the proxy's own 502 and 504 cannot contain variables: the"
- + " built-in page is sent");
+                                    + " built-in page is sent");
                 }
             }
         }
@@ -103,7 +115,7 @@ final class ErrorResponses {
                     reportOnce(
                             target,
                             "no named or exact location has a file or a 'return' for this: the"
- + " error is sent unchanged");
+                                    + " error is sent unchanged");
                 }
             }
         }
@@ -116,8 +128,10 @@ final class ErrorResponses {
     }
 
     private static boolean isComputed(Page page) {
-        return (page instanceof Page.Inline inline && Interpolator.hasVariables(inline.text().text()))
-                || (page instanceof Page.Redirect to && Interpolator.hasVariables(to.target().text()));
+        return (page instanceof Page.Inline inline
+                        && Interpolator.hasVariables(inline.text().text()))
+                || (page instanceof Page.Redirect to
+                        && Interpolator.hasVariables(to.target().text()));
     }
 
     /** Returns the name of the generated error file for a gateway error. */
@@ -125,31 +139,39 @@ final class ErrorResponses {
         Page page = ErrorPages.of(level, status);
         return switch (isComputed(page) ? new Page.Plain(status) : page) {
             case Page.File(int sent, String path) -> GeneratedFiles.page(sent, path);
-            case Page.Inline(int sent, String type, ConfigToken body) -> GeneratedFiles.literal(LocalResponses.message(sent, "Content-Type: " + type, body.text()));
+            case Page.Inline(int sent, String type, ConfigToken body) ->
+                    GeneratedFiles.literal(
+                            LocalResponses.message(sent, "Content-Type: " + type, body.text()));
             case Page.Redirect(int sent, ConfigToken target) ->
-                    GeneratedFiles.literal(LocalResponses.message(sent, "Location: " + target.text(), ""));
+                    GeneratedFiles.literal(
+                            LocalResponses.message(sent, "Location: " + target.text(), ""));
             case Page.Plain(int sent) -> GeneratedFiles.page(sent, "");
             case Page.Named _, Page.Unknown _ -> GeneratedFiles.page(status, "");
         };
     }
 
-    private void respond(String phase, Page page, RuleCondition guard, ConfigToken at, int status) throws InvalidLineException {
+    private void respond(String phase, Page page, RuleCondition guard, ConfigToken at, int status)
+            throws InvalidLineException {
         List<String> tokens = new ArrayList<>(List.of(phase, "return"));
         tokens.addAll(reply(page, status, phase.equals("http-response")));
         rules.add(guard, at, tokens.toArray(String[]::new));
     }
 
-    private List<String> reply(Page page, int status, boolean inResponse) throws InvalidLineException {
+    private List<String> reply(Page page, int status, boolean inResponse)
+            throws InvalidLineException {
         return switch (page) {
             // As in nginx, a missing page does not prevent startup.
             case Page.File(int sent, String path) ->
                     files.kind(path) == FileResolver.Kind.FILE
                             ? LocalResponses.reply(sent, LocalResponses.typeOf(path), "file", path)
                             : LocalResponses.reply(status);
-            case Page.Inline(int sent, String type, ConfigToken body) -> LocalResponses.reply(sent, type, "lf-string", format(body, body.text(), inResponse));
+            case Page.Inline(int sent, String type, ConfigToken body) ->
+                    LocalResponses.reply(
+                            sent, type, "lf-string", format(body, body.text(), inResponse));
             case Page.Redirect(int sent, ConfigToken target) -> {
                 String address =
-                        (target.text().startsWith("/") ? LocalResponses.ORIGIN : "") + target.text();
+                        (target.text().startsWith("/") ? LocalResponses.ORIGIN : "")
+                                + target.text();
                 yield List.of(
                         "status",
                         "" + sent,
@@ -162,7 +184,8 @@ final class ErrorResponses {
         };
     }
 
-    private String format(ConfigToken at, String written, boolean inResponse) throws InvalidLineException {
+    private String format(ConfigToken at, String written, boolean inResponse)
+            throws InvalidLineException {
         return inResponse ? text.formatForResponse(at, written) : text.format(at, written);
     }
 }

@@ -7,7 +7,11 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.Optional;
 
 /** Translator of locations that serve files. A single file is supported; a directory is not. */
-record FileResponses(FileResolver files, LocalResponses responses, ErrorResponses errors, NginxDiagnostics findings) {
+record FileResponses(
+        FileResolver files,
+        LocalResponses responses,
+        ErrorResponses errors,
+        NginxDiagnostics findings) {
 
     void write(Location location, RuleCondition guard) throws InvalidLineException {
         ConfigToken at = location.at();
@@ -24,7 +28,8 @@ record FileResponses(FileResolver files, LocalResponses responses, ErrorResponse
         } else if (single) {
             responses.file(guard, at, path);
         } else if (onlyRewrites(location)) {
-            findings.notice(at, "files are not served: requests that are not rewritten here get 404");
+            findings.notice(
+                    at, "files are not served: requests that are not rewritten here get 404");
             responses.error(level, guard, at, 404);
         } else {
             throw findings.refuse(at, "directories are not served", advice(location));
@@ -32,7 +37,8 @@ record FileResponses(FileResolver files, LocalResponses responses, ErrorResponse
     }
 
     /** Writes {@code try_files}, provided that its result is known at load time. */
-    void tryFiles(Location location, Directive line, RuleCondition guard) throws InvalidLineException {
+    void tryFiles(Location location, Directive line, RuleCondition guard)
+            throws InvalidLineException {
         Level level = location.level();
         ConfigToken last = line.arguments().getLast();
         boolean named = last.text().startsWith("@") && !Location.isNamed(level);
@@ -55,8 +61,7 @@ record FileResponses(FileResolver files, LocalResponses responses, ErrorResponse
                     || name.endsWith("/")
                     || level.one("alias").isPresent()) {
                 if (!named || mayHaveFiles(level)) {
-                    throw findings.refuse(
-                            each, "directories are not served", advice(location));
+                    throw findings.refuse(each, "directories are not served", advice(location));
                 }
             } else if (!path.isEmpty() && files.kind(path) == FileResolver.Kind.FILE) {
                 if (location.pass().isPresent()) {

@@ -11,13 +11,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Translator of the servers that share an address to one frontend section. Its rules select the server by host name, then the location by path, and then apply the location's directives. */
+/**
+ * Translator of the servers that share an address to one frontend section. Its rules select the
+ * server by host name, then the location by path, and then apply the location's directives.
+ */
 final class Frontend {
 
     private static final String SERVER = "var(txn.server)";
     private static final String HOST = "var(txn.host)";
 
-    /** Maximum number of internal redirects per request. nginx allows 10, but sites typically use one. */
+    /**
+     * Maximum number of internal redirects per request. nginx allows 10, but sites typically use
+     * one.
+     */
     private static final int MAX_INTERNAL_REDIRECTS = 3;
 
     private final ConfigToken at;
@@ -54,7 +60,8 @@ final class Frontend {
         this.rules = new SectionDraft(SectionKind.FRONTEND, at, name);
         this.variables = new Variables(savedValues, List.of("http-request"), site.maps(), findings);
         this.errors =
-                new ErrorResponses(rules, new Interpolator(variables, Map.of()), site.files(), findings);
+                new ErrorResponses(
+                        rules, new Interpolator(variables, Map.of()), site.files(), findings);
         this.responses = new LocalResponses(rules, errors, findings);
         this.rewriting = new Rewriting(rules, variables, responses, findings);
         this.passing = new ProxyPass(rules, rules, site.backends(), findings);
@@ -182,21 +189,29 @@ final class Frontend {
 
     private void choose(RuleCondition guard, ConfigToken token, VirtualServer server) {
         preprocessing.add(
-                guard, token, "http-request", "set-var(txn.server)", "int(" + server.number() + ")");
+                guard,
+                token,
+                "http-request",
+                "set-var(txn.server)",
+                "int(" + server.number() + ")");
     }
 
     private void server(VirtualServer server, RuleCondition guard) {
         Interpolator text =
-                new Interpolator(variables, Map.of("server_name", Interpolator.literal(server.name())))
+                new Interpolator(
+                                variables,
+                                Map.of("server_name", Interpolator.literal(server.name())))
                         .with(server.captures());
         ClientCertificates.require(server, guard, responses);
         errors.reportUnservable(server.level());
         List<Location> named = server.namedLocations();
-        RuleCondition staying = named.isEmpty() ? guard : guard.andNot(ErrorResponses.NAMED, "-m", "found");
+        RuleCondition staying =
+                named.isEmpty() ? guard : guard.andNot(ErrorResponses.NAMED, "-m", "found");
         rewriting.ofServer(server.level(), staying, text);
         List<Location> locations = new ArrayList<>(server.allLocations());
         locations.removeAll(named);
-        List<Location> redirecting = locations.stream().filter(Rewriting::redirectsInternally).toList();
+        List<Location> redirecting =
+                locations.stream().filter(Rewriting::redirectsInternally).toList();
         boolean single =
                 locations.size() == 1
                         && redirecting.isEmpty()
@@ -221,12 +236,15 @@ final class Frontend {
         named.forEach(location -> findings.each(() -> named(server, location, guard, text)));
     }
 
-    private void named(VirtualServer server, Location location, RuleCondition guard, Interpolator text)
+    private void named(
+            VirtualServer server, Location location, RuleCondition guard, Interpolator text)
             throws InvalidLineException {
         ConfigToken name = location.at();
         if (Rewriting.redirectsInternally(location)) {
             throw findings.refuse(
-                    name, "a named location cannot redirect to another location", "end its 'rewrite' with break");
+                    name,
+                    "a named location cannot redirect to another location",
+                    "end its 'rewrite' with break");
         }
         RuleCondition sent = guard.and(ErrorResponses.NAMED, "-m", "str", "--", name.text());
         rules.add(
@@ -241,8 +259,15 @@ final class Frontend {
         location(location, LocationChoice.inside(location), text);
     }
 
-    /** Unrolls the location search, because rules cannot loop: locations that may redirect internally are written several times. */
-    private void repeatSearch(VirtualServer server, List<Location> redirecting, RuleCondition guard, Interpolator text) {
+    /**
+     * Unrolls the location search, because rules cannot loop: locations that may redirect
+     * internally are written several times.
+     */
+    private void repeatSearch(
+            VirtualServer server,
+            List<Location> redirecting,
+            RuleCondition guard,
+            Interpolator text) {
         RuleCondition moved = guard.and(Rewriting.MOVED, "-m", "found");
         for (int round = 0; round <= MAX_INTERNAL_REDIRECTS; round++) {
             if (round > 0) {
@@ -271,7 +296,8 @@ final class Frontend {
         }
     }
 
-    private void location(Location location, RuleCondition guard, Interpolator text) throws InvalidLineException {
+    private void location(Location location, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
         boolean named = location.kind() == Location.Kind.NAMED;
         errors.reportUnservable(location.level());
         log.silence(location.level(), guard);
@@ -283,12 +309,19 @@ final class Frontend {
             rewriting.ofLocation(location, guard, text);
         }
         limits.write(
-                location.level(), named ? uncounted(location, guard) : guard, text, rules, responses);
+                location.level(),
+                named ? uncounted(location, guard) : guard,
+                text,
+                rules,
+                responses);
         access.write(location.level(), guard);
         content(location, guard, text);
     }
 
-    /** Returns a guard that makes limits count a request only once, even if it reaches a second location. */
+    /**
+     * Returns a guard that makes limits count a request only once, even if it reaches a second
+     * location.
+     */
     private RuleCondition uncounted(Location location, RuleCondition guard) {
         rules.add(
                 guard.andNot("sc0_tracked"),
@@ -299,7 +332,8 @@ final class Frontend {
         return guard.and("var(txn.uncounted)", "-m", "found");
     }
 
-    private void content(Location location, RuleCondition guard, Interpolator text) throws InvalidLineException {
+    private void content(Location location, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
         RuleCondition unpassed = guard;
         for (Directive branch : Rewriting.branches(location)) {
             if (location.within(branch).pass().isPresent()) {
@@ -330,7 +364,8 @@ final class Frontend {
         }
     }
 
-    private void pass(Location location, RuleCondition guard, Interpolator text) throws InvalidLineException {
+    private void pass(Location location, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
         headers.write(location.level(), guard, text);
         Directive pass = location.pass().orElse(null);
         if (pass != null) {

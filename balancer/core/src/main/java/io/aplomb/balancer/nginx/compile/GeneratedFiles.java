@@ -5,14 +5,20 @@ import io.aplomb.base.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** File resolver that adds generated error files, which are complete HTTP responses, to the real files. */
+/**
+ * File resolver that adds generated error files, which are complete HTTP responses, to the real
+ * files.
+ */
 record GeneratedFiles(FileResolver files) implements FileResolver {
 
     private static final String PREFIX = "generated:";
     private static final String LITERAL_PREFIX = PREFIX + "=";
     private static final int STATUS_DIGITS = 3;
 
-    /** Returns the virtual file name of an error response. @param page the file with its body; empty for the built-in page */
+    /**
+     * Returns the virtual file name of an error response. @param page the file with its body; empty
+     * for the built-in page
+     */
     static String page(int status, String page) {
         return PREFIX + status + page;
     }
@@ -21,7 +27,8 @@ record GeneratedFiles(FileResolver files) implements FileResolver {
     static String literal(String message) {
         // Encode as hexadecimal: file names are decoded as UTF-8 before they get here, but a
         // message is raw bytes.
-        return LITERAL_PREFIX + HexFormat.of().formatHex(message.getBytes(StandardCharsets.ISO_8859_1));
+        return LITERAL_PREFIX
+                + HexFormat.of().formatHex(message.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     @Override

@@ -5,7 +5,10 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Translator of {@code grpc_pass}, which is treated as a {@code proxy_pass} to HTTP/2 servers with its own set of directives. */
+/**
+ * Translator of {@code grpc_pass}, which is treated as a {@code proxy_pass} to HTTP/2 servers with
+ * its own set of directives.
+ */
 final class Grpc {
 
     private static final String PREFIX = "grpc_";
@@ -21,7 +24,10 @@ final class Grpc {
         return level.own().stream().anyMatch(each -> each.is("grpc_pass"));
     }
 
-    /** Returns the levels with a {@code proxy_} equivalent for each {@code grpc_} directive, in place of the original {@code proxy_} directives. */
+    /**
+     * Returns the levels with a {@code proxy_} equivalent for each {@code grpc_} directive, in
+     * place of the original {@code proxy_} directives.
+     */
     static Level asProxy(Level level) {
         List<Directive> own = new ArrayList<>();
         for (Directive each : level.own()) {
@@ -30,7 +36,8 @@ final class Grpc {
                 own.add(each);
             }
             if (name.startsWith(PREFIX)) {
-                ConfigToken equivalent = changed(each.name(), "proxy_" + name.substring(PREFIX.length()));
+                ConfigToken equivalent =
+                        changed(each.name(), "proxy_" + name.substring(PREFIX.length()));
                 own.add(
                         new Directive(
                                 equivalent,

@@ -4,7 +4,10 @@ import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 
-/** Translator of header buffer sizes. The proxy has a single limit for message heads, so the largest configured size applies. */
+/**
+ * Translator of header buffer sizes. The proxy has a single limit for message heads, so the largest
+ * configured size applies.
+ */
 final class HeadSizes {
 
     /** The default limit. */
@@ -13,7 +16,10 @@ final class HeadSizes {
     /** Space reserved for headers that rules add. */
     private static final long RESERVE_BYTES = 1 << 10;
 
-    /** Upper limit, because the size applies to every buffer and sites often configure far more than they need. */
+    /**
+     * Upper limit, because the size applies to every buffer and sites often configure far more than
+     * they need.
+     */
     private static final long MAX_BYTES = 63 << 10;
 
     private HeadSizes() {}
@@ -26,7 +32,8 @@ final class HeadSizes {
         }
     }
 
-    private static long largestConfigured(List<Directive> directives, NginxDiagnostics findings) throws InvalidLineException {
+    private static long largestConfigured(List<Directive> directives, NginxDiagnostics findings)
+            throws InvalidLineException {
         long max = 0;
         for (Directive each : directives) {
             long bytes =
@@ -41,7 +48,8 @@ final class HeadSizes {
                                                 findings)
                                         * Math.min(
                                                 Quantities.bytes(each.at(1), findings), MAX_BYTES);
-                        case "http", "server", "location" -> largestConfigured(each.inside(), findings);
+                        case "http", "server", "location" ->
+                                largestConfigured(each.inside(), findings);
                         default -> 0;
                     };
             max = Math.max(max, bytes);

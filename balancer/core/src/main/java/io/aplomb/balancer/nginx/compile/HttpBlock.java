@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Translator of the {@code http} block: its servers become frontends, grouped by address, and its upstreams become backends. */
+/**
+ * Translator of the {@code http} block: its servers become frontends, grouped by address, and its
+ * upstreams become backends.
+ */
 final class HttpBlock {
 
     private final Level level;
@@ -122,7 +125,8 @@ final class HttpBlock {
         if (listens.isEmpty()) {
             listens.add(Listen.standard(block.name()));
         }
-        return new VirtualServer(number, block.name(), inside, first, names, listens, serverLocations);
+        return new VirtualServer(
+                number, block.name(), inside, first, names, listens, serverLocations);
     }
 
     private Location location(Directive block, Level outer) throws InvalidLineException {
@@ -143,7 +147,10 @@ final class HttpBlock {
     /** Addresses that have the same servers. */
     private record Shared(List<Listen> binds, List<VirtualServer> servers, VirtualServer fallback) {
 
-        /** Returns the servers with the default one first, which supplies the certificate for unknown names and the TLS parameters. */
+        /**
+         * Returns the servers with the default one first, which supplies the certificate for
+         * unknown names and the TLS parameters.
+         */
         List<VirtualServer> defaultFirst() {
             return servers.stream()
                     .sorted(Comparator.comparing(each -> each.number() != fallback.number()))
@@ -167,7 +174,8 @@ final class HttpBlock {
         Map<List<Object>, Shared> groups = new LinkedHashMap<>();
         byAddress.forEach(
                 (address, addressServers) -> {
-                    VirtualServer fallback = fallbacks.getOrDefault(address, addressServers.getFirst());
+                    VirtualServer fallback =
+                            fallbacks.getOrDefault(address, addressServers.getFirst());
                     groups.computeIfAbsent(
                                     List.of(addressServers, fallback),
                                     _ -> new Shared(new ArrayList<>(), addressServers, fallback))

@@ -17,7 +17,10 @@ final class Interpolator {
     private final Variables variables;
     private final Map<String, String> locals;
 
-    /** Creates a scope. @param locals formats for the variables that are local to this scope, such as {@code server_name} or {@code 1} */
+    /**
+     * Creates a scope. @param locals formats for the variables that are local to this scope, such
+     * as {@code server_name} or {@code 1}
+     */
     Interpolator(Variables variables, Map<String, String> locals) {
         this.variables = variables;
         this.locals = Map.copyOf(locals);
@@ -67,7 +70,8 @@ final class Interpolator {
         return format(token, text, true);
     }
 
-    private String format(ConfigToken token, String text, boolean inResponse) throws InvalidLineException {
+    private String format(ConfigToken token, String text, boolean inResponse)
+            throws InvalidLineException {
         StringBuilder format = new StringBuilder();
         Matcher variable = VARIABLE.matcher(text);
         int end = 0;

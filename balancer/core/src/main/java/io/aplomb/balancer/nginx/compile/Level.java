@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Directives of a block and of its enclosing blocks. A block inherits a directive only if it has none of that name: one {@code proxy_set_header} in a location replaces all of the server's. */
+/**
+ * Directives of a block and of its enclosing blocks. A block inherits a directive only if it has
+ * none of that name: one {@code proxy_set_header} in a location replaces all of the server's.
+ */
 record Level(@Nullable Level outer, List<Directive> own) {
 
     Level {
@@ -39,12 +42,14 @@ record Level(@Nullable Level outer, List<Directive> own) {
         return value(name).map(token -> token.text().equalsIgnoreCase("on")).orElse(defaultValue);
     }
 
-    long timeMs(String name, long defaultMs, NginxDiagnostics findings) throws InvalidLineException {
+    long timeMs(String name, long defaultMs, NginxDiagnostics findings)
+            throws InvalidLineException {
         Optional<ConfigToken> token = value(name);
         return token.isEmpty() ? defaultMs : Quantities.timeMs(token.get(), findings);
     }
 
-    long bytes(String name, long defaultValue, NginxDiagnostics findings) throws InvalidLineException {
+    long bytes(String name, long defaultValue, NginxDiagnostics findings)
+            throws InvalidLineException {
         Optional<ConfigToken> token = value(name);
         return token.isEmpty() ? defaultValue : Quantities.bytes(token.get(), findings);
     }

@@ -11,7 +11,14 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Translator of {@code limit_req} and {@code limit_conn} to stick tables. <p>With a rate of R per second and a burst of B, nginx admits B + 1 requests at once and then one every 1/R seconds. Here B + 1 requests are admitted in any (B + 1)/R seconds, which is the same on average. Only admitted requests count, so a client that keeps exceeding the rate still gets its share. */
+/**
+ * Translator of {@code limit_req} and {@code limit_conn} to stick tables.
+ *
+ * <p>With a rate of R per second and a burst of B, nginx admits B + 1 requests at once and then one
+ * every 1/R seconds. Here B + 1 requests are admitted in any (B + 1)/R seconds, which is the same
+ * on average. Only admitted requests count, so a client that keeps exceeding the rate still gets
+ * its share.
+ */
 final class Limits {
 
     private static final Pattern RATE = Pattern.compile("rate=(\\d{1,6})r/([sm])");
@@ -23,14 +30,21 @@ final class Limits {
 
     private static final int MAX_COUNT = 1_000_000;
 
-    /** Minimum period for rates of one request per millisecond or more. Tables count in whole milliseconds and lose one per period: half the rate in the shortest period, but only a twentieth in this one. */
+    /**
+     * Minimum period for rates of one request per millisecond or more. Tables count in whole
+     * milliseconds and lose one per period: half the rate in the shortest period, but only a
+     * twentieth in this one.
+     */
     private static final long SHORTEST_PERIOD_MS = 20;
 
     private final Map<String, Directive> zones;
     private final NginxDiagnostics findings;
     private final Map<String, Section> tables = new LinkedHashMap<>();
 
-    /** Creates a translator. @param zones the {@code limit_req_zone} and {@code limit_conn_zone} lines by zone name */
+    /**
+     * Creates a translator. @param zones the {@code limit_req_zone} and {@code limit_conn_zone}
+     * lines by zone name
+     */
     Limits(Map<String, Directive> zones, NginxDiagnostics findings) {
         this.zones = zones;
         this.findings = findings;
@@ -51,7 +65,12 @@ final class Limits {
         return List.copyOf(tables.values());
     }
 
-    void write(Level level, RuleCondition guard, Interpolator text, SectionDraft rules, LocalResponses responses)
+    void write(
+            Level level,
+            RuleCondition guard,
+            Interpolator text,
+            SectionDraft rules,
+            LocalResponses responses)
             throws InvalidLineException {
         int counter = 0;
         for (Directive line : level.all("limit_req")) {
@@ -119,7 +138,12 @@ final class Limits {
 
     /** Tracks the request by the zone's key. A request with an empty key is not limited. */
     private static RuleCondition track(
-            Directive zone, int counter, String table, RuleCondition guard, Interpolator text, SectionDraft rules)
+            Directive zone,
+            int counter,
+            String table,
+            RuleCondition guard,
+            Interpolator text,
+            SectionDraft rules)
             throws InvalidLineException {
         ConfigToken at = zone.at(0);
         String key = "txn.limit_key" + counter;

@@ -6,7 +6,10 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A {@code listen} line. @param address in HAProxy's syntax: {@code *:80}, {@code 127.0.0.1:80}, {@code [::]:80}, {@code unix@/path} @param options additional tokens for the {@code bind} line */
+/**
+ * A {@code listen} line. @param address in HAProxy's syntax: {@code *:80}, {@code 127.0.0.1:80},
+ * {@code [::]:80}, {@code unix@/path} @param options additional tokens for the {@code bind} line
+ */
 record Listen(
         ConfigToken at,
         String address,
@@ -85,7 +88,8 @@ record Listen(
                 case "reuseport", "bind", "ipv6only=" -> {}
                 case "so_keepalive=", "rcvbuf=", "sndbuf=", "setfib=", "accept_filter=" ->
                         findings.notice(
-                                token, "'%s' has no effect: the system default applies".formatted(token));
+                                token,
+                                "'%s' has no effect: the system default applies".formatted(token));
                 case "udp", "quic" ->
                         throw findings.refuse(
                                 token,
@@ -97,7 +101,8 @@ record Listen(
         return new Listen(first, address, isDefault, tls, http2, options);
     }
 
-    private static String address(ConfigToken token, NginxDiagnostics findings) throws InvalidLineException {
+    private static String address(ConfigToken token, NginxDiagnostics findings)
+            throws InvalidLineException {
         String text = token.text();
         if (text.startsWith("unix:")) {
             return "unix@" + text.substring(5);

@@ -52,7 +52,8 @@ final class LocalResponses {
         this.findings = findings;
     }
 
-    void write(Directive directive, Level level, RuleCondition guard, Interpolator text) throws InvalidLineException {
+    void write(Directive directive, Level level, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
         ConfigToken first = directive.at(0);
         if (directive.arguments().size() == 1 && !first.text().matches("\\d+")) {
             redirect(guard, first, text.format(first), 302, text);
@@ -98,7 +99,9 @@ final class LocalResponses {
         rules.add(guard, at, tokens.toArray(String[]::new));
     }
 
-    /** Returns the arguments of a {@code return} action that sends the default page for the status. */
+    /**
+     * Returns the arguments of a {@code return} action that sends the default page for the status.
+     */
     static List<String> reply(int status) {
         // A 204 response has no content (RFC 9110 section 15.3.5).
         return reply(status, "text/html", "string", status == 204 ? "" : page(status));
@@ -126,7 +129,8 @@ final class LocalResponses {
     }
 
     /** Writes a redirect. As in nginx, a path becomes an absolute URL. */
-    void redirect(RuleCondition guard, ConfigToken at, String target, int status, Interpolator text) throws InvalidLineException {
+    void redirect(RuleCondition guard, ConfigToken at, String target, int status, Interpolator text)
+            throws InvalidLineException {
         String absolute = target.startsWith("/") ? text.format(at, ORIGIN) + target : target;
         rules.add(
                 guard,

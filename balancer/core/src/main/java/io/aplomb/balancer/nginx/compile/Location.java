@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A {@code location} block. @param number a one-based number, unique in the configuration @param nested the locations nested in it */
+/**
+ * A {@code location} block. @param number a one-based number, unique in the configuration @param
+ * nested the locations nested in it
+ */
 record Location(
         int number, Kind kind, String pattern, ConfigToken at, Level level, List<Location> nested) {
 
@@ -44,7 +47,11 @@ record Location(
 
     /** Parses a location. The space between the modifier and the pattern is optional. */
     static Location read(
-            Directive block, int number, Level declared, List<Location> nested, NginxDiagnostics findings)
+            Directive block,
+            int number,
+            Level declared,
+            List<Location> nested,
+            NginxDiagnostics findings)
             throws InvalidLineException {
         Level level = Grpc.isIn(block) ? Grpc.asProxy(declared) : declared;
         ConfigToken first = block.at(0);
@@ -56,7 +63,9 @@ record Location(
         String text = first.text();
         if (text.startsWith("@")) {
             List<Directive> own = new ArrayList<>(level.own());
-            own.add(new Directive(new ConfigToken(NAME, false, first.position(), 1), List.of(), null));
+            own.add(
+                    new Directive(
+                            new ConfigToken(NAME, false, first.position(), 1), List.of(), null));
             return new Location(
                     number, Kind.NAMED, text, first, new Level(level.outer(), own), List.of());
         }
@@ -89,7 +98,8 @@ record Location(
         return new Location(number, kind, pattern, at, new Level(level, own), List.of());
     }
 
-    private static Kind kind(ConfigToken modifier, NginxDiagnostics findings) throws InvalidLineException {
+    private static Kind kind(ConfigToken modifier, NginxDiagnostics findings)
+            throws InvalidLineException {
         if (!MODIFIERS.contains(modifier.text())) {
             throw findings.unknown(modifier, "modifier", modifier.text(), MODIFIERS);
         }

@@ -5,7 +5,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Generator of the rules that select the location for a path. Within one block, the order is: an exact match, a regular expression nested in the longest prefix, the first regular expression, and finally the innermost prefix. */
+/**
+ * Generator of the rules that select the location for a path. Within one block, the order is: an
+ * exact match, a regular expression nested in the longest prefix, the first regular expression, and
+ * finally the innermost prefix.
+ */
 final class LocationChoice {
 
     /** The number of the selected location. */
@@ -123,7 +127,10 @@ final class LocationChoice {
                 "int(" + location.number() + ")");
     }
 
-    /** Returns whether nginx would redirect {@code /shop} to this location {@code /shop/}, which it does if the location is proxied and {@code /shop} has none of its own. */
+    /**
+     * Returns whether nginx would redirect {@code /shop} to this location {@code /shop/}, which it
+     * does if the location is proxied and {@code /shop} has none of its own.
+     */
     private static boolean needsSlash(Location location, List<Location> all) {
         String pattern = location.pattern();
         return location.kind().isPrefix()
@@ -133,7 +140,8 @@ final class LocationChoice {
                 && prefixes(all).stream().noneMatch(each -> pattern.equals(each.pattern() + "/"));
     }
 
-    private void addSlash(RuleCondition open, Location location, Interpolator text) throws InvalidLineException {
+    private void addSlash(RuleCondition open, Location location, Interpolator text)
+            throws InvalidLineException {
         String path = location.pattern().substring(0, location.pattern().length() - 1);
         select(open.and(Variables.URI, "-m", "str", "--", path), location, "txn.location");
         responses.redirect(

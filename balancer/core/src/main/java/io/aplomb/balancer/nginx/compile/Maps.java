@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Translator of {@code map} and {@code geo} to rules that assign the first matching value to a variable. */
+/**
+ * Translator of {@code map} and {@code geo} to rules that assign the first matching value to a
+ * variable.
+ */
 final class Maps {
 
     private static final Pattern NETWORK = Pattern.compile("[0-9a-fA-F.:]+(?:/([0-9]{1,3}))?");
@@ -48,18 +51,28 @@ final class Maps {
         return block.inside().stream().filter(each -> !each.arguments().isEmpty()).toList();
     }
 
-    /** Writes the rules of one block. @param target the HAProxy variable that holds the result @param late the variables assigned by {@code set}, which have no value yet when these rules run */
-    void write(Directive block, String target, Interpolator text, Set<String> late) throws InvalidLineException {
+    /**
+     * Writes the rules of one block. @param target the HAProxy variable that holds the
+     * result @param late the variables assigned by {@code set}, which have no value yet when these
+     * rules run
+     */
+    void write(Directive block, String target, Interpolator text, Set<String> late)
+            throws InvalidLineException {
         ConfigToken source = block.at(0);
         rejectLateVariables(source, text, late);
         for (Directive entry : entries(block)) {
             rejectLateVariables(entry.at(0), text, late);
         }
         boolean ofClient = block.arguments().size() == 1;
-        set(RuleCondition.ALWAYS, source, target + ".from", ofClient ? "%[src]" : text.format(source));
+        set(
+                RuleCondition.ALWAYS,
+                source,
+                target + ".from",
+                ofClient ? "%[src]" : text.format(source));
         String from = "var(" + target + ".from)";
         if (block.is("geo") && !ofClient) {
-            RuleCondition noAddress = RuleCondition.ALWAYS.andNot(from, "-m", "ip", "0.0.0.0/0", "::/0");
+            RuleCondition noAddress =
+                    RuleCondition.ALWAYS.andNot(from, "-m", "ip", "0.0.0.0/0", "::/0");
             set(noAddress, source, target + ".from", NO_ADDRESS);
         }
         RuleCondition open = RuleCondition.ALWAYS.andNot("var(" + target + ")", "-m", "found");
@@ -81,9 +94,11 @@ final class Maps {
         }
     }
 
-    private void rejectLateVariables(ConfigToken token, Interpolator text, Set<String> late) throws InvalidLineException {
+    private void rejectLateVariables(ConfigToken token, Interpolator text, Set<String> late)
+            throws InvalidLineException {
         for (Matcher used = Interpolator.variablesIn(token.text()); used.find(); ) {
-            if (late.contains(Interpolator.name(used)) && text.variables().map(Interpolator.name(used)).isEmpty()) {
+            if (late.contains(Interpolator.name(used))
+                    && text.variables().map(Interpolator.name(used)).isEmpty()) {
                 throw findings.refuse(
                         token,
                         "a map is evaluated before any 'set'",
@@ -111,7 +126,8 @@ final class Maps {
             if (key.startsWith("~")) {
                 boolean ignoreCase = key.startsWith("~*");
                 String expression = key.substring(ignoreCase ? 2 : 1);
-                List<String> match = List.of(RuleCondition.expression(from, expression, ignoreCase));
+                List<String> match =
+                        List.of(RuleCondition.expression(from, expression, ignoreCase));
                 keys.add(
                         new Key(
                                 HostName.Rank.EXPRESSION,

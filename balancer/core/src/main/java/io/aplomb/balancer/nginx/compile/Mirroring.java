@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Translator of {@code mirror}. The request is copied as its own server receives it. The rules of a dedicated backend undo those changes and then apply the mirror location's directives. */
+/**
+ * Translator of {@code mirror}. The request is copied as its own server receives it. The rules of a
+ * dedicated backend undo those changes and then apply the mirror location's directives.
+ */
 final class Mirroring {
 
     /** nginx's default for {@code client_max_body_size}. */
@@ -27,7 +30,8 @@ final class Mirroring {
         this.findings = findings;
     }
 
-    void write(VirtualServer server, Location location, RuleCondition guard, Interpolator text) throws InvalidLineException {
+    void write(VirtualServer server, Location location, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
         List<Directive> lines = location.level().all("mirror");
         if (lines.isEmpty() || lines.getFirst().at(0).is("off") || location.pass().isEmpty()) {
             return;
@@ -37,7 +41,12 @@ final class Mirroring {
         }
     }
 
-    private void write(ConfigToken uri, Location mirror, Location location, RuleCondition guard, Interpolator text)
+    private void write(
+            ConfigToken uri,
+            Location mirror,
+            Location location,
+            RuleCondition guard,
+            Interpolator text)
             throws InvalidLineException {
         ConfigToken address = mirror.pass().orElseThrow().at(0);
         SectionDraft copy = new SectionDraft(SectionKind.BACKEND, uri, "copy");
@@ -83,7 +92,10 @@ final class Mirroring {
         return mirror;
     }
 
-    /** Restores the original headers, so that values set for the real servers, which may be secret, do not reach the mirror. */
+    /**
+     * Restores the original headers, so that values set for the real servers, which may be secret,
+     * do not reach the mirror.
+     */
     private static void restoreHeaders(Location location, SectionDraft copy, Interpolator text)
             throws InvalidLineException {
         for (Directive header : location.level().all("proxy_set_header")) {

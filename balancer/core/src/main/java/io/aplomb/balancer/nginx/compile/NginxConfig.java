@@ -19,10 +19,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Entry point for loading {@code nginx.conf}, or a fragment as in {@code conf.d}, into a validated, immutable model. It translates the directives to HAProxy sections and passes them to the HAProxy compiler. Stateless and thread-safe. */
+/**
+ * Entry point for loading {@code nginx.conf}, or a fragment as in {@code conf.d}, into a validated,
+ * immutable model. It translates the directives to HAProxy sections and passes them to the HAProxy
+ * compiler. Stateless and thread-safe.
+ */
 public final class NginxConfig {
 
-    /** Matches the start of an nginx block, a name and a brace, which never occurs in haproxy.cfg. */
+    /**
+     * Matches the start of an nginx block, a name and a brace, which never occurs in haproxy.cfg.
+     */
     private static final Pattern BLOCK =
             Pattern.compile(
                     "^[ \\t]*(?:events|http|stream|server|upstream[ \\t]+[^\\s{]+)\\s*\\{",
@@ -30,7 +36,10 @@ public final class NginxConfig {
 
     private NginxConfig() {}
 
-    /** Returns whether the files are nginx configuration, judging by the first one's name ({@code *nginx.conf}) or contents. */
+    /**
+     * Returns whether the files are nginx configuration, judging by the first one's name ({@code
+     * *nginx.conf}) or contents.
+     */
     public static boolean isLanguageOf(List<ConfigSource> sources) {
         return sources.stream()
                 .limit(1)
@@ -40,7 +49,11 @@ public final class NginxConfig {
                                         || BLOCK.matcher(source.text()).find());
     }
 
-    /** Parses, compiles and validates the files as one configuration. Invalid input never causes an exception; all errors are in the result. @param files the resolver for files that the configuration refers to */
+    /**
+     * Parses, compiles and validates the files as one configuration. Invalid input never causes an
+     * exception; all errors are in the result. @param files the resolver for files that the
+     * configuration refers to
+     */
     public static LoadResult load(
             List<ConfigSource> sources, NginxFiles files, LoadOptions options) {
         Diagnostics diagnostics = new Diagnostics();
@@ -50,7 +63,8 @@ public final class NginxConfig {
         List<Directive> effective = DirectiveCheck.check(all, diagnostics);
         String first = sources.getFirst().name();
         String directory = first.substring(0, first.lastIndexOf('/') + 1);
-        List<Section> sections = sections(effective, directory, files, new NginxDiagnostics(diagnostics));
+        List<Section> sections =
+                sections(effective, directory, files, new NginxDiagnostics(diagnostics));
         if (diagnostics.hasErrors()) {
             return new LoadResult(null, diagnostics.all());
         }
@@ -61,9 +75,14 @@ public final class NginxConfig {
                 diagnostics);
     }
 
-    /** Translates the directives. Top-level ones are treated as a fragment included in {@code http}. */
+    /**
+     * Translates the directives. Top-level ones are treated as a fragment included in {@code http}.
+     */
     private static List<Section> sections(
-            List<Directive> directives, String directory, NginxFiles files, NginxDiagnostics findings) {
+            List<Directive> directives,
+            String directory,
+            NginxFiles files,
+            NginxDiagnostics findings) {
         if (directives.isEmpty()) {
             return List.of();
         }

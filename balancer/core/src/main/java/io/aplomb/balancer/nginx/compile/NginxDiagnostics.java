@@ -9,14 +9,17 @@ import java.util.Collection;
 /** Reporter for diagnostics about the tokens of an nginx configuration. */
 record NginxDiagnostics(Diagnostics diagnostics) {
 
-    /** Reports an error and returns the exception that the caller throws to abandon the directive. */
+    /**
+     * Reports an error and returns the exception that the caller throws to abandon the directive.
+     */
     InvalidLineException refuse(ConfigToken at, String message, String advice) {
         diagnostics.error(at.position(), at.width(), message, advice);
         return new InvalidLineException();
     }
 
     /** Like {@link #refuse}, for an unknown name. */
-    InvalidLineException unknown(ConfigToken at, String kind, String name, Collection<String> known) {
+    InvalidLineException unknown(
+            ConfigToken at, String kind, String name, Collection<String> known) {
         return refuse(at, "unknown %s '%s'".formatted(kind, name), Suggestions.advice(name, known));
     }
 
@@ -34,7 +37,10 @@ record NginxDiagnostics(Diagnostics diagnostics) {
         void run() throws InvalidLineException;
     }
 
-    /** Translates one directive and catches its error, so that the remaining directives are still processed. */
+    /**
+     * Translates one directive and catches its error, so that the remaining directives are still
+     * processed.
+     */
     void each(Translation translation) {
         try {
             translation.run();

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Translator of {@code proxy_pass} and the related directives that determine the path and headers sent to servers. */
+/**
+ * Translator of {@code proxy_pass} and the related directives that determine the path and headers
+ * sent to servers.
+ */
 final class ProxyPass {
 
     /** Matches the scheme, a unix socket or host, and the rest. */
@@ -24,8 +27,15 @@ final class ProxyPass {
     private final ResponseRewrites rewrites;
     private final NginxDiagnostics findings;
 
-    /** Creates a translator. @param rules receives the request rules @param responseRules receives the response rules */
-    ProxyPass(SectionDraft rules, SectionDraft responseRules, Backends backends, NginxDiagnostics findings) {
+    /**
+     * Creates a translator. @param rules receives the request rules @param responseRules receives
+     * the response rules
+     */
+    ProxyPass(
+            SectionDraft rules,
+            SectionDraft responseRules,
+            Backends backends,
+            NginxDiagnostics findings) {
         this.rules = rules;
         this.responseRules = responseRules;
         this.backends = backends;
@@ -33,7 +43,8 @@ final class ProxyPass {
         this.findings = findings;
     }
 
-    void write(Location location, Directive pass, RuleCondition guard, Interpolator outer) throws InvalidLineException {
+    void write(Location location, Directive pass, RuleCondition guard, Interpolator outer)
+            throws InvalidLineException {
         ConfigToken at = pass.at(0);
         List<Destinations.Destination> known = Destinations.of(at, location.level(), guard, outer);
         if (known.isEmpty()) {
@@ -59,10 +70,16 @@ final class ProxyPass {
     }
 
     /** Destination of a location's requests. */
-    record Target(Upstream upstream, UpstreamSettings settings, Matcher address, Interpolator text) {}
+    record Target(
+            Upstream upstream, UpstreamSettings settings, Matcher address, Interpolator text) {}
 
     /** Writes the rules that prepare a request for the servers at an address. */
-    Target prepare(Location location, ConfigToken at, String written, RuleCondition guard, Interpolator outer)
+    Target prepare(
+            Location location,
+            ConfigToken at,
+            String written,
+            RuleCondition guard,
+            Interpolator outer)
             throws InvalidLineException {
         Matcher address = ADDRESS.matcher(written);
         if (!address.matches()) {
@@ -93,7 +110,10 @@ final class ProxyPass {
         // Do this last, because $args is the query that the client sent.
         path(location, at, address.group(3), guard, text);
         return new Target(
-                upstream, UpstreamSettings.ofLocation(location.level(), tls, findings), address, text);
+                upstream,
+                UpstreamSettings.ofLocation(location.level(), tls, findings),
+                address,
+                text);
     }
 
     private static String cutLast(String text) {
@@ -101,7 +121,9 @@ final class ProxyPass {
     }
 
     /** Handles a variable that names an upstream, by creating a backend for every upstream. */
-    private void byVariable(Location location, ConfigToken at, RuleCondition guard, Interpolator outer) throws InvalidLineException {
+    private void byVariable(
+            Location location, ConfigToken at, RuleCondition guard, Interpolator outer)
+            throws InvalidLineException {
         Matcher address = WHOLE_VARIABLE.matcher(at.text());
         if (!address.matches()
                 || address.group(3).startsWith(":")
@@ -123,8 +145,16 @@ final class ProxyPass {
         rewrites.write(location.level(), guard, text);
     }
 
-    /** Rewrites the path. If {@code proxy_pass} has one, it replaces the location's prefix; otherwise the path is unchanged. */
-    private void path(Location location, ConfigToken at, String configured, RuleCondition guard, Interpolator text)
+    /**
+     * Rewrites the path. If {@code proxy_pass} has one, it replaces the location's prefix;
+     * otherwise the path is unchanged.
+     */
+    private void path(
+            Location location,
+            ConfigToken at,
+            String configured,
+            RuleCondition guard,
+            Interpolator text)
             throws InvalidLineException {
         if (configured.isEmpty()) {
             return;
@@ -137,7 +167,7 @@ final class ProxyPass {
             throw findings.refuse(
                     at,
                     "a path is not allowed here in a named location or one with a regular"
- + " expression",
+                            + " expression",
                     "leave '%s' out, or use rewrite ... break".formatted(configured));
         }
         int length = location.pattern().length();
@@ -147,11 +177,13 @@ final class ProxyPass {
                 Rewriting.mayChangePath(location)
                         ? guard.andNot(Rewriting.OWN_PATH, "-m", "found")
                         : guard;
-        rules.add(unchanged, at, "http-request", "set-path", Interpolator.literal(configured) + rest);
+        rules.add(
+                unchanged, at, "http-request", "set-path", Interpolator.literal(configured) + rest);
     }
 
     /** Writes the read timeout and the removal of hidden response headers. */
-    private void ofServers(Level level, ConfigToken at, RuleCondition guard) throws InvalidLineException {
+    private void ofServers(Level level, ConfigToken at, RuleCondition guard)
+            throws InvalidLineException {
         if (level.value("proxy_read_timeout").isPresent()) {
             String ms = "int(" + level.timeMs("proxy_read_timeout", 0, findings) + ")";
             rules.add(guard, at, "http-request", "set-var(txn.read_timeout)", ms);
@@ -161,7 +193,8 @@ final class ProxyPass {
         }
     }
 
-    private void headers(Level level, ConfigToken at, RuleCondition guard, Interpolator text) throws InvalidLineException {
+    private void headers(Level level, ConfigToken at, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
         List<Directive> configured = level.all("proxy_set_header");
         if (configured.stream().noneMatch(header -> isNamed(header, "host"))) {
             rules.add(
@@ -183,7 +216,8 @@ final class ProxyPass {
         }
     }
 
-    private void header(Directive header, RuleCondition guard, Interpolator text) throws InvalidLineException {
+    private void header(Directive header, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
         String name = header.text(0);
         ConfigToken value = header.at(1);
         if (value.text().isEmpty()) {

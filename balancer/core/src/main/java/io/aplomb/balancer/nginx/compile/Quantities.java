@@ -5,7 +5,10 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parsers for nginx's times, sizes and numbers (nginx manual, "Configuration file measurement units"). */
+/**
+ * Parsers for nginx's times, sizes and numbers (nginx manual, "Configuration file measurement
+ * units").
+ */
 final class Quantities {
 
     private static final Pattern PART = Pattern.compile("(\\d{1,9})(ms|[smhdwMy]?) ?");
@@ -13,7 +16,10 @@ final class Quantities {
 
     private Quantities() {}
 
-    /** Parses a time such as {@code 30}, {@code 500ms} or {@code 1m30s}. The default unit is seconds. */
+    /**
+     * Parses a time such as {@code 30}, {@code 500ms} or {@code 1m30s}. The default unit is
+     * seconds.
+     */
     static long timeMs(ConfigToken token, NginxDiagnostics findings) throws InvalidLineException {
         Matcher part = PART.matcher(token.text());
         long totalMs = 0;
@@ -49,7 +55,9 @@ final class Quantities {
         Matcher size = SIZE.matcher(token.text());
         if (!size.matches()) {
             throw findings.refuse(
-                    token, "'%s' is not a size".formatted(token.text()), "write for example 10k or 1m");
+                    token,
+                    "'%s' is not a size".formatted(token.text()),
+                    "write for example 10k or 1m");
         }
         long number = Long.parseLong(size.group(1));
         return switch (size.group(2)) {
@@ -60,7 +68,8 @@ final class Quantities {
         };
     }
 
-    static int number(ConfigToken at, String text, int min, int max, NginxDiagnostics findings) throws InvalidLineException {
+    static int number(ConfigToken at, String text, int min, int max, NginxDiagnostics findings)
+            throws InvalidLineException {
         try {
             int number = Integer.parseInt(text);
             if (number >= min && number <= max) {

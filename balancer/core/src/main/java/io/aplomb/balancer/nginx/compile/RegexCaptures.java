@@ -18,12 +18,18 @@ final class RegexCaptures {
 
     private RegexCaptures() {}
 
-    /** Returns the formats by variable name. They render nothing if the expression does not match the sample. */
+    /**
+     * Returns the formats by variable name. They render nothing if the expression does not match
+     * the sample.
+     */
     static Map<String, String> of(String sample, String expression, boolean ignoreCase) {
         return of(sample, expression, ignoreCase, "");
     }
 
-    /** Returns the formats by variable name. @param converters converters to apply to each group, each preceded by a comma */
+    /**
+     * Returns the formats by variable name. @param converters converters to apply to each group,
+     * each preceded by a comma
+     */
     static Map<String, String> of(
             String sample, String expression, boolean ignoreCase, String converters) {
         Map<String, String> formats = new HashMap<>();
@@ -34,7 +40,8 @@ final class RegexCaptures {
             if (piece.group(1) != null) {
                 String format =
                         "%%[%s,regsub(%s,'\\%d'%s)%s]"
-                                .formatted(sample, whole, ++group, ignoreCase ? ",i" : "", converters);
+                                .formatted(
+                                        sample, whole, ++group, ignoreCase ? ",i" : "", converters);
                 formats.put(Integer.toString(group), format);
                 if (piece.group(2) != null) {
                     formats.put(piece.group(2), format);

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Translator of the steps that a server applies to a request before any variable is read: header filtering and determining the client's address. */
+/**
+ * Translator of the steps that a server applies to a request before any variable is read: header
+ * filtering and determining the client's address.
+ */
 final class RequestPreprocessing {
 
     /** Maximum number of addresses examined, from the end of a header. */
@@ -23,7 +26,8 @@ final class RequestPreprocessing {
     /** Whether any header name with characters other than letters, digits and hyphens may pass. */
     private final boolean allowsUnusualNames;
 
-    RequestPreprocessing(SectionDraft rules, List<VirtualServer> servers, NginxDiagnostics findings) {
+    RequestPreprocessing(
+            SectionDraft rules, List<VirtualServer> servers, NginxDiagnostics findings) {
         this.rules = rules;
         this.findings = findings;
         this.allowsUnusualNames = servers.stream().anyMatch(RequestPreprocessing::hasUnusualNames);
@@ -37,7 +41,10 @@ final class RequestPreprocessing {
                         .anyMatch(header -> !header.text(0).matches("[A-Za-z0-9-]+"));
     }
 
-    /** Enables the header name option if possible. It is cheaper than a rule, but applies to all servers and to the headers that they set. */
+    /**
+     * Enables the header name option if possible. It is cheaper than a rule, but applies to all
+     * servers and to the headers that they set.
+     */
     void configureHeaderNames(ConfigToken at, Variables variables) {
         if (allowsUnusualNames) {
             variables.readUnderscores();
@@ -46,7 +53,11 @@ final class RequestPreprocessing {
         }
     }
 
-    /** Saves the addresses of a PROXY header and restores the connection's own. Any client can send the header, so it is trusted only through {@code set_real_ip_from}. @param phase the tokens that start each rule */
+    /**
+     * Saves the addresses of a PROXY header and restores the connection's own. Any client can send
+     * the header, so it is trusted only through {@code set_real_ip_from}. @param phase the tokens
+     * that start each rule
+     */
     static void distrustProxyHeader(SectionDraft rules, ConfigToken at, List<String> phase) {
         RuleCondition proxied = RuleCondition.ALWAYS.and("fc_rcvd_proxy");
         rules.add(proxied, at, rule(phase, "set-" + Variables.PROXIED, "src"));
@@ -81,7 +92,10 @@ final class RequestPreprocessing {
         }
     }
 
-    /** Writes {@code set_real_ip_from} for the PROXY protocol: a trusted peer's header supplies the client's address. */
+    /**
+     * Writes {@code set_real_ip_from} for the PROXY protocol: a trusted peer's header supplies the
+     * client's address.
+     */
     static void trustProxyHeader(
             Level level, RuleCondition guard, SectionDraft rules, List<String> phase) {
         List<Directive> trusted = level.all("set_real_ip_from");
@@ -94,7 +108,8 @@ final class RequestPreprocessing {
     }
 
     /** Writes {@code set_real_ip_from} for a request header. */
-    private void trustHeader(Level level, RuleCondition guard, String header) throws InvalidLineException {
+    private void trustHeader(Level level, RuleCondition guard, String header)
+            throws InvalidLineException {
         List<Directive> trusted = level.all("set_real_ip_from");
         for (Directive each : trusted) {
             if (each.at(0).is("unix:")) {
@@ -135,7 +150,10 @@ final class RequestPreprocessing {
         return Stream.concat(phase.stream(), Stream.of(action, argument)).toArray(String[]::new);
     }
 
-    /** Returns the sample for one hop. Avoids req.hdr_ip, where a quote from the client would hide what trusted peers append. */
+    /**
+     * Returns the sample for one hop. Avoids req.hdr_ip, where a quote from the client would hide
+     * what trusted peers append.
+     */
     private static String hop(String header, int number) {
         String list =
                 header.equalsIgnoreCase("x-forwarded-for") ? "req.fhdr_list(%s)" : "req.fhdr(%s,1)";

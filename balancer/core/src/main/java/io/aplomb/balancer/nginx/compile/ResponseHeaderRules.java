@@ -4,7 +4,9 @@ import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
 
-/** Translator of the directives that add response headers: {@code add_header} and {@code expires}. */
+/**
+ * Translator of the directives that add response headers: {@code add_header} and {@code expires}.
+ */
 final class ResponseHeaderRules {
 
     /** Condition for the statuses that get the headers without {@code always}. */
@@ -21,14 +23,16 @@ final class ResponseHeaderRules {
     }
 
     void write(Level level, RuleCondition guard, Interpolator text) {
-        level.one("expires").ifPresent(line -> findings.each(() -> expires(line, guard.and(SUCCESS_STATUS))));
+        level.one("expires")
+                .ifPresent(line -> findings.each(() -> expires(line, guard.and(SUCCESS_STATUS))));
         for (Directive header : level.all("add_header")) {
             findings.each(() -> header(header, guard, text));
         }
     }
 
     /** Writes one header. Like nginx, omits it if its value is empty. */
-    private void header(Directive header, RuleCondition guard, Interpolator text) throws InvalidLineException {
+    private void header(Directive header, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
         RuleCondition when = header.text(2).equals("always") ? guard : guard.and(SUCCESS_STATUS);
         ConfigToken value = header.at(1);
         String name = header.text(0);
@@ -50,7 +54,9 @@ final class ResponseHeaderRules {
         ConfigToken at = line.at(0);
         if (line.arguments().size() > 1 || at.text().startsWith("@") || at.text().contains("$")) {
             throw findings.refuse(
-                    at, "only a fixed time from now is available", "write for example: expires 1h;");
+                    at,
+                    "only a fixed time from now is available",
+                    "write for example: expires 1h;");
         }
         switch (at.text()) {
             case "off" -> {}

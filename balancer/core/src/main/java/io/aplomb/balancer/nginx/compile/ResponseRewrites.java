@@ -5,7 +5,10 @@ import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 
-/** Translator of the directives that replace upstream addresses in redirects and cookies with the proxy's. */
+/**
+ * Translator of the directives that replace upstream addresses in redirects and cookies with the
+ * proxy's.
+ */
 final class ResponseRewrites {
 
     private final SectionDraft rules;
@@ -17,10 +20,12 @@ final class ResponseRewrites {
     }
 
     /** Writes {@code proxy_redirect default}. @param path the path part of the address */
-    void ownAddress(Location location, String address, String path, RuleCondition guard, Interpolator text)
+    void ownAddress(
+            Location location, String address, String path, RuleCondition guard, Interpolator text)
             throws InvalidLineException {
         List<Directive> directives = location.level().all("proxy_redirect");
-        if (directives.isEmpty() || directives.stream().anyMatch(each -> each.text(0).equals("default"))) {
+        if (directives.isEmpty()
+                || directives.stream().anyMatch(each -> each.text(0).equals("default"))) {
             String from = path.isEmpty() ? address + "/" : address;
             redirect(location.at(), from, path.isEmpty() ? "/" : location.pattern(), guard, text);
         }
@@ -46,14 +51,20 @@ final class ResponseRewrites {
         for (Directive each : pairs) {
             if (each.text(0).startsWith("~") || Interpolator.hasVariables(each.text(0))) {
                 throw findings.refuse(
-                        each.at(0), "only literal text can be replaced here", "write the text without regular expressions or variables");
+                        each.at(0),
+                        "only literal text can be replaced here",
+                        "write the text without regular expressions or variables");
             }
         }
         return pairs;
     }
 
     private void cookies(
-            List<Directive> lines, String attribute, String name, RuleCondition guard, Interpolator text)
+            List<Directive> lines,
+            String attribute,
+            String name,
+            RuleCondition guard,
+            Interpolator text)
             throws InvalidLineException {
         for (Directive line : lines) {
             String from = line.text(0).replaceFirst("^\\.", "");
@@ -70,7 +81,9 @@ final class ResponseRewrites {
         }
     }
 
-    private void redirect(ConfigToken at, String from, String to, RuleCondition guard, Interpolator text) throws InvalidLineException {
+    private void redirect(
+            ConfigToken at, String from, String to, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
         // As in nginx, a replacement that is a path becomes an absolute URL.
         String absolute = to.startsWith("/") ? "$scheme://$host${redirect_port}" + to : to;
         rules.add(

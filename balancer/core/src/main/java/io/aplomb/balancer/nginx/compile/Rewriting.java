@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Translator of the directives that nginx runs in order before the rest of a block: {@code return}, {@code rewrite}, {@code set}, {@code if} and {@code break}. */
+/**
+ * Translator of the directives that nginx runs in order before the rest of a block: {@code return},
+ * {@code rewrite}, {@code set}, {@code if} and {@code break}.
+ */
 final class Rewriting {
 
     /** Set if the path has changed and the location search must be repeated. */
@@ -25,7 +28,8 @@ final class Rewriting {
     /** Set if {@code break} ended a location's directives after the path changed. */
     static final String OWN_PATH = "var(txn.own_path)";
 
-    private static final Set<String> CONTENT_DIRECTIVES = Set.of("add_header", "expires", "proxy_pass");
+    private static final Set<String> CONTENT_DIRECTIVES =
+            Set.of("add_header", "expires", "proxy_pass");
     private static final List<String> FLAGS = List.of("last", "break", "redirect", "permanent");
 
     private final SectionDraft rules;
@@ -35,7 +39,11 @@ final class Rewriting {
     private final Map<Directive, Integer> numbers = new HashMap<>();
     private boolean changes;
 
-    Rewriting(SectionDraft rules, Variables variables, LocalResponses responses, NginxDiagnostics findings) {
+    Rewriting(
+            SectionDraft rules,
+            Variables variables,
+            LocalResponses responses,
+            NginxDiagnostics findings) {
         this.rules = rules;
         this.variables = variables;
         this.responses = responses;
@@ -108,7 +116,10 @@ final class Rewriting {
                 .filter(
                         each ->
                                 each.inside().stream()
-                                        .anyMatch(it -> CONTENT_DIRECTIVES.contains(it.name().text())))
+                                        .anyMatch(
+                                                it ->
+                                                        CONTENT_DIRECTIVES.contains(
+                                                                it.name().text())))
                 .toList();
     }
 
@@ -117,8 +128,12 @@ final class Rewriting {
         return numbers.computeIfAbsent(branch, _ -> numbers.size() + 1);
     }
 
-    /** Context of a directive. @param stop the variable that is set to skip the block's remaining directives */
-    private record Site(Level level, RuleCondition guard, Interpolator text, String stop, boolean inLocation) {
+    /**
+     * Context of a directive. @param stop the variable that is set to skip the block's remaining
+     * directives
+     */
+    private record Site(
+            Level level, RuleCondition guard, Interpolator text, String stop, boolean inLocation) {
         Site within(RuleCondition inner) {
             return new Site(level, inner, text, stop, inLocation);
         }
@@ -157,7 +172,10 @@ final class Rewriting {
         }
     }
 
-    /** Writes an {@code if}. The condition is evaluated once, because the body may change what it tests. */
+    /**
+     * Writes an {@code if}. The condition is evaluated once, because the body may change what it
+     * tests.
+     */
     private void branch(Directive block, Site site) throws InvalidLineException {
         ConfigToken at = block.name();
         String number = "" + numberOf(block);
@@ -208,7 +226,8 @@ final class Rewriting {
                         site,
                         expression,
                         ",path_enc,regsub(&,%26,g),regsub(;,%3B,g),regsub('\\+',%2B,g)");
-        RuleCondition matching = site.guard().and(Variables.URI, "-m", "reg", "--", expression.text());
+        RuleCondition matching =
+                site.guard().and(Variables.URI, "-m", "reg", "--", expression.text());
         if (!changesPath(directive)) {
             int status = flag.equals("permanent") ? 301 : 302;
             String plain = target(replacement, text, text);
@@ -236,15 +255,20 @@ final class Rewriting {
     }
 
     private static Interpolator withGroups(Site site, ConfigToken expression, String converters) {
-        return site.text().with(RegexCaptures.of(Variables.URI, expression.text(), false, converters));
+        return site.text()
+                .with(RegexCaptures.of(Variables.URI, expression.text(), false, converters));
     }
 
-    /** Returns the condition that the path arrived percent-encoded. Captures must then be re-encoded in a query or URL, or %26 would let the client inject a parameter. */
+    /**
+     * Returns the condition that the path arrived percent-encoded. Captures must then be re-encoded
+     * in a query or URL, or %26 would let the client inject a parameter.
+     */
     private RuleCondition encoded(RuleCondition guard, ConfigToken at) throws InvalidLineException {
         return guard.and(variables.sample(at, "request_uri"), "-m", "reg", "^[^?]*[%+]");
     }
 
-    private static String target(ConfigToken replacement, Interpolator inPath, Interpolator inQuery) throws InvalidLineException {
+    private static String target(ConfigToken replacement, Interpolator inPath, Interpolator inQuery)
+            throws InvalidLineException {
         String address = replacement.text();
         String path = inPath.format(replacement, pathOf(replacement));
         if (!address.contains("?")) {
@@ -258,15 +282,24 @@ final class Rewriting {
         return replacement.text().split("\\?", 2)[0];
     }
 
-    /** Returns the format for the text after the first ?, followed by the request's own query unless the replacement ends with a ?. */
-    private static String query(ConfigToken replacement, Interpolator text) throws InvalidLineException {
+    /**
+     * Returns the format for the text after the first ?, followed by the request's own query unless
+     * the replacement ends with a ?.
+     */
+    private static String query(ConfigToken replacement, Interpolator text)
+            throws InvalidLineException {
         String address = replacement.text();
         String specified = address.substring(address.indexOf('?') + 1).replaceFirst("\\?$", "");
         return text.format(replacement, specified)
                 + (address.endsWith("?") ? "" : "%[query,regsub('^(.)','&\\1')]");
     }
 
-    private void change(RuleCondition matching, ConfigToken replacement, Interpolator text, Interpolator inQuery) throws InvalidLineException {
+    private void change(
+            RuleCondition matching,
+            ConfigToken replacement,
+            Interpolator text,
+            Interpolator inQuery)
+            throws InvalidLineException {
         String next = "var(txn.next)";
         RuleCondition changed = RuleCondition.ALWAYS.and(next, "-m", "found");
         String path = text.format(replacement, pathOf(replacement));
@@ -278,7 +311,11 @@ final class Rewriting {
             rules.add(changed, replacement, "http-request", action, plain);
             if (!escaped.equals(plain)) {
                 rules.add(
-                        encoded(changed, replacement), replacement, "http-request", action, escaped);
+                        encoded(changed, replacement),
+                        replacement,
+                        "http-request",
+                        action,
+                        escaped);
             }
             rules.add(
                     changed,

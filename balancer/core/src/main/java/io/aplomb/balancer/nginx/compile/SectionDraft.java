@@ -7,7 +7,10 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Builder for a generated HAProxy section. Each token carries the position of the nginx directive from which it derives, so that compiler errors point there. */
+/**
+ * Builder for a generated HAProxy section. Each token carries the position of the nginx directive
+ * from which it derives, so that compiler errors point there.
+ */
 final class SectionDraft {
 
     private final SectionKind kind;

@@ -62,7 +62,9 @@ final class StreamBlock {
             bind.addAll(listen.options());
             if (listen.tls()) {
                 throw findings.refuse(
-                        listen.at(), "TLS termination is not supported in 'stream'", "pass TLS through, or use 'http'");
+                        listen.at(),
+                        "TLS termination is not supported in 'stream'",
+                        "pass TLS through, or use 'http'");
             }
             section.add(listen.at(), bind);
             proxied |= listen.hasProxyHeader();
@@ -99,7 +101,8 @@ final class StreamBlock {
                     "set-var(txn.hello)",
                     "int(1)");
         }
-        Interpolator text = new Interpolator(new Variables(section, PHASE, Maps.of(level), findings), Map.of());
+        Interpolator text =
+                new Interpolator(new Variables(section, PHASE, Maps.of(level), findings), Map.of());
         // A stream session has no status here.
         new AccessLog(section, AccessLog.formats(level), findings)
                 .write(inside, text, Map.of("status", "-"));

@@ -9,7 +9,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A group of servers: an {@code upstream} block, or a single server named by {@code proxy_pass}. @param servers the members @param balancing the complete HAProxy lines that select the algorithm @param hashKey the key of {@code hash} @param idleConnections idle connections kept per server ({@code keepalive}), 0 for none */
+/**
+ * A group of servers: an {@code upstream} block, or a single server named by {@code
+ * proxy_pass}. @param servers the members @param balancing the complete HAProxy lines that select
+ * the algorithm @param hashKey the key of {@code hash} @param idleConnections idle connections kept
+ * per server ({@code keepalive}), 0 for none
+ */
 record Upstream(
         ConfigToken at,
         String name,
@@ -26,7 +31,10 @@ record Upstream(
 
     private static final int MAX_COUNT = 10_000_000;
 
-    /** One server. @param tokens the tokens of its {@code server} line, starting at the name @param failureOptions the passive health check options, ignored if it is the only server */
+    /**
+     * One server. @param tokens the tokens of its {@code server} line, starting at the name @param
+     * failureOptions the passive health check options, ignored if it is the only server
+     */
     record Member(ConfigToken at, List<String> tokens, List<String> failureOptions) {
         Member {
             tokens = List.copyOf(tokens);
@@ -83,7 +91,8 @@ record Upstream(
     }
 
     /** Rejects backup servers with hash or random balancing, as nginx does. */
-    private static void refuseBackups(Directive block, NginxDiagnostics findings) throws InvalidLineException {
+    private static void refuseBackups(Directive block, NginxDiagnostics findings)
+            throws InvalidLineException {
         List<String> names = block.inside().stream().map(each -> each.name().text()).toList();
         if (names.stream().noneMatch(List.of("ip_hash", "hash", "random")::contains)) {
             return;
@@ -92,7 +101,9 @@ record Upstream(
             for (ConfigToken token : each.arguments()) {
                 if (each.is("server") && token.is("backup")) {
                     throw findings.refuse(
-                            token, "this balancing method does not support backup servers", "remove 'backup'");
+                            token,
+                            "this balancing method does not support backup servers",
+                            "remove 'backup'");
                 }
             }
         }
@@ -102,7 +113,8 @@ record Upstream(
         return List.of("balance", directive.text(0).equals("two") ? "random(2)" : "random(1)");
     }
 
-    private static List<List<String>> hash(Directive directive, NginxDiagnostics findings) throws InvalidLineException {
+    private static List<List<String>> hash(Directive directive, NginxDiagnostics findings)
+            throws InvalidLineException {
         ConfigToken key = directive.at(0);
         if (!Interpolator.hasVariables(key.text())) {
             throw findings.refuse(
@@ -133,12 +145,14 @@ record Upstream(
                         tokens.addAll(
                                 List.of("weight", number(token, value, 1, MAX_WEIGHT, findings)));
                 case "max_conns" ->
-                        tokens.addAll(List.of("maxconn", number(token, value, 0, MAX_COUNT, findings)));
+                        tokens.addAll(
+                                List.of("maxconn", number(token, value, 0, MAX_COUNT, findings)));
                 case "backup" -> tokens.add("backup");
                 case "down" -> tokens.add("disabled");
                 case "max_fails" -> fails = number(token, value, 0, 1_000_000, findings);
                 case "fail_timeout" -> {
-                    ConfigToken time = new ConfigToken(value, false, token.position(), token.width());
+                    ConfigToken time =
+                            new ConfigToken(value, false, token.position(), token.width());
                     failTimeout = Quantities.timeMs(time, findings) + "ms";
                 }
                 default ->
@@ -158,7 +172,8 @@ record Upstream(
         return new Member(at, tokens, List.of("max-fails", fails, "fail-timeout", failTimeout));
     }
 
-    private static String number(ConfigToken at, String text, int min, int max, NginxDiagnostics findings)
+    private static String number(
+            ConfigToken at, String text, int min, int max, NginxDiagnostics findings)
             throws InvalidLineException {
         return Integer.toString(Quantities.number(at, text, min, max, findings));
     }

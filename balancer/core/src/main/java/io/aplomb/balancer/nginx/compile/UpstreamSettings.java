@@ -7,7 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Backend settings with which a block uses an upstream. @param lines the lines of the backend section @param serverOptions the options appended to its {@code server} lines @param maxTries the maximum number of servers tried per request, 0 for all @param keepsConnections whether server connections may be kept alive */
+/**
+ * Backend settings with which a block uses an upstream. @param lines the lines of the backend
+ * section @param serverOptions the options appended to its {@code server} lines @param maxTries the
+ * maximum number of servers tried per request, 0 for all @param keepsConnections whether server
+ * connections may be kept alive
+ */
 record UpstreamSettings(
         boolean http,
         List<List<String>> lines,
@@ -64,7 +69,8 @@ record UpstreamSettings(
     }
 
     /** Returns the settings of a {@code server} in {@code stream}. */
-    static UpstreamSettings ofStream(Level level, NginxDiagnostics findings) throws InvalidLineException {
+    static UpstreamSettings ofStream(Level level, NginxDiagnostics findings)
+            throws InvalidLineException {
         List<List<String>> lines = new ArrayList<>();
         lines.add(List.of("mode", "tcp"));
         timeout(
@@ -76,11 +82,13 @@ record UpstreamSettings(
         boolean next = level.isOn("proxy_next_upstream", true);
         List<String> options =
                 level.isOn("proxy_protocol", false) ? List.of("send-proxy") : List.of();
-        return new UpstreamSettings(false, lines, options, next ? tries(level, findings) : 1, false);
+        return new UpstreamSettings(
+                false, lines, options, next ? tries(level, findings) : 1, false);
     }
 
     /** Returns the settings of a location. @param tls whether {@code proxy_pass} uses https */
-    static UpstreamSettings ofLocation(Level level, boolean tls, NginxDiagnostics findings) throws InvalidLineException {
+    static UpstreamSettings ofLocation(Level level, boolean tls, NginxDiagnostics findings)
+            throws InvalidLineException {
         List<List<String>> lines = new ArrayList<>();
         lines.add(List.of("mode", "http"));
         timeout(
@@ -106,7 +114,10 @@ record UpstreamSettings(
         return new UpstreamSettings(true, lines, options, next ? tries(level, findings) : 1, keeps);
     }
 
-    /** Writes {@code proxy_read_timeout} as a variable that the location's rules set, so that it needs no separate backend. */
+    /**
+     * Writes {@code proxy_read_timeout} as a variable that the location's rules set, so that it
+     * needs no separate backend.
+     */
     private static void readTimeout(List<List<String>> lines) {
         for (String which : List.of("server", "tunnel")) {
             timeout(lines, which, DEFAULT_TIMEOUT_MS);
@@ -163,7 +174,8 @@ record UpstreamSettings(
             throws InvalidLineException {
         List<String> tokens = new ArrayList<>(List.of("retry-on", "conn-failure"));
         boolean nonIdempotent = false;
-        List<ConfigToken> configured = level.one("proxy_next_upstream").map(Directive::arguments).orElse(null);
+        List<ConfigToken> configured =
+                level.one("proxy_next_upstream").map(Directive::arguments).orElse(null);
         if (configured == null) {
             tokens.addAll(List.of("empty-response", "response-timeout"));
         } else {
@@ -198,7 +210,9 @@ record UpstreamSettings(
         return true;
     }
 
-    /** Removes the headers that nginx hides from clients (nginx manual, {@code proxy_hide_header}). */
+    /**
+     * Removes the headers that nginx hides from clients (nginx manual, {@code proxy_hide_header}).
+     */
     private static void hidden(Level level, List<List<String>> lines) {
         List<String> passed =
                 level.all("proxy_pass_header").stream()
@@ -237,7 +251,8 @@ record UpstreamSettings(
         }
     }
 
-    private static List<String> tlsOptions(Level level, NginxDiagnostics findings) throws InvalidLineException {
+    private static List<String> tlsOptions(Level level, NginxDiagnostics findings)
+            throws InvalidLineException {
         List<String> options = new ArrayList<>(List.of("ssl"));
         String name = level.value("proxy_ssl_name").map(ConfigToken::text).orElse("$proxy_host");
         if (!name.equals("$proxy_host") && Interpolator.hasVariables(name)) {
@@ -260,7 +275,9 @@ record UpstreamSettings(
             options.addAll(
                     List.of(
                             "verify-depth",
-                            level.value("proxy_ssl_verify_depth").map(ConfigToken::text).orElse("1")));
+                            level.value("proxy_ssl_verify_depth")
+                                    .map(ConfigToken::text)
+                                    .orElse("1")));
         } else {
             options.addAll(List.of("verify", "none"));
         }

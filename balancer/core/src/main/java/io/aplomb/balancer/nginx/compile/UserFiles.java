@@ -25,7 +25,10 @@ final class UserFiles {
     private final NginxDiagnostics findings;
     private final Map<String, Section> lists = new LinkedHashMap<>();
 
-    /** Creates a translator. @param directory the configuration directory, the base of relative paths */
+    /**
+     * Creates a translator. @param directory the configuration directory, the base of relative
+     * paths
+     */
     UserFiles(String directory, FileResolver files, NginxDiagnostics findings) {
         this.directory = directory;
         this.files = files;
@@ -69,7 +72,8 @@ final class UserFiles {
         return list.build();
     }
 
-    private List<String> user(ConfigToken at, String name, String password) throws InvalidLineException {
+    private List<String> user(ConfigToken at, String name, String password)
+            throws InvalidLineException {
         if (password.startsWith(CLEAR)) {
             return List.of("user", name, "insecure-password", password.substring(CLEAR.length()));
         }

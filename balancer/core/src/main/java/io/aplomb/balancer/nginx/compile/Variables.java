@@ -18,7 +18,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Translator of nginx variables to HAProxy samples. A value that rules may change before it is used, such as a header, is saved by a rule that precedes all others. That rule is written only if the variable is used. */
+/**
+ * Translator of nginx variables to HAProxy samples. A value that rules may change before it is
+ * used, such as a header, is saved by a rule that precedes all others. That rule is written only if
+ * the variable is used.
+ */
 final class Variables {
 
     /** The decoded path, with dot segments and repeated slashes resolved. */
@@ -84,7 +88,10 @@ final class Variables {
             "-----BEGIN%%20CERTIFICATE-----%%0A%[ssl_c_der,base64,regsub('(.{1,64})','\\1%0A',g),"
                     + "regsub('\\+',%2B,g),regsub(/,%2F,g),regsub(=,%3D,g)]-----END%%20CERTIFICATE-----%%0A";
 
-    /** Variables composed of text and samples. There is one rule per case, and the last matching one wins. */
+    /**
+     * Variables composed of text and samples. There is one rule per case, and the last matching one
+     * wins.
+     */
     private static final Map<String, List<List<String>>> COMPOSED =
             Map.of(
                     "proxy_add_x_forwarded_for",
@@ -123,7 +130,11 @@ final class Variables {
     private final Map<String, Runnable> lazy = new HashMap<>();
     private boolean underscores;
 
-    /** Creates a translator. @param savingRules receives the rules that save values @param phase the tokens that start those rules @param maps the {@code map} and {@code geo} blocks by the name of the variable that they define */
+    /**
+     * Creates a translator. @param savingRules receives the rules that save values @param phase the
+     * tokens that start those rules @param maps the {@code map} and {@code geo} blocks by the name
+     * of the variable that they define
+     */
     Variables(
             SectionDraft savingRules,
             List<String> phase,
@@ -154,8 +165,7 @@ final class Variables {
     void noticeMapsOfTarget() {
         maps.forEach(
                 (name, map) -> {
-                    if (saved.contains("map " + name)
-                            && OF_TARGET.matcher(map.text(0)).find()) {
+                    if (saved.contains("map " + name) && OF_TARGET.matcher(map.text(0)).find()) {
                         findings.notice(
                                 map.at(0),
                                 "this map sees the request before any 'rewrite': to refuse a path, use 'location' or 'if'");
@@ -179,7 +189,8 @@ final class Variables {
         }
         // Until a 'set' runs, such a variable still has its value from the request.
         if (name.matches("(?:http|cookie|arg)_.+") && !maps.containsKey(name)) {
-            savingRules.add(at, "http-request", "set-var(" + storageName(name) + ")", sample(at, name));
+            savingRules.add(
+                    at, "http-request", "set-var(" + storageName(name) + ")", sample(at, name));
         }
         own.put(name, "var(" + storageName(name) + ")");
     }
@@ -200,7 +211,11 @@ final class Variables {
             String sample = "var(" + storageName(name) + ")";
             if (saved.add("map " + name)) {
                 new Maps(savingRules, phase, findings)
-                        .write(map, storageName(name), new Interpolator(this, Map.of()), own.keySet());
+                        .write(
+                                map,
+                                storageName(name),
+                                new Interpolator(this, Map.of()),
+                                own.keySet());
             }
             return sample;
         }
@@ -238,12 +253,18 @@ final class Variables {
         throw findings.unknown(at, "variable", "$" + name, known());
     }
 
-    /** Returns a converter that extracts the group from the first matching list entry, ignoring case. */
+    /**
+     * Returns a converter that extracts the group from the first matching list entry, ignoring
+     * case.
+     */
     private static String first(String separator, String entry) {
         return "regsub('^(?:(?:.*?%s)??%s)?.*','\\1',i)".formatted(separator, entry);
     }
 
-    /** Returns the sample for a variable in response rules, where the request may no longer be available. */
+    /**
+     * Returns the sample for a variable in response rules, where the request may no longer be
+     * available.
+     */
     String sampleForResponse(ConfigToken at, String name) throws InvalidLineException {
         for (String prefix : List.of("upstream_http_", "sent_http_")) {
             if (name.startsWith(prefix)) {
@@ -263,7 +284,10 @@ final class Variables {
         return all;
     }
 
-    /** Returns the sample for a request header. With {@code underscores_in_headers}, underscores also match dashes. */
+    /**
+     * Returns the sample for a request header. With {@code underscores_in_headers}, underscores
+     * also match dashes.
+     */
     private String header(ConfigToken at, String name, String field) {
         boolean known = saved.contains(name);
         String sample = save(at, name, "req.fhdr(" + field + ",1)");

@@ -96,10 +96,14 @@ public final class CompatibilityPage {
     }
 
     private static String row(DirectiveSpec rule) {
-        return "| `%s` | %s | %s |\n".formatted(rule.name(), contexts(rule.contexts()), rule.note());
+        return "| `%s` | %s | %s |\n"
+                .formatted(rule.name(), contexts(rule.contexts()), rule.note());
     }
 
     private static String contexts(Set<DirectiveContext> contexts) {
-        return contexts.stream().sorted().map(DirectiveContext::title).collect(Collectors.joining(", "));
+        return contexts.stream()
+                .sorted()
+                .map(DirectiveContext::title)
+                .collect(Collectors.joining(", "));
     }
 }

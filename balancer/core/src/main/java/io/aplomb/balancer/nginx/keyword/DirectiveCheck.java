@@ -11,10 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Check of directives against the table. It reports unknown, refused, ineffective and misplaced directives, and keeps those that the compiler must handle. */
+/**
+ * Check of directives against the table. It reports unknown, refused, ineffective and misplaced
+ * directives, and keeps those that the compiler must handle.
+ */
 public final class DirectiveCheck {
 
-    /** On/off directives whose value must be validated, because a misspelling would be read as off. */
+    /**
+     * On/off directives whose value must be validated, because a misspelling would be read as off.
+     */
     private static final Set<String> SWITCHES =
             Set.of(
                     "grpc_ssl_server_name",
@@ -40,7 +45,8 @@ public final class DirectiveCheck {
     /** Returns the directives that have an effect, and reports all others. */
     public static List<Directive> check(List<Directive> all, Diagnostics diagnostics) {
         // A conf.d file has http directives at the top level.
-        return new DirectiveCheck(diagnostics).check(all, EnumSet.of(DirectiveContext.MAIN, DirectiveContext.HTTP));
+        return new DirectiveCheck(diagnostics)
+                .check(all, EnumSet.of(DirectiveContext.MAIN, DirectiveContext.HTTP));
     }
 
     private List<Directive> check(List<Directive> all, Set<DirectiveContext> contexts) {
@@ -77,7 +83,8 @@ public final class DirectiveCheck {
             String advice =
                     Suggestions.nearest(name, namesIn(contexts))
                             .map(suggestion -> "did you mean '" + suggestion + "'?")
-                            .orElse("docs/guides/migrating-from-nginx.md lists the known directives");
+                            .orElse(
+                                    "docs/guides/migrating-from-nginx.md lists the known directives");
             error(directive.name(), "unknown directive '%s'".formatted(name), advice);
         } else {
             String where =

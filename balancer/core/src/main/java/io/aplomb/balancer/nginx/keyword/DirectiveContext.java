@@ -37,7 +37,10 @@ enum DirectiveContext {
         return contexts;
     }
 
-    /** Returns the context of a block's contents, or an empty set if the contents are not directives. */
+    /**
+     * Returns the context of a block's contents, or an empty set if the contents are not
+     * directives.
+     */
     static Set<DirectiveContext> inside(String block, Set<DirectiveContext> outside) {
         boolean stream = outside.contains(STREAM);
         return switch (block) {

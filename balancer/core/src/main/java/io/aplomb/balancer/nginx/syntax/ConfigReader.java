@@ -11,7 +11,10 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Parser from nginx configuration text to a tree of directives, with {@code include} expanded inline. */
+/**
+ * Parser from nginx configuration text to a tree of directives, with {@code include} expanded
+ * inline.
+ */
 public final class ConfigReader {
 
     /** Nesting limit, which protects the stack from erroneous or hostile input. */
@@ -29,7 +32,10 @@ public final class ConfigReader {
         this.diagnostics = diagnostics;
     }
 
-    /** Parses the directives of a file. @param file its path; relative includes are resolved against its directory, as with {@code nginx -c} @param text one char per byte */
+    /**
+     * Parses the directives of a file. @param file its path; relative includes are resolved against
+     * its directory, as with {@code nginx -c} @param text one char per byte
+     */
     public List<Directive> read(String file, String text) {
         return read(file, text, directoryOf(file), 0);
     }
@@ -55,7 +61,9 @@ public final class ConfigReader {
             this.directory = directory;
         }
 
-        /** Parses up to the end of the block. @param opening the opening brace, or null for a file */
+        /**
+         * Parses up to the end of the block. @param opening the opening brace, or null for a file
+         */
         List<Directive> read(Token.@Nullable Mark opening, int depth) {
             List<Directive> found = new ArrayList<>();
             List<ConfigToken> pending = new ArrayList<>();
@@ -82,7 +90,8 @@ public final class ConfigReader {
             return found;
         }
 
-        private void add(List<ConfigToken> pending, Token.Mark end, int depth, List<Directive> found) {
+        private void add(
+                List<ConfigToken> pending, Token.Mark end, int depth, List<Directive> found) {
             if (pending.isEmpty()) {
                 error(
                         end.position(),

@@ -4,8 +4,12 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One directive: a name, its arguments and an optional block. @param block null for a directive that ends with a semicolon */
-public record Directive(ConfigToken name, List<ConfigToken> arguments, @Nullable List<Directive> block) {
+/**
+ * One directive: a name, its arguments and an optional block. @param block null for a directive
+ * that ends with a semicolon
+ */
+public record Directive(
+        ConfigToken name, List<ConfigToken> arguments, @Nullable List<Directive> block) {
 
     public Directive {
         arguments = List.copyOf(arguments);
@@ -27,7 +31,10 @@ public record Directive(ConfigToken name, List<ConfigToken> arguments, @Nullable
         return index < arguments.size() ? arguments.get(index).text() : "";
     }
 
-    /** Returns an argument or, if it is missing, the name, so that diagnostics always have a position. */
+    /**
+     * Returns an argument or, if it is missing, the name, so that diagnostics always have a
+     * position.
+     */
     public ConfigToken at(int index) {
         return index < arguments.size() ? arguments.get(index) : name;
     }

@@ -6,7 +6,11 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tokenizer that follows nginx's ngx_conf_read_token. Whitespace, semicolons and opening braces end a token; a quoted token ends at the matching quote; a hash starts a comment only at the start of a token; and braces around a variable name are part of the token. */
+/**
+ * Tokenizer that follows nginx's ngx_conf_read_token. Whitespace, semicolons and opening braces end
+ * a token; a quoted token ends at the matching quote; a hash starts a comment only at the start of
+ * a token; and braces around a variable name are part of the token.
+ */
 final class Tokenizer {
 
     private static final char END = '\0';
@@ -102,7 +106,10 @@ final class Tokenizer {
         }
     }
 
-    /** Handles a backslash. It is kept, for regular expressions, unless it starts one of the known escapes. */
+    /**
+     * Handles a backslash. It is kept, for regular expressions, unless it starts one of the known
+     * escapes.
+     */
     private void escaped(StringBuilder current) {
         char c = peek(1);
         switch (c) {
@@ -119,9 +126,11 @@ final class Tokenizer {
         }
     }
 
-    private void add(StringBuilder current, boolean quoted, SourcePosition startPosition, int start) {
+    private void add(
+            StringBuilder current, boolean quoted, SourcePosition startPosition, int start) {
         int width = line == startPosition.line() ? at - start : 1;
-        tokens.add(new Token.Text(new ConfigToken(current.toString(), quoted, startPosition, width)));
+        tokens.add(
+                new Token.Text(new ConfigToken(current.toString(), quoted, startPosition, width)));
     }
 
     private char peek(int ahead) {

@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Tests that every keyword that HAProxy 2.6.12 lists with -dK is implemented or refused with a reason. */
+/**
+ * Tests that every keyword that HAProxy 2.6.12 lists with -dK is implemented or refused with a
+ * reason.
+ */
 final class SampleKeywordsTest {
 
     private static Set<String> listed(String kind) {

@@ -37,7 +37,9 @@ final class LogFormatTest {
         "LR"
     };
 
-    /** Compares with the line that HAProxy 2.6.12 logged for a TLS request that it answered itself. */
+    /**
+     * Compares with the line that HAProxy 2.6.12 logged for a TLS request that it answered itself.
+     */
     @Test
     void httpsLog_tlsRequest_isTheLineObserved() {
         FakeContext context = new FakeContext();

@@ -23,7 +23,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Compares log lines byte for byte with those that HAProxy wrote for the same stream. */
 final class LogLineGoldenTest {
 
-    /** Number of columns before the formatted text: port, date, timers, bytes, status, counts and so on. */
+    /**
+     * Number of columns before the formatted text: port, date, timers, bytes, status, counts and so
+     * on.
+     */
     private static final int DATA_COLUMNS = 13;
 
     private static final List<String> HTTP_FORMATS =
@@ -55,7 +58,10 @@ final class LogLineGoldenTest {
                 .isEqualTo("|" + columns[DATA_COLUMNS]);
     }
 
-    /** Each timer is available as a log variable and as a sample (manual 7.3.1, "Summary of timers"). */
+    /**
+     * Each timer is available as a log variable and as a sample (manual 7.3.1, "Summary of
+     * timers").
+     */
     @Test
     void timerSamples_matchTheLogVariables() {
         List<String> golden = Golden.cases("log-lines.golden").getFirst();

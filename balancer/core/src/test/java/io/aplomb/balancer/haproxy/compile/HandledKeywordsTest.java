@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that the keyword table lists as honoured exactly the keywords that the compiler handles. */
+/**
+ * Tests that the keyword table lists as honoured exactly the keywords that the compiler handles.
+ */
 class HandledKeywordsTest {
 
     static Stream<Scope> scopes() {

@@ -119,7 +119,9 @@ class HaproxyConfigTest {
         assertThat(config.proxies())
                 .extracting(proxy -> Check.present(proxy.backend(), "backend").hold())
                 .containsExactly(
-                        new HoldLimits(30_000, 10_000, 64 << 20), new HoldLimits(60_000, 5, 1_024), null);
+                        new HoldLimits(30_000, 10_000, 64 << 20),
+                        new HoldLimits(60_000, 5, 1_024),
+                        null);
     }
 
     @Test

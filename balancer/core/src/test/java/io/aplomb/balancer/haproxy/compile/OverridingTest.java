@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests how later or more specific settings override earlier ones where access control depends on it. */
+/**
+ * Tests how later or more specific settings override earlier ones where access control depends on
+ * it.
+ */
 class OverridingTest {
 
     /** Loads a configuration whose lines are separated by semicolons. */

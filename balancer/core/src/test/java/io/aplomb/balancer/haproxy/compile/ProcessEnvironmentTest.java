@@ -20,7 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests how a configuration interacts with the process environment, the command line and the file system. */
+/**
+ * Tests how a configuration interacts with the process environment, the command line and the file
+ * system.
+ */
 class ProcessEnvironmentTest {
     @Test
     void letters_beyondAscii_areTheSameWrittenOrInherited() {
@@ -65,7 +68,8 @@ class ProcessEnvironmentTest {
                         .getFirst();
 
         assertThat(requireNonNull(server.tls()).verify()).isFalse();
-        assertThat(requireNonNull(server.naming()).initAddresses()).endsWith(new ServerName.InitAddress.Deferred());
+        assertThat(requireNonNull(server.naming()).initAddresses())
+                .endsWith(new ServerName.InitAddress.Deferred());
     }
 
     @ParameterizedTest

@@ -18,7 +18,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Tests the configurations from the courses and the thesis, if they are present next to the repository. */
+/**
+ * Tests the configurations from the courses and the thesis, if they are present next to the
+ * repository.
+ */
 class SeedConfigurationsTest {
 
     /** Resolver in which all certificates and error files exist, as on the authors' machines. */

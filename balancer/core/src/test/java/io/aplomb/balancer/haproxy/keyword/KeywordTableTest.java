@@ -15,7 +15,13 @@ final class KeywordTableTest {
 
     private static List<ConfigToken> tokens(String text) {
         return Stream.of(text.split(" "))
-                .map(token -> new ConfigToken(token, false, new SourcePosition("t", 1, 1), token.length()))
+                .map(
+                        token ->
+                                new ConfigToken(
+                                        token,
+                                        false,
+                                        new SourcePosition("t", 1, 1),
+                                        token.length()))
                 .toList();
     }
 

@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the table's rows for sample expressions match exactly what the expression engine implements. */
+/**
+ * Tests that the table's rows for sample expressions match exactly what the expression engine
+ * implements.
+ */
 final class SampleRowsTest {
 
     private final KeywordTable table = KeywordTable.standard();

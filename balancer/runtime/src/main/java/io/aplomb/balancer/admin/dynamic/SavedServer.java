@@ -16,7 +16,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One line of a server state file (management guide 9.3, "show servers state"). @param hostName the host or service name, or "-" for none @param renamed whether the name was set by {@code set server fqdn} */
+/**
+ * One line of a server state file (management guide 9.3, "show servers state"). @param hostName the
+ * host or service name, or "-" for none @param renamed whether the name was set by {@code set
+ * server fqdn}
+ */
 record SavedServer(
         String backend,
         String name,
@@ -38,7 +42,10 @@ record SavedServer(
                     ServerState.RUNNING,
                     ServerState.STOPPING);
 
-    /** The columns in file order. Those after {@code SRVRECORD} are newer than HAProxy 1.9 and may be missing. */
+    /**
+     * The columns in file order. Those after {@code SRVRECORD} are newer than HAProxy 1.9 and may
+     * be missing.
+     */
     private enum Column {
         BE_ID,
         BE_NAME,
@@ -117,7 +124,10 @@ record SavedServer(
             return Check.present(values.get(column), "column");
         }
 
-        /** Parses a port. Returns 0 if there is none, or for a negative offset, which is written with ten digits. */
+        /**
+         * Parses a port. Returns 0 if there is none, or for a negative offset, which is written
+         * with ten digits.
+         */
         int port(Column column) {
             return text(column).matches("-|[0-9]{10}") ? 0 : number(column, MAX_PORT);
         }

@@ -25,18 +25,27 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Initial server states for {@code load-server-state-from-file}. As in HAProxy, an unusable file or line causes only a warning, since no file exists at the first start. Not thread-safe. */
+/**
+ * Initial server states for {@code load-server-state-from-file}. As in HAProxy, an unusable file or
+ * line causes only a warning, since no file exists at the first start. Not thread-safe.
+ */
 public final class SavedStates {
     private static final Logger LOG = LoggerFactory.getLogger(SavedStates.class);
 
     private final IdentityHashMap<Server, SavedServer> byLine = new IdentityHashMap<>();
 
-    /** Servers whose addresses or ports changed in a reload; their configured values override the saved ones. */
+    /**
+     * Servers whose addresses or ports changed in a reload; their configured values override the
+     * saved ones.
+     */
     private final Set<Server> edited = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private SavedStates() {}
 
-    /** Reads the state files of a configuration. @param running the backends before a reload, whose state takes precedence over any file */
+    /**
+     * Reads the state files of a configuration. @param running the backends before a reload, whose
+     * state takes precedence over any file
+     */
     public static SavedStates read(
             ProxyConfig config, Collection<BackendRuntime> running, long nowMs) {
         SavedStates states = new SavedStates();
@@ -113,7 +122,10 @@ public final class SavedStates {
         return all;
     }
 
-    /** Returns the address for {@code init-addr last}, or null if none was saved or the configured host name has changed. */
+    /**
+     * Returns the address for {@code init-addr last}, or null if none was saved or the configured
+     * host name has changed.
+     */
     public @Nullable EndpointSpec lastAddress(Server server) {
         SavedServer saved = byLine.get(server);
         if (saved == null

@@ -21,7 +21,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Adds and deletes servers of a running configuration (management guide 9.3, "add server" and "del server"), with HAProxy's error messages. Thread-safe: changes synchronize on the {@link RunningProxies}. Must not be called on an event loop. */
+/**
+ * Adds and deletes servers of a running configuration (management guide 9.3, "add server" and "del
+ * server"), with HAProxy's error messages. Thread-safe: changes synchronize on the {@link
+ * RunningProxies}. Must not be called on an event loop.
+ */
 public final class ServerChanges {
 
     /** Host name syntax of RFC 1035 section 2.3.4. A leading underscore would denote a service. */
@@ -35,7 +39,10 @@ public final class ServerChanges {
 
     /** Operations that server changes need from the rest of the proxy. */
     public interface Context {
-        /** Resolves the initial address of a server with a host name, blocking meanwhile. Returns null if the server must wait for an address. */
+        /**
+         * Resolves the initial address of a server with a host name, blocking meanwhile. Returns
+         * null if the server must wait for an address.
+         */
         @Nullable EndpointSpec firstAddress(Server server) throws RefusedChangeException;
 
         /** Updates name resolution after the set of server host names has changed. */
@@ -45,14 +52,14 @@ public final class ServerChanges {
         void closeIdle(ServerRuntime server);
     }
 
-    /** A validated server whose installation cannot fail. If the address is null, the server waits for resolution. */
+    /**
+     * A validated server whose installation cannot fail. If the address is null, the server waits
+     * for resolution.
+     */
     record Prepared(Server line, @Nullable EndpointSpec address) {}
 
     public ServerChanges(
-            RunningProxies proxies,
-            HealthChecks checks,
-            LoadedTlsContexts tls,
-            Context context) {
+            RunningProxies proxies, HealthChecks checks, LoadedTlsContexts tls, Context context) {
         this.proxies = proxies;
         this.checks = checks;
         this.tls = tls;
@@ -64,7 +71,10 @@ public final class ServerChanges {
         return proxies;
     }
 
-    /** Adds a server in maintenance mode, with its checks disabled. @param arguments the name, address and parameters */
+    /**
+     * Adds a server in maintenance mode, with its checks disabled. @param arguments the name,
+     * address and parameters
+     */
     public void add(String backendName, List<String> arguments) throws RefusedChangeException {
         synchronized (proxies) {
             BackendRuntime backend = backend(backendName);
@@ -106,7 +116,10 @@ public final class ServerChanges {
         }
     }
 
-    /** Implements {@code set server ssl} for new traffic connections. Checks keep their configured setting. */
+    /**
+     * Implements {@code set server ssl} for new traffic connections. Checks keep their configured
+     * setting.
+     */
     public void useTls(ServerRuntime server, boolean on) throws RefusedChangeException {
         Server line = server.config();
         TlsClient settings =
@@ -129,7 +142,9 @@ public final class ServerChanges {
         context.closeIdle(server);
     }
 
-    /** Implements {@code set server fqdn}. The server keeps its address until the new name resolves. */
+    /**
+     * Implements {@code set server fqdn}. The server keeps its address until the new name resolves.
+     */
     public void rename(ServerRuntime server, String hostName) throws RefusedChangeException {
         ServerName naming = server.config().naming();
         if (naming == null || naming.resolvers() == null) {

@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a backend's servers in sync with its {@code servers-file}, on a dedicated virtual thread. New content is applied entirely or not at all, and only after two consecutive polls have returned it, so that a partly written file is ignored. */
+/**
+ * Keeps a backend's servers in sync with its {@code servers-file}, on a dedicated virtual thread.
+ * New content is applied entirely or not at all, and only after two consecutive polls have returned
+ * it, so that a partly written file is ignored.
+ */
 public final class ServersFileWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServersFileWatch.class);
     private static final long PERIOD_MS = 500;

@@ -26,7 +26,10 @@ public final class StateText {
                     + " srv_f_forced_id srv_fqdn srv_port srvrecord srv_use_ssl srv_check_port"
                     + " srv_check_addr srv_agent_addr srv_agent_port\n";
 
-    /** {@code srv_admin_state} bit for a server configured as {@code disabled}, regardless of later changes. */
+    /**
+     * {@code srv_admin_state} bit for a server configured as {@code disabled}, regardless of later
+     * changes.
+     */
     static final int CONFIGURED_MAINT = 0x04;
 
     static final int FORCED_MAINT = 0x01;
@@ -102,7 +105,10 @@ public final class StateText {
         return name == null || ServerName.isService(name) != service ? "-" : name;
     }
 
-    /** HAProxy marks the check of a {@code disabled} server as paused even if it has no check to resume. */
+    /**
+     * HAProxy marks the check of a {@code disabled} server as paused even if it has no check to
+     * resume.
+     */
     private static boolean isPermanentlyPaused(ServerRuntime server) {
         return server.config().disabled()
                 && !server.isDynamic()
@@ -113,7 +119,10 @@ public final class StateText {
         return set ? 1 : 0;
     }
 
-    /** Returns "-" for a server whose name does not resolve, so that a restart does not use its stale address. */
+    /**
+     * Returns "-" for a server whose name does not resolve, so that a restart does not use its
+     * stale address.
+     */
     private static String address(ServerRuntime server, ServerHealth health) {
         return server.endpoint() instanceof EndpointSpec.Inet(IpAddress ip, int _)
                         && !health.admin().contains(AdminMode.RESOLUTION_MAINT)

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
 
-/** Opens blocking connections using the resolvers and trusted certificate authorities of the HTTP client settings. */
+/**
+ * Opens blocking connections using the resolvers and trusted certificate authorities of the HTTP
+ * client settings.
+ */
 public record Connector(HttpClientSettings settings) {
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;

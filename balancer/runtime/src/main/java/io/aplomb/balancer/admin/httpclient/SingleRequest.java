@@ -26,7 +26,10 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/** Implementation of the {@code httpclient} command, which sends one blocking HTTP/1.1 request on a new connection. */
+/**
+ * Implementation of the {@code httpclient} command, which sends one blocking HTTP/1.1 request on a
+ * new connection.
+ */
 public final class SingleRequest {
     private static final HeadLimits LIMITS = HeadLimits.DEFAULT.withDialect(Dialect.HAPROXY);
     private static final String START_ERROR = "Can't start the HTTP client";
@@ -46,7 +49,10 @@ public final class SingleRequest {
 
     private SingleRequest() {}
 
-    /** Returns the response with its decoded body. On failure, returns the part received and an error message. @param arguments the method and the URI */
+    /**
+     * Returns the response with its decoded body. On failure, returns the part received and an
+     * error message. @param arguments the method and the URI
+     */
     public static String run(
             HttpClientSettings settings, List<String> arguments, @Nullable String body) {
         if (arguments.size() < 2) {

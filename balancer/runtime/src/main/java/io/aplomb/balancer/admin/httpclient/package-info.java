@@ -1,4 +1,7 @@
-/** HTTP client for the proxy's own requests, configured by the {@code httpclient.*} settings (manual 3.1). */
+/**
+ * HTTP client for the proxy's own requests, configured by the {@code httpclient.*} settings (manual
+ * 3.1).
+ */
 @NullMarked
 package io.aplomb.balancer.admin.httpclient;
 

@@ -11,7 +11,13 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Emits timeline events for requests that failed or were saved by a retry. It polls the existing counters once a second, so requests incur no extra cost. Not thread-safe. <p>The first error is reported immediately. Continuing errors are reported with exponential backoff, so that a backend which always has some errors does not flood the machine's history. */
+/**
+ * Emits timeline events for requests that failed or were saved by a retry. It polls the existing
+ * counters once a second, so requests incur no extra cost. Not thread-safe.
+ *
+ * <p>The first error is reported immediately. Continuing errors are reported with exponential
+ * backoff, so that a backend which always has some errors does not flood the machine's history.
+ */
 public final class RequestEventEmitter {
 
     private static final long FIRST_PAUSE_MS = 1_000;
@@ -77,14 +83,17 @@ public final class RequestEventEmitter {
             now.forEach(
                     (measurement, count) ->
                             state.unreported.merge(
-                                    measurement, count - before.getOrDefault(measurement, 0L), Long::sum));
+                                    measurement,
+                                    count - before.getOrDefault(measurement, 0L),
+                                    Long::sum));
         }
         if (!state.unreported.isEmpty() && nowMs >= state.nextMs) {
             emit(backend, state, nowMs);
         }
     }
 
-    private static boolean grew(Measurement measurement, Map<Measurement, Long> before, Map<Measurement, Long> now) {
+    private static boolean grew(
+            Measurement measurement, Map<Measurement, Long> before, Map<Measurement, Long> now) {
         return now.getOrDefault(measurement, 0L) > before.getOrDefault(measurement, 0L);
     }
 

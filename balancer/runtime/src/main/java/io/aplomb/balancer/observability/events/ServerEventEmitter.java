@@ -11,7 +11,11 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Emits timeline events when a server's availability changes and when a backend has no usable server. Servers are identified by name, so a reload causes no events. Thread-safe, but must not be called on an event loop. */
+/**
+ * Emits timeline events when a server's availability changes and when a backend has no usable
+ * server. Servers are identified by name, so a reload causes no events. Thread-safe, but must not
+ * be called on an event loop.
+ */
 public final class ServerEventEmitter {
 
     private final EventSink sink;
@@ -49,7 +53,8 @@ public final class ServerEventEmitter {
         String name = backend.name() + '/' + server.name();
         Snapshot now =
                 backend.read(
-                        server, health -> new Snapshot(Availability.of(health), health.check().last()));
+                        server,
+                        health -> new Snapshot(Availability.of(health), health.check().last()));
         Availability before = known.put(name, now.availability());
         if (now.availability() != (before == null ? Availability.UP : before)) {
             sink.emit(kind(now.availability()), name, reason(now));
@@ -66,7 +71,10 @@ public final class ServerEventEmitter {
         };
     }
 
-    /** Returns the check's failure message, or an empty string if the check did not cause the change. */
+    /**
+     * Returns the check's failure message, or an empty string if the check did not cause the
+     * change.
+     */
     private static String reason(Snapshot now) {
         CheckResult check = now.check();
         if (now.availability() == Availability.ASIDE || !check.status().isFailure()) {

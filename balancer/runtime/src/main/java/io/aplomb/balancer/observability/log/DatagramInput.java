@@ -14,7 +14,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Receiver for syslog over UDP (RFC 5426), with one message per datagram. The socket is bound on construction and read after {@link #start}. */
+/**
+ * Receiver for syslog over UDP (RFC 5426), with one message per datagram. The socket is bound on
+ * construction and read after {@link #start}.
+ */
 final class DatagramInput implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatagramInput.class);

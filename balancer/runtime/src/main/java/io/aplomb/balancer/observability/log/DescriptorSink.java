@@ -4,7 +4,9 @@ import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
 
-/** Log sink for {@code stdout}, {@code stderr} or an inherited descriptor, which it never closes. */
+/**
+ * Log sink for {@code stdout}, {@code stderr} or an inherited descriptor, which it never closes.
+ */
 final class DescriptorSink implements LogSink {
 
     private final int descriptor;

@@ -4,7 +4,10 @@ import io.aplomb.balancer.model.LogTarget;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the header of a forwarded message for a target, using the fields of the original header. Matches output recorded from HAProxy 2.6. Not thread-safe. */
+/**
+ * Formats the header of a forwarded message for a target, using the fields of the original header.
+ * Matches output recorded from HAProxy 2.6. Not thread-safe.
+ */
 final class ForwardedHeader {
 
     private static final int FACILITY_SHIFT = 3;

@@ -13,7 +13,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Routes log lines to their targets without blocking the caller. The process has one instance, which survives reloads so that unchanged destinations keep their queues. Thread-safe. */
+/**
+ * Routes log lines to their targets without blocking the caller. The process has one instance,
+ * which survives reloads so that unchanged destinations keep their queues. Thread-safe.
+ */
 public final class LogDispatcher implements AutoCloseable {
 
     /** The NILVALUE of RFC 5424. */
@@ -29,11 +32,16 @@ public final class LogDispatcher implements AutoCloseable {
     private final AtomicLong sentByClosed = new AtomicLong();
     private final AtomicLong droppedByClosed = new AtomicLong();
 
-    /** Identifies one {@code log} line of one section. Sections sample independently, even if their lines are equal. */
+    /**
+     * Identifies one {@code log} line of one section. Sections sample independently, even if their
+     * lines are equal.
+     */
     private record SamplingKey(List<LogTarget> section, int index) {
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof SamplingKey position && position.section == section && position.index == index;
+            return other instanceof SamplingKey position
+                    && position.section == section
+                    && position.index == index;
         }
 
         @Override
@@ -46,7 +54,12 @@ public final class LogDispatcher implements AutoCloseable {
         this.identity = identity;
     }
 
-    /** Applies a new configuration: sets the sender identity, and flushes and closes destinations that are no longer configured. A session of the previous configuration that still logs reopens its destination until the next call. Blocks for up to a second per destination, so it must run on a control thread. */
+    /**
+     * Applies a new configuration: sets the sender identity, and flushes and closes destinations
+     * that are no longer configured. A session of the previous configuration that still logs
+     * reopens its destination until the next call. Blocks for up to a second per destination, so it
+     * must run on a control thread.
+     */
     public void use(LogIdentity sender, Set<LogTarget> named) {
         identity = sender;
         sampled.clear();
@@ -62,7 +75,11 @@ public final class LogDispatcher implements AutoCloseable {
         }
     }
 
-    /** Logs a line to a proxy's targets. @param level syslog severity, from 0 (emerg) to 7 (debug) @param wallUs microseconds since the epoch @param message the text without a line terminator */
+    /**
+     * Logs a line to a proxy's targets. @param level syslog severity, from 0 (emerg) to 7
+     * (debug) @param wallUs microseconds since the epoch @param message the text without a line
+     * terminator
+     */
     public void log(LogSettings settings, int level, long wallUs, String message) {
         log(settings, level, wallUs, NO_STRUCTURED_DATA, message);
     }
@@ -91,7 +108,9 @@ public final class LogDispatcher implements AutoCloseable {
         dispatch(targets, new LogEntry(level, wallUs, tag, NO_STRUCTURED_DATA, message));
     }
 
-    /** Writes a line to the named ring or to {@code stdout}. Any other name selects standard error. */
+    /**
+     * Writes a line to the named ring or to {@code stdout}. Any other name selects standard error.
+     */
     public void debug(String sink, long wallUs, String message) {
         LogRing ring = rings.config(sink);
         Destination where =
@@ -107,7 +126,10 @@ public final class LogDispatcher implements AutoCloseable {
                 message);
     }
 
-    /** Forwards a message from another program. The line has no terminator and holds one byte per char. */
+    /**
+     * Forwards a message from another program. The line has no terminator and holds one byte per
+     * char.
+     */
     void forward(List<LogTarget> targets, long arrivedUs, String line) {
         ReceivedLine received = ReceivedLine.of(line);
         int level = Math.max(0, received.priority()) & SEVERITY;
@@ -190,7 +212,10 @@ public final class LogDispatcher implements AutoCloseable {
         return rings;
     }
 
-    /** Returns the number of lines lost since startup because a queue was full or a target unreachable. */
+    /**
+     * Returns the number of lines lost since startup because a queue was full or a target
+     * unreachable.
+     */
     public long dropped() {
         return droppedByClosed.get()
                 + queues.values().stream().mapToLong(LogQueue::dropped).sum()

@@ -3,7 +3,10 @@ package io.aplomb.balancer.observability.log;
 import io.aplomb.balancer.model.LogTarget;
 import java.util.function.Supplier;
 
-/** Formats the message header for a target (manual 4.2, "log", option format), matching output recorded from HAProxy 2.6. Caches the timestamp text of the current second. Not thread-safe. */
+/**
+ * Formats the message header for a target (manual 4.2, "log", option format), matching output
+ * recorded from HAProxy 2.6. Caches the timestamp text of the current second. Not thread-safe.
+ */
 final class LogHeader {
 
     private static final int FACILITY_SHIFT = 3;
@@ -11,7 +14,9 @@ final class LogHeader {
     private final LogTimes times = new LogTimes();
     private final ForwardedHeader forwarded = new ForwardedHeader(times);
 
-    /** Creates the formatter. @param sender evaluated for each line, because a reload may change it */
+    /**
+     * Creates the formatter. @param sender evaluated for each line, because a reload may change it
+     */
     LogHeader(Supplier<LogIdentity> sender) {
         this.sender = sender;
     }

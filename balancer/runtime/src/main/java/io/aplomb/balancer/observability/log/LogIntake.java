@@ -17,7 +17,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Receiving side of the {@code log-forward} sections. The process has one instance; unchanged addresses keep their sockets across reloads. Thread-safe; meant for control threads. */
+/**
+ * Receiving side of the {@code log-forward} sections. The process has one instance; unchanged
+ * addresses keep their sockets across reloads. Thread-safe; meant for control threads.
+ */
 public final class LogIntake implements AutoCloseable {
 
     private final LogDispatcher logs;
@@ -40,7 +43,8 @@ public final class LogIntake implements AutoCloseable {
         for (LogForward section : sections) {
             Gauge senders = new Gauge();
             for (Bind bind : section.binds()) {
-                listen.accept(bind, new SyslogAdmission(section, bind, tls, senders, receiver(section)));
+                listen.accept(
+                        bind, new SyslogAdmission(section, bind, tls, senders, receiver(section)));
             }
         }
     }
@@ -57,7 +61,11 @@ public final class LogIntake implements AutoCloseable {
         return received.sum();
     }
 
-    /** Binds the UDP addresses of a configuration that are not open yet. Must be followed by {@link #use} or {@link #abort}. @throws BindFailure for the first address that cannot be bound; the newly opened sockets are then closed */
+    /**
+     * Binds the UDP addresses of a configuration that are not open yet. Must be followed by {@link
+     * #use} or {@link #abort}. @throws BindFailure for the first address that cannot be bound; the
+     * newly opened sockets are then closed
+     */
     public synchronized void prepare(List<LogForward> sections) throws BindFailure {
         Map<EndpointSpec, DatagramInput> next = new HashMap<>();
         prepared = next;

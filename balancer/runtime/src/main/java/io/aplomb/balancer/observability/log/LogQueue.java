@@ -10,10 +10,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Bounded queue and writer thread for one log destination. {@link #offer} is thread-safe and never blocks. */
+/**
+ * Bounded queue and writer thread for one log destination. {@link #offer} is thread-safe and never
+ * blocks.
+ */
 final class LogQueue implements AutoCloseable {
 
-    /** About two seconds at 4,000 lines per second; a larger backlog is better dropped than delivered late. */
+    /**
+     * About two seconds at 4,000 lines per second; a larger backlog is better dropped than
+     * delivered late.
+     */
     private static final int CAPACITY = 8_192;
 
     private static final long POLL_MS = 200;
@@ -88,7 +94,10 @@ final class LogQueue implements AutoCloseable {
         }
     }
 
-    /** Encodes the line, truncated to the limit, and appends a line terminator that does not count towards it. */
+    /**
+     * Encodes the line, truncated to the limit, and appends a line terminator that does not count
+     * towards it.
+     */
     private static byte[] line(StringBuilder builder, int maxLength) {
         byte[] bytes = ByteStrings.of(builder.append('\n').toString());
         if (bytes.length <= maxLength + 1) {

@@ -6,7 +6,10 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Timestamp formatter for log headers, which caches the text of the current second. Not thread-safe. */
+/**
+ * Timestamp formatter for log headers, which caches the text of the current second. Not
+ * thread-safe.
+ */
 final class LogTimes {
 
     private static final long US_PER_SECOND = 1_000_000;

@@ -6,7 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A parsed syslog message in RFC 3164 or RFC 5424 format. For any other input, everything after the optional priority is the message. All strings hold one byte per char. @param whole the original line without its terminator @param priority facility times 8 plus severity, or -1 if absent; not range-checked @param time the sender's timestamp @param structuredData the structured data, including its brackets */
+/**
+ * A parsed syslog message in RFC 3164 or RFC 5424 format. For any other input, everything after the
+ * optional priority is the message. All strings hold one byte per char. @param whole the original
+ * line without its terminator @param priority facility times 8 plus severity, or -1 if absent; not
+ * range-checked @param time the sender's timestamp @param structuredData the structured data,
+ * including its brackets
+ */
 record ReceivedLine(
         String whole,
         int priority,
@@ -112,7 +118,11 @@ record ReceivedLine(
         return bare(whole, number, rest);
     }
 
-    /** Returns the end of the structured data at the given offset (RFC 5424 section 6.3), or -1 if it is malformed. Avoids a regular expression, whose stack depth would grow with the text length. */
+    /**
+     * Returns the end of the structured data at the given offset (RFC 5424 section 6.3), or -1 if
+     * it is malformed. Avoids a regular expression, whose stack depth would grow with the text
+     * length.
+     */
     private static int structuredDataEnd(String text, int start) {
         int at = start;
         if (text.charAt(at) == '-') {

@@ -9,7 +9,10 @@ import io.aplomb.balancer.routing.stream.Termination.Cause;
 import io.aplomb.http.Dialect;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a stream's log line according to its frontend's options (manual 8.3): {@code dontlognull}, {@code dontlog-normal}, {@code log-separate-errors}, {@code logasap} and {@code set-log-level}. */
+/**
+ * Writes a stream's log line according to its frontend's options (manual 8.3): {@code dontlognull},
+ * {@code dontlog-normal}, {@code log-separate-errors}, {@code logasap} and {@code set-log-level}.
+ */
 public final class RequestLog {
 
     private static final int LEVEL_ERROR = 3;
@@ -22,7 +25,11 @@ public final class RequestLog {
         this.dispatcher = dispatcher;
     }
 
-    /** Handles the arrival of the response head (HTTP) or the server connection (TCP). With {@code logasap}, or a format that needs no later data, writes the line now, and {@link #ended} writes none. */
+    /**
+     * Handles the arrival of the response head (HTTP) or the server connection (TCP). With {@code
+     * logasap}, or a format that needs no later data, writes the line now, and {@link #ended}
+     * writes none.
+     */
     public void established(Stream stream) {
         if (isEarly(stream)) {
             stream.metrics().early(true);
@@ -50,7 +57,12 @@ public final class RequestLog {
         }
     }
 
-    /** Logs a connection that failed during its handshakes, using {@code error-log-format} or HAProxy's default line. This is an error, so {@code dontlog-normal} does not suppress it. As in HAProxy, nothing is logged for a proxy without a log format. @param noData whether the client merely sent too little data */
+    /**
+     * Logs a connection that failed during its handshakes, using {@code error-log-format} or
+     * HAProxy's default line. This is an error, so {@code dontlog-normal} does not suppress it. As
+     * in HAProxy, nothing is logged for a proxy without a log format. @param noData whether the
+     * client merely sent too little data
+     */
     public void connectionFailed(Stream stream, boolean noData) {
         LogSettings settings = stream.frontendConfig().log();
         if (!settings.targets().isEmpty() && !(noData && settings.dontLogNull())) {

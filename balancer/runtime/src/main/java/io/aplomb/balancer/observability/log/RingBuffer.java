@@ -7,7 +7,10 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Size-bounded buffer of the most recent lines. Lines have increasing sequence numbers by which readers track their position; a slow reader misses evicted lines. Thread-safe. */
+/**
+ * Size-bounded buffer of the most recent lines. Lines have increasing sequence numbers by which
+ * readers track their position; a slow reader misses evicted lines. Thread-safe.
+ */
 final class RingBuffer {
 
     /** Bounds the time for which a reader blocks writers. */
@@ -21,7 +24,10 @@ final class RingBuffer {
     private long first;
     private @Nullable RingFile file;
 
-    /** Result of a read. @param next the sequence number at which to continue @param missed the number of lines evicted before they were read */
+    /**
+     * Result of a read. @param next the sequence number at which to continue @param missed the
+     * number of lines evicted before they were read
+     */
     record Lines(List<byte[]> lines, long next, long missed) {}
 
     RingBuffer(int sizeBytes) {

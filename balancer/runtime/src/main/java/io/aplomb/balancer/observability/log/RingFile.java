@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The {@code backing-file} of a ring, a fixed-size circular file in which a NUL follows the newest line. It is written rather than mapped, so that a full disk causes an error instead of a crash. Not thread-safe. */
+/**
+ * The {@code backing-file} of a ring, a fixed-size circular file in which a NUL follows the newest
+ * line. It is written rather than mapped, so that a full disk causes an error instead of a crash.
+ * Not thread-safe.
+ */
 final class RingFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(RingFile.class);
@@ -28,7 +32,10 @@ final class RingFile {
         this.file = new RandomAccessFile(path.toFile(), "rw");
     }
 
-    /** Creates a new file and renames the previous one to NAME.bak. On failure, logs a warning and returns null. */
+    /**
+     * Creates a new file and renames the previous one to NAME.bak. On failure, logs a warning and
+     * returns null.
+     */
     static @Nullable RingFile create(String name, int sizeBytes) {
         Path path = Path.of(name);
         try {

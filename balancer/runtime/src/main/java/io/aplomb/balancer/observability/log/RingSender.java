@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the lines of a ring to one receiver on a dedicated thread. The ring buffers them while the receiver is unreachable; a batch whose transmission failed is sent again. */
+/**
+ * Sends the lines of a ring to one receiver on a dedicated thread. The ring buffers them while the
+ * receiver is unreachable; a batch whose transmission failed is sent again.
+ */
 final class RingSender implements AutoCloseable {
 
     private static final long POLL_MS = 200;
@@ -104,7 +107,10 @@ final class RingSender implements AutoCloseable {
         }
     }
 
-    /** Connects before the first line, as HAProxy does, so that the receiver sees the sender immediately. */
+    /**
+     * Connects before the first line, as HAProxy does, so that the receiver sees the sender
+     * immediately.
+     */
     private void connect() {
         try {
             link.send(new byte[0]);

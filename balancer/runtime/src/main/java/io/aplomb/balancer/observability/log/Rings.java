@@ -33,7 +33,9 @@ public final class Rings implements AutoCloseable {
             ActiveRing previous = active.get(ring.name());
             next.put(
                     ring.name(),
-                    previous != null && previous.config.equals(ring) ? previous : startRing(ring, previous));
+                    previous != null && previous.config.equals(ring)
+                            ? previous
+                            : startRing(ring, previous));
         }
         active.forEach(
                 (name, previous) -> {
@@ -79,7 +81,10 @@ public final class Rings implements AutoCloseable {
         return ring == null ? null : ring.buffer;
     }
 
-    /** Metrics of one ring. @param dropped lines that receivers missed because they were slow or unreachable */
+    /**
+     * Metrics of one ring. @param dropped lines that receivers missed because they were slow or
+     * unreachable
+     */
     public record Metrics(String name, long dropped, String description) {}
 
     public List<Metrics> metrics() {
@@ -93,7 +98,10 @@ public final class Rings implements AutoCloseable {
                 .toList();
     }
 
-    /** Creates a reader for a ring. @param fromNow whether to skip the existing lines @return null if there is no such ring */
+    /**
+     * Creates a reader for a ring. @param fromNow whether to skip the existing lines @return null
+     * if there is no such ring
+     */
     public @Nullable Reader reader(String name, boolean fromNow) {
         RingBuffer buffer = buffer(name);
         return buffer == null ? null : new Reader(buffer, fromNow ? buffer.end() : buffer.start());
@@ -109,7 +117,10 @@ public final class Rings implements AutoCloseable {
             this.next = next;
         }
 
-        /** Returns the lines added since the last read, with terminators. Waits up to the timeout for one; 0 means no wait. */
+        /**
+         * Returns the lines added since the last read, with terminators. Waits up to the timeout
+         * for one; 0 means no wait.
+         */
         public String read(long timeoutMs) throws InterruptedException {
             if (timeoutMs > 0) {
                 buffer.await(next, timeoutMs);

@@ -19,7 +19,10 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/** Send-only stream connection. It is opened on demand and reopened after the peer closes it. Blocking and not thread-safe. */
+/**
+ * Send-only stream connection. It is opened on demand and reopened after the peer closes it.
+ * Blocking and not thread-safe.
+ */
 final class StreamLink implements AutoCloseable {
 
     private static final int IGNORED_BYTES = 1_024;
@@ -31,7 +34,10 @@ final class StreamLink implements AutoCloseable {
     private @Nullable SocketChannel channel;
     private @Nullable SSLSocket secured;
 
-    /** Destination of the connection. @param source the local TCP address, or null to let the system choose @param preamble bytes sent first on each connection, before TLS */
+    /**
+     * Destination of the connection. @param source the local TCP address, or null to let the system
+     * choose @param preamble bytes sent first on each connection, before TLS
+     */
     record Route(EndpointSpec endpoint, EndpointSpec.@Nullable Inet source, byte[] preamble) {}
 
     /** Layers TLS over a connection. */
@@ -39,7 +45,10 @@ final class StreamLink implements AutoCloseable {
         SSLSocket over(Socket connected) throws IOException;
     }
 
-    /** Creates an unconnected link. @param sendTimeoutMs how long the peer may accept no data; 0 for no limit */
+    /**
+     * Creates an unconnected link. @param sendTimeoutMs how long the peer may accept no data; 0 for
+     * no limit
+     */
     StreamLink(Route route, long connectTimeoutMs, long sendTimeoutMs, @Nullable TlsLayer layer) {
         this.layer = layer;
         this.route = route;
@@ -47,7 +56,9 @@ final class StreamLink implements AutoCloseable {
         this.sendTimeoutMs = sendTimeoutMs;
     }
 
-    /** Sends all bytes. @throws IOException if they may not have arrived; the next call reconnects */
+    /**
+     * Sends all bytes. @throws IOException if they may not have arrived; the next call reconnects
+     */
     void send(byte[] bytes) throws IOException {
         SocketChannel open = channel;
         if (open != null && (secured == null ? hasEnded(open) : hasEnded(secured))) {
@@ -70,7 +81,10 @@ final class StreamLink implements AutoCloseable {
         }
     }
 
-    /** Detects a closed connection, on which the first bytes after a restart of the peer would be lost. */
+    /**
+     * Detects a closed connection, on which the first bytes after a restart of the peer would be
+     * lost.
+     */
     private static boolean hasEnded(SocketChannel open) {
         ByteBuffer ignored = ByteBuffer.allocate(IGNORED_BYTES);
         try {
@@ -93,7 +107,10 @@ final class StreamLink implements AutoCloseable {
         }
     }
 
-    /** Writes through TLS. The JDK's TLS write blocks, and only closing the underlying channel aborts it. */
+    /**
+     * Writes through TLS. The JDK's TLS write blocks, and only closing the underlying channel
+     * aborts it.
+     */
     private void write(SocketChannel underlying, SSLSocket open, byte[] bytes) throws IOException {
         CompletableFuture<Boolean> inTime = new CompletableFuture<>();
         if (sendTimeoutMs > 0) {

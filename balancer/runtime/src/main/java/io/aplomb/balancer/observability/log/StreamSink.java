@@ -3,7 +3,11 @@ package io.aplomb.balancer.observability.log;
 import io.aplomb.balancer.model.EndpointSpec;
 import java.io.IOException;
 
-/** Log sink for a stream connection to a syslog server, with newline framing (RFC 6587 section 3.4.2). Connects for the first line and again after a failure, at most once every {@value #RETRY_MS} ms. */
+/**
+ * Log sink for a stream connection to a syslog server, with newline framing (RFC 6587 section
+ * 3.4.2). Connects for the first line and again after a failure, at most once every {@value
+ * #RETRY_MS} ms.
+ */
 final class StreamSink implements LogSink {
 
     /** Prevents a connection attempt for every line while the server is unreachable. */

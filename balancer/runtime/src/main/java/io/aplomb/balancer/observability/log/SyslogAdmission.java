@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Admission control for syslog connections to a {@code bind} line of a {@code log-forward} section. Called on event loops. */
+/**
+ * Admission control for syslog connections to a {@code bind} line of a {@code log-forward} section.
+ * Called on event loops.
+ */
 final class SyslogAdmission implements Admission {
 
     private static final Logger LOG = LoggerFactory.getLogger(SyslogAdmission.class);
@@ -34,7 +37,10 @@ final class SyslogAdmission implements Admission {
     private final Gauge senders;
     private final Consumer<String> messages;
 
-    /** Creates the admission control. @param senders the connection count across all bind lines of the section @param messages receives each message and must not block */
+    /**
+     * Creates the admission control. @param senders the connection count across all bind lines of
+     * the section @param messages receives each message and must not block
+     */
     SyslogAdmission(
             LogForward section,
             Bind bind,

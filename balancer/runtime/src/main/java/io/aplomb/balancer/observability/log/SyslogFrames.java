@@ -5,7 +5,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** Frame decoder for syslog over a stream (RFC 6587 section 3.4). A frame that starts with a digit has a length prefix; any other ends at a newline. Both kinds may occur on one connection. */
+/**
+ * Frame decoder for syslog over a stream (RFC 6587 section 3.4). A frame that starts with a digit
+ * has a length prefix; any other ends at a newline. Both kinds may occur on one connection.
+ */
 final class SyslogFrames {
 
     /** Maximum message size, equal to HAProxy's buffer size. */
@@ -24,7 +27,10 @@ final class SyslogFrames {
         }
     }
 
-    /** Removes and returns the next message without its terminator, or null if it is incomplete. @throws MalformedException if the framing is invalid */
+    /**
+     * Removes and returns the next message without its terminator, or null if it is
+     * incomplete. @throws MalformedException if the framing is invalid
+     */
     static @Nullable String next(ByteBuf input) throws MalformedException {
         if (!input.isReadable()) {
             return null;
@@ -75,7 +81,9 @@ final class SyslogFrames {
         return null;
     }
 
-    /** Strips the newline that some senders append although the frame already delimits the message. */
+    /**
+     * Strips the newline that some senders append although the frame already delimits the message.
+     */
     static String withoutLineEnd(String message) {
         return message.endsWith("\n") ? message.substring(0, message.length() - 1) : message;
     }

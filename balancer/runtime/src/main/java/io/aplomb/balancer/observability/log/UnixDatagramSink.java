@@ -15,7 +15,11 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Log sink for a unix datagram socket such as {@code /dev/log}. A failed send reconnects and retries, so a restarted syslog daemon receives the next line. Uses Netty because the JDK has no unix datagram sockets. */
+/**
+ * Log sink for a unix datagram socket such as {@code /dev/log}. A failed send reconnects and
+ * retries, so a restarted syslog daemon receives the next line. Uses Netty because the JDK has no
+ * unix datagram sockets.
+ */
 final class UnixDatagramSink implements LogSink {
 
     private static final long SEND_TIMEOUT_MS = 1_000;

@@ -189,7 +189,10 @@ final class BackendRowReader {
                 .count();
     }
 
-    /** Sums the weights of the servers in rotation, which are the backups if no active server is usable. */
+    /**
+     * Sums the weights of the servers in rotation, which are the backups if no active server is
+     * usable.
+     */
     private static long userWeight(BackendRuntime backend) {
         return backend.servers().stream()
                 .filter(server -> server.config().backup() == backend.onBackups())

@@ -4,7 +4,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The statistics columns in HAProxy's order (management guide 9.1): first the core columns, then from {@link #SSL_SESS} the module columns. Those from {@link #HOLD_CUR} are Aplomb extensions, which appear only if the configuration uses the feature. */
+/**
+ * The statistics columns in HAProxy's order (management guide 9.1): first the core columns, then
+ * from {@link #SSL_SESS} the module columns. Those from {@link #HOLD_CUR} are Aplomb extensions,
+ * which appear only if the configuration uses the feature.
+ */
 public enum Column {
     PXNAME("KNS", Type.STR, "Name of the section"),
     SVNAME("KNS", Type.STR, "Name of the server or listener, or FRONTEND or BACKEND"),
@@ -139,7 +143,7 @@ public enum Column {
             "MCP",
             Type.U64,
             "Total number of requests that got no server after waiting or"
- + " exceeded the hold limits"),
+                    + " exceeded the hold limits"),
     EJECT_CUR("MGP", Type.U32, "Number of servers that are ejected as outliers"),
     EJECT_TOT("MCP", Type.U64, "Total number of ejections of outliers"),
     CIRCUIT_OPEN("MGP", Type.U32, "Whether the circuit breaker is open or half open"),

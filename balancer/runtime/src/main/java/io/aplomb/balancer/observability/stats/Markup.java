@@ -8,7 +8,10 @@ final class Markup {
 
     private Markup() {}
 
-    /** Escapes HTML special characters, since the text may come from the configuration or from servers. */
+    /**
+     * Escapes HTML special characters, since the text may come from the configuration or from
+     * servers.
+     */
     static String escape(String text) {
         StringBuilder out = new StringBuilder(text.length() + 16);
         for (int i = 0; i < text.length(); i++) {

@@ -5,7 +5,11 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Parsed query string of a metrics request, such as {@code ?scope=server&scope=global&no-maint}. @param scopes the requested scopes; all of them if the request names none */
+/**
+ * Parsed query string of a metrics request, such as {@code
+ * ?scope=server&scope=global&no-maint}. @param scopes the requested scopes; all of them if the
+ * request names none
+ */
 record MetricsQuery(Set<Scope> scopes, boolean noMaintenance) {
 
     MetricsQuery {
@@ -31,7 +35,10 @@ record MetricsQuery(Set<Scope> scopes, boolean noMaintenance) {
         }
     }
 
-    /** Parses a query string. Returns null for a bad request, in which a scope is unknown or has no value. */
+    /**
+     * Parses a query string. Returns null for a bad request, in which a scope is unknown or has no
+     * value.
+     */
     static @Nullable MetricsQuery parse(String query) {
         Set<Scope> scopes = EnumSet.noneOf(Scope.class);
         boolean noMaintenance = false;

@@ -17,7 +17,10 @@ public final class MetricsService {
         this.reader = reader;
     }
 
-    /** Returns the Prometheus response to a request. @param query the query string without its question mark */
+    /**
+     * Returns the Prometheus response to a request. @param query the query string without its
+     * question mark
+     */
     public StatsResponse respond(
             RunningProxies proxies, Collection<StickTable> tables, String method, String query) {
         if (!isReadMethod(method)) {
@@ -31,7 +34,10 @@ public final class MetricsService {
         return StatsResponse.text(200, CONTENT_TYPE, text);
     }
 
-    /** Returns nginx's {@code stub_status} page with identical whitespace, because monitoring tools parse it by position. */
+    /**
+     * Returns nginx's {@code stub_status} page with identical whitespace, because monitoring tools
+     * parse it by position.
+     */
     public StatsResponse stub(RunningProxies proxies, String method) {
         long open = 0;
         long accepted = 0;

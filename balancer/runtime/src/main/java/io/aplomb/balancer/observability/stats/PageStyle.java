@@ -1,6 +1,9 @@
 package io.aplomb.balancer.observability.stats;
 
-/** Style sheet of the statistics page, with light and dark themes. States are shown by both text and colour. */
+/**
+ * Style sheet of the statistics page, with light and dark themes. States are shown by both text and
+ * colour.
+ */
 final class PageStyle {
 
     static final String CSS =

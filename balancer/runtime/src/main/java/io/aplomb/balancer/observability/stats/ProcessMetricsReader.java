@@ -18,7 +18,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/** Collects the {@code show info} fields from the running proxies, the JVM and the operating system. Thread-safe. */
+/**
+ * Collects the {@code show info} fields from the running proxies, the JVM and the operating system.
+ * Thread-safe.
+ */
 public final class ProcessMetricsReader implements ProcessMetrics {
 
     private static final long NS_PER_S = 1_000_000_000;
@@ -35,11 +38,17 @@ public final class ProcessMetricsReader implements ProcessMetrics {
     private final long startedNs;
     private final long startedWallMs;
 
-    /** Identity of the program. @param hostName shown as {@code node} unless the configuration sets one @param loops the number of event loops */
+    /**
+     * Identity of the program. @param hostName shown as {@code node} unless the configuration sets
+     * one @param loops the number of event loops
+     */
     public record Program(
             String name, String version, LocalDate released, String hostName, int loops) {}
 
-    /** Creates the reader. @param others suppliers of the metrics that are kept outside the data path */
+    /**
+     * Creates the reader. @param others suppliers of the metrics that are kept outside the data
+     * path
+     */
     public ProcessMetricsReader(
             Clock clock,
             Program program,

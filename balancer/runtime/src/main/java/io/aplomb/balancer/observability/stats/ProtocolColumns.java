@@ -17,7 +17,8 @@ final class ProtocolColumns {
         if (frontend.isHttp()) {
             row.put(
                     Column.H1_OPEN_CONNECTIONS,
-                    difference(frontend.openConnections().current(), openHttp2Connections(counters)));
+                    difference(
+                            frontend.openConnections().current(), openHttp2Connections(counters)));
             http1Columns(
                     row,
                     counters,
@@ -41,7 +42,9 @@ final class ProtocolColumns {
                 used += server.sessions().current();
                 idle += server.pools().each(PoolMetrics::idle).sum();
             }
-            row.put(Column.H1_OPEN_CONNECTIONS, idle + difference(used, openHttp2Streams(counters)));
+            row.put(
+                    Column.H1_OPEN_CONNECTIONS,
+                    idle + difference(used, openHttp2Streams(counters)));
             long opened = counters.sum(Counter.CONNECTS);
             http1Columns(row, counters, opened, opened + counters.sum(Counter.REUSES), used);
         }

@@ -275,7 +275,9 @@ final class ProxyTable {
         if (tip.isEmpty() || text.isEmpty()) {
             cell(text);
         } else {
-            out.append("<td>").append(Tooltips.withTooltip(Markup.escape(text), tip)).append("</td>");
+            out.append("<td>")
+                    .append(Tooltips.withTooltip(Markup.escape(text), tip))
+                    .append("</td>");
         }
     }
 

@@ -29,7 +29,10 @@ public enum RowKind {
         return number;
     }
 
-    /** Returns the type bit for {@code show stat <iid> <type> <sid>}: 1 for frontends, 2 for backends, 4 for servers. */
+    /**
+     * Returns the type bit for {@code show stat <iid> <type> <sid>}: 1 for frontends, 2 for
+     * backends, 4 for servers.
+     */
     int mask() {
         return 1 << number;
     }

@@ -3,7 +3,11 @@ package io.aplomb.balancer.observability.stats;
 import java.util.List;
 import java.util.Locale;
 
-/** The Prometheus metrics of frontends, listeners, backends and servers, named as in HAProxy's exporter. A metric's name is the lower-case constant name with a prefix such as {@code haproxy_frontend_}. */
+/**
+ * The Prometheus metrics of frontends, listeners, backends and servers, named as in HAProxy's
+ * exporter. A metric's name is the lower-case constant name with a prefix such as {@code
+ * haproxy_frontend_}.
+ */
 enum RowMetric {
     CURRENT_QUEUE(Column.QCUR, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
     MAX_QUEUE(Column.QMAX, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),

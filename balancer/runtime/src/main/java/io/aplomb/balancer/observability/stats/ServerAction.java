@@ -8,7 +8,9 @@ import io.aplomb.balancer.upstream.health.ServerState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Administrative actions on a server, available from the statistics page and the runtime socket. */
+/**
+ * Administrative actions on a server, available from the statistics page and the runtime socket.
+ */
 public enum ServerAction {
     READY("ready"),
     DRAIN("drain"),
@@ -49,7 +51,10 @@ public enum ServerAction {
         return null;
     }
 
-    /** Applies the action, which is idempotent. @return false if it does not apply, because the server lacks the check or is not in the mode to be left */
+    /**
+     * Applies the action, which is idempotent. @return false if it does not apply, because the
+     * server lacks the check or is not in the mode to be left
+     */
     public boolean apply(ServerRuntime server, ServerControl control) {
         if (this == KILL_SESSIONS) {
             control.shutdownSessions(server);

@@ -6,7 +6,10 @@ import io.aplomb.balancer.upstream.health.ServerHealth;
 import java.util.List;
 import java.util.function.Function;
 
-/** Entry point for administrative changes to servers, which logs them and applies their effects. Thread-safe. */
+/**
+ * Entry point for administrative changes to servers, which logs them and applies their effects.
+ * Thread-safe.
+ */
 public interface ServerControl {
 
     /** Applies an event to a server's health and returns whether anything changed. */

@@ -8,7 +8,10 @@ import io.aplomb.base.Clock;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads all statistics of the running proxies. Thread-safe; counters keep changing while they are read. */
+/**
+ * Reads all statistics of the running proxies. Thread-safe; counters keep changing while they are
+ * read.
+ */
 public final class SnapshotReader {
 
     private static final long NS_PER_MS = 1_000_000;

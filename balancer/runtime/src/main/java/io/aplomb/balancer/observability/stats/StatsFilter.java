@@ -3,7 +3,12 @@ package io.aplomb.balancer.observability.stats;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Filter for statistics rows (management guide 9.3, "show stat"). @param proxyId -1 for all @param types sum of 1 for frontends, 2 for backends, 4 for servers and 8 for listeners; -1 for all @param id -1 for all @param upOnly whether to omit servers that are down @param withoutMaintenance whether to omit servers in maintenance */
+/**
+ * Filter for statistics rows (management guide 9.3, "show stat"). @param proxyId -1 for all @param
+ * types sum of 1 for frontends, 2 for backends, 4 for servers and 8 for listeners; -1 for
+ * all @param id -1 for all @param upOnly whether to omit servers that are down @param
+ * withoutMaintenance whether to omit servers in maintenance
+ */
 public record StatsFilter(
         int proxyId, int types, int id, boolean upOnly, boolean withoutMaintenance) {
 
@@ -16,7 +21,10 @@ public record StatsFilter(
                 .map(row -> row.kind() == RowKind.BACKEND ? backend(row, proxy.servers()) : row);
     }
 
-    /** Appends the count of servers that are up to the backend's status if the filter may hide servers. */
+    /**
+     * Appends the count of servers that are up to the backend's status if the filter may hide
+     * servers.
+     */
     private StatsRow backend(StatsRow row, List<StatsRow> servers) {
         if (!upOnly && !withoutMaintenance) {
             return row;

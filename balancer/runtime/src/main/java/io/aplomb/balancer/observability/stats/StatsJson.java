@@ -3,7 +3,9 @@ package io.aplomb.balancer.observability.stats;
 import java.util.Iterator;
 import java.util.StringJoiner;
 
-/** Formatter for statistics in HAProxy's JSON format (management guide 9.3, "show stat ... json"). */
+/**
+ * Formatter for statistics in HAProxy's JSON format (management guide 9.3, "show stat ... json").
+ */
 public final class StatsJson {
 
     private StatsJson() {}

@@ -5,7 +5,11 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Immutable statistics of one frontend, listener, server or backend. A column without a value is empty in the output. @param proxyId the {@code iid} column @param id the {@code sid} column; 0 for frontends and backends */
+/**
+ * Immutable statistics of one frontend, listener, server or backend. A column without a value is
+ * empty in the output. @param proxyId the {@code iid} column @param id the {@code sid} column; 0
+ * for frontends and backends
+ */
 public record StatsRow(RowKind kind, int proxyId, int id, Map<Column, Value> values) {
 
     public StatsRow {
@@ -77,7 +81,10 @@ public record StatsRow(RowKind kind, int proxyId, int id, Map<Column, Value> val
             return this;
         }
 
-        /** Stores a text value unless it is null. Text from the configuration and from servers holds raw UTF-8 bytes, which are decoded. */
+        /**
+         * Stores a text value unless it is null. Text from the configuration and from servers holds
+         * raw UTF-8 bytes, which are decoded.
+         */
         Builder put(Column column, @Nullable String text) {
             if (text != null) {
                 values.put(column, new Value.Text(ByteStrings.decodeUtf8(text)));

@@ -10,7 +10,11 @@ import io.aplomb.balancer.state.RunningProxies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Handler for statistics page requests (configuration manual 4.2, "stats ..."). The caller has already applied authentication and the {@code stats http-request} rules. Thread-safe and non-blocking. */
+/**
+ * Handler for statistics page requests (configuration manual 4.2, "stats ..."). The caller has
+ * already applied authentication and the {@code stats http-request} rules. Thread-safe and
+ * non-blocking.
+ */
 public final class StatsService {
 
     private final SnapshotReader reader;
@@ -21,10 +25,17 @@ public final class StatsService {
         this.control = control;
     }
 
-    /** A request for the page. @param method GET, POST or HEAD, which is handled like GET; the caller omits the body @param target path and query, starting with the page's {@code stats uri} @param body the POST body, or null if it is incomplete */
+    /**
+     * A request for the page. @param method GET, POST or HEAD, which is handled like GET; the
+     * caller omits the body @param target path and query, starting with the page's {@code stats
+     * uri} @param body the POST body, or null if it is incomplete
+     */
     public record Request(String method, String target, byte @Nullable [] body) {}
 
-    /** Returns the response to a request. @param proxy the proxy that owns the page @param client the context for evaluating {@code stats admin} conditions */
+    /**
+     * Returns the response to a request. @param proxy the proxy that owns the page @param client
+     * the context for evaluating {@code stats admin} conditions
+     */
     public StatsResponse respond(
             RunningProxies proxies, Proxy proxy, Request request, SampleContext client) {
         StatsPage page = proxy.stats();
@@ -47,7 +58,8 @@ public final class StatsService {
         return false;
     }
 
-    private StatsResponse show(RunningProxies proxies, Proxy proxy, StatsQuery query, boolean admin) {
+    private StatsResponse show(
+            RunningProxies proxies, Proxy proxy, StatsQuery query, boolean admin) {
         StatsPage page = proxy.stats();
         StatsSnapshot all = reader.read(proxies);
         List<ProxyRows> shown =
@@ -98,6 +110,7 @@ public final class StatsService {
         }
         String location =
                 page.uri() + ";st=" + result + query.link(query.upOnly(), query.noRefresh(), "");
-        return StatsResponse.text(303, "text/plain", "", new StatsResponse.Field("location", location));
+        return StatsResponse.text(
+                303, "text/plain", "", new StatsResponse.Field("location", location));
     }
 }

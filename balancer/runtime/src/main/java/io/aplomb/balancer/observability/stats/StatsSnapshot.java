@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Immutable snapshot of all statistics, in configuration order. @param process the {@code show info} fields as text */
+/**
+ * Immutable snapshot of all statistics, in configuration order. @param process the {@code show
+ * info} fields as text
+ */
 public record StatsSnapshot(List<ProxyRows> proxies, Map<InfoField, String> process) {
 
     public StatsSnapshot {
@@ -12,7 +15,9 @@ public record StatsSnapshot(List<ProxyRows> proxies, Map<InfoField, String> proc
         process = Map.copyOf(process);
     }
 
-    /** Returns a {@code show info} field, defaulting to "0", or to an empty string for text fields. */
+    /**
+     * Returns a {@code show info} field, defaulting to "0", or to an empty string for text fields.
+     */
     public String info(InfoField field) {
         return process.getOrDefault(field, field.type() == Column.Type.STR ? "" : "0");
     }

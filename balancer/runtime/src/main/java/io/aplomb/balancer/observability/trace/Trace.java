@@ -24,7 +24,9 @@ public final class Trace {
         PAUSE
     }
 
-    /** Trace levels: errors, then user-visible events, then check steps. The last three add nothing. */
+    /**
+     * Trace levels: errors, then user-visible events, then check steps. The last three add nothing.
+     */
     public enum Level {
         ERROR,
         USER,
@@ -34,7 +36,10 @@ public final class Trace {
         DEVELOPER
     }
 
-    /** Output detail: the event alone, then with its summary, and from {@code ADVANCED} on also with its details. */
+    /**
+     * Output detail: the event alone, then with its summary, and from {@code ADVANCED} on also with
+     * its details.
+     */
     public enum Verbosity {
         QUIET,
         CLEAN,
@@ -59,7 +64,10 @@ public final class Trace {
 
     /** The object to which an event applies. Its methods are called on the reporting thread. */
     public interface Subject {
-        /** Returns the value to compare for a lock-on criterion, or null if the criterion does not apply. */
+        /**
+         * Returns the value to compare for a lock-on criterion, or null if the criterion does not
+         * apply.
+         */
         @Nullable Object identity(Lock criterion);
 
         String summary();
@@ -148,7 +156,10 @@ public final class Trace {
         return triggers.contains(new Trigger(action, event));
     }
 
-    /** Enables or disables an action for an event. Enabling a start event makes a stopped trace wait for it. */
+    /**
+     * Enables or disables an action for an event. Enabling a start event makes a stopped trace wait
+     * for it.
+     */
     public synchronized void set(Action action, Event event, boolean on) {
         if (!on) {
             triggers.remove(new Trigger(action, event));

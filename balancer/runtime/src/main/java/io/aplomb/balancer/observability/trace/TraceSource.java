@@ -3,7 +3,9 @@ package io.aplomb.balancer.observability.trace;
 import java.util.List;
 import java.util.Locale;
 
-/** The traceable components. Sources and events use the names of their closest HAProxy equivalents. */
+/**
+ * The traceable components. Sources and events use the names of their closest HAProxy equivalents.
+ */
 public enum TraceSource {
     H2("HTTP/2 multiplexer", "rx_hdr", "h2s_end", "h2s_err"),
     FCGI("FastCGI multiplexer", "rsp_headers", "fstrm_end", "fstrm_err"),

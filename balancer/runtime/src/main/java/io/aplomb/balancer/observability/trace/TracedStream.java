@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Trace subject for a stream: its standard log line at this point, and its heads as modified by the rules. */
+/**
+ * Trace subject for a stream: its standard log line at this point, and its heads as modified by the
+ * rules.
+ */
 record TracedStream(Stream stream) implements Trace.Subject {
 
     /** Returns the stream source and the protocol sources of both sides. */
@@ -24,7 +27,10 @@ record TracedStream(Stream stream) implements Trace.Subject {
         ServerRuntime server = stream.serverRuntime();
         ConnectionFacts connection = stream.serverConnection();
         if (server != null && connection != null) {
-            sources.add(server.config().speaksFastCgi() ? TraceSource.FCGI : protocolSource(connection));
+            sources.add(
+                    server.config().speaksFastCgi()
+                            ? TraceSource.FCGI
+                            : protocolSource(connection));
         }
         return sources;
     }

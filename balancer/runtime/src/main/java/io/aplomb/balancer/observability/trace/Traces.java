@@ -30,7 +30,10 @@ public final class Traces {
         return all.get(source.ordinal());
     }
 
-    /** Reports that a server's response has started or, for TCP, that it is connected. Called on the stream's loop. */
+    /**
+     * Reports that a server's response has started or, for TCP, that it is connected. Called on the
+     * stream's loop.
+     */
     public void established(Stream stream) {
         if (anyOn) {
             report(Event.PROGRESS, stream);

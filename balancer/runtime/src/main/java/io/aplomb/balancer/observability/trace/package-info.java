@@ -1,4 +1,7 @@
-/** Live tracing of streams and checks, controlled through the runtime socket (management guide 9.3, "trace"). */
+/**
+ * Live tracing of streams and checks, controlled through the runtime socket (management guide 9.3,
+ * "trace").
+ */
 @NullMarked
 package io.aplomb.balancer.observability.trace;
 

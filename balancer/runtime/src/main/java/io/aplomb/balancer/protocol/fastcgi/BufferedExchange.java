@@ -15,7 +15,8 @@ public final class BufferedExchange implements AutoCloseable {
 
     private final UnpooledByteBufAllocator allocator = UnpooledByteBufAllocator.DEFAULT;
     private final RecordReader reader = new RecordReader();
-    private final ResponseTranslator response = new ResponseTranslator(allocator, HeadLimits.DEFAULT);
+    private final ResponseTranslator response =
+            new ResponseTranslator(allocator, HeadLimits.DEFAULT);
     private final ByteBuf sent = Unpooled.buffer();
     private final RequestEncoder request = new RequestEncoder(allocator, this::append);
     private boolean finished;
@@ -44,7 +45,8 @@ public final class BufferedExchange implements AutoCloseable {
             switch (event) {
                 case FastCgiEvent.Output(ByteBuf data) -> response.append(data);
                 case FastCgiEvent.Errors _ -> {}
-                case FastCgiEvent.OutputEnd _, FastCgiEvent.End _, FastCgiEvent.Malformed _ -> finished = true;
+                case FastCgiEvent.OutputEnd _, FastCgiEvent.End _, FastCgiEvent.Malformed _ ->
+                        finished = true;
             }
             event = finished ? null : reader.next(in, request.id());
         }

@@ -14,7 +14,10 @@ sealed interface FastCgiEvent {
     /** The content of one standard error record. */
     record Errors(String text) implements FastCgiEvent {}
 
-    /** End of the request. @param accepted false if the application rejected the request as overloaded or unsupported */
+    /**
+     * End of the request. @param accepted false if the application rejected the request as
+     * overloaded or unsupported
+     */
     record End(boolean accepted) implements FastCgiEvent {}
 
     /** Invalid FastCGI data; nothing after it can be read. */

@@ -11,7 +11,11 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Channel handler that translates to and from FastCGI. The next handler writes {@link FastCgiRequest}s and bodies, and reads HTTP/1.1 responses. Confined to the connection's event loop. */
+/**
+ * Channel handler that translates to and from FastCGI. The next handler writes {@link
+ * FastCgiRequest}s and bodies, and reads HTTP/1.1 responses. Confined to the connection's event
+ * loop.
+ */
 public final class FastCgiHandler extends ChannelDuplexHandler {
 
     private static final String CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n";
@@ -81,7 +85,9 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
         ChannelFuture _ = ctx.write(bytes, ctx.voidPromise());
     }
 
-    /** Responds on behalf of the application, after the next handler's current call has returned. */
+    /**
+     * Responds on behalf of the application, after the next handler's current call has returned.
+     */
     private void respondLocally(ChannelHandlerContext ctx, String text) {
         ctx.executor()
                 .execute(
@@ -93,7 +99,10 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
 
     // ---- the response
 
-    /** Returns whether this handler, rather than the application, added the current response's length or chunked framing. */
+    /**
+     * Returns whether this handler, rather than the application, added the current response's
+     * length or chunked framing.
+     */
     public boolean hasAddedFraming() {
         return response != null && response.hasAddedFraming();
     }

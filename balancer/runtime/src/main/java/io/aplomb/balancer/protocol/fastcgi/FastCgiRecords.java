@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Encoding of FastCGI records and name-value pairs (FastCGI specification, sections 3.3, 3.4 and 8). */
+/**
+ * Encoding of FastCGI records and name-value pairs (FastCGI specification, sections 3.3, 3.4 and
+ * 8).
+ */
 final class FastCgiRecords {
 
     static final int VERSION = 1;
@@ -42,7 +45,9 @@ final class FastCgiRecords {
         out.writeShort(RESPONDER).writeByte(keepAlive ? KEEP_CONNECTION : 0).writeZero(5);
     }
 
-    /** Writes the parameters in as many records as needed, followed by the empty terminating record. */
+    /**
+     * Writes the parameters in as many records as needed, followed by the empty terminating record.
+     */
     static void parameters(ByteBuf out, int id, ByteBuf pairs) {
         while (pairs.isReadable()) {
             int count = Math.min(pairs.readableBytes(), MAX_CONTENT_BYTES);

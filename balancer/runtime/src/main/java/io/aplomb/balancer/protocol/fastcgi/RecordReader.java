@@ -4,7 +4,10 @@ import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Incremental decoder for the records of a FastCGI application. It returns response data as it arrives and buffers other records, of at most 64 KB, until they are complete. */
+/**
+ * Incremental decoder for the records of a FastCGI application. It returns response data as it
+ * arrives and buffers other records, of at most 64 KB, until they are complete.
+ */
 final class RecordReader {
 
     private static final int END_BYTES = 8;
@@ -21,7 +24,10 @@ final class RecordReader {
     private int padding;
     private byte[] buffered = new byte[0];
 
-    /** Decodes the next event. @param request the current request id; records of other requests are skipped, except standard error @return null when the input is exhausted */
+    /**
+     * Decodes the next event. @param request the current request id; records of other requests are
+     * skipped, except standard error @return null when the input is exhausted
+     */
     @Nullable FastCgiEvent next(ByteBuf in, int request) {
         while (in.isReadable()) {
             if (headerBytes < FastCgiRecords.HEADER_BYTES) {
@@ -71,7 +77,8 @@ final class RecordReader {
     }
 
     private boolean isMalformed() {
-        return header[0] != FastCgiRecords.VERSION || (type == FastCgiRecords.END_REQUEST && remainingBytes < END_BYTES);
+        return header[0] != FastCgiRecords.VERSION
+                || (type == FastCgiRecords.END_REQUEST && remainingBytes < END_BYTES);
     }
 
     private @Nullable FastCgiEvent content(ByteBuf in, int request) {

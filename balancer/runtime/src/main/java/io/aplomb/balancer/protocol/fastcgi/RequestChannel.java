@@ -7,7 +7,10 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOutboundBuffer;
 
-/** Virtual channel that presents one request of a {@link SharedConnection} as a separate connection. Confined to the socket's event loop. */
+/**
+ * Virtual channel that presents one request of a {@link SharedConnection} as a separate connection.
+ * Confined to the socket's event loop.
+ */
 final class RequestChannel extends VirtualChannel {
 
     private final SharedConnection connection;
@@ -34,12 +37,17 @@ final class RequestChannel extends VirtualChannel {
         return started;
     }
 
-    /** Makes the next flush write everything even if the socket is not writable. Called before closing. */
+    /**
+     * Makes the next flush write everything even if the socket is not writable. Called before
+     * closing.
+     */
     void stopWaiting() {
         waitsForWritability = false;
     }
 
-    /** Writes all buffers or none, because only a flush is guaranteed to end on a record boundary. */
+    /**
+     * Writes all buffers or none, because only a flush is guaranteed to end on a record boundary.
+     */
     @Override
     protected void doWrite(ChannelOutboundBuffer written) {
         Channel socket = parent();

@@ -8,7 +8,10 @@ import io.netty.buffer.ByteBufAllocator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Encoder of successive requests into FastCGI records. The application needs the body length in advance (RFC 3875 section 4.1.2), so a chunked body is buffered until it is complete. */
+/**
+ * Encoder of successive requests into FastCGI records. The application needs the body length in
+ * advance (RFC 3875 section 4.1.2), so a chunked body is buffered until it is complete.
+ */
 final class RequestEncoder {
 
     /** Maximum size of a buffered chunked body; enough for forms and API calls. */
@@ -58,7 +61,10 @@ final class RequestEncoder {
         return id;
     }
 
-    /** Sends part of the body. The caller keeps ownership of the buffer. @return false if the body must be buffered and exceeds the limit */
+    /**
+     * Sends part of the body. The caller keeps ownership of the buffer. @return false if the body
+     * must be buffered and exceeds the limit
+     */
     boolean writeBody(ByteBuf in) {
         if (ended) {
             return true;

@@ -17,12 +17,18 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Builder of the FastCGI parameters of a request (RFC 3875 section 4.1, manual 10.2): the header fields, the default parameters, and the configured parameters, which override the defaults. */
+/**
+ * Builder of the FastCGI parameters of a request (RFC 3875 section 4.1, manual 10.2): the header
+ * fields, the default parameters, and the configured parameters, which override the defaults.
+ */
 final class RequestParameters {
 
     static final String CONTENT_LENGTH = "CONTENT_LENGTH";
 
-    /** Fields withheld from the application: hop-by-hop fields, credentials, Proxy (which old scripts mistake for a proxy address) and Expect (which the proxy has already answered). */
+    /**
+     * Fields withheld from the application: hop-by-hop fields, credentials, Proxy (which old
+     * scripts mistake for a proxy address) and Expect (which the proxy has already answered).
+     */
     private static final Set<String> HIDDEN =
             Set.of(
                     "connection",
@@ -55,7 +61,10 @@ final class RequestParameters {
         return ScriptName.of(app, pathOf(head.target())) != null;
     }
 
-    /** Writes all parameters except CONTENT_LENGTH. @param context the context for evaluating the application's rules */
+    /**
+     * Writes all parameters except CONTENT_LENGTH. @param context the context for evaluating the
+     * application's rules
+     */
     static void write(ByteBuf out, FastCgiApp app, HttpHead head, SampleContext context) {
         RequestParameters parameters = new RequestParameters(app, head, context);
         parameters.writeFields(out);
@@ -101,7 +110,10 @@ final class RequestParameters {
         return condition == null || condition.holds(context);
     }
 
-    /** Evaluates the parameter rules. The last matching rule for a parameter wins, even if its value is empty. */
+    /**
+     * Evaluates the parameter rules. The last matching rule for a parameter wins, even if its value
+     * is empty.
+     */
     private void evaluateRules() {
         Map<String, Parameter> last = new LinkedHashMap<>();
         for (Rule<Parameter> rule : app.parameters()) {

@@ -16,10 +16,16 @@ import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Translator of successive CGI responses (RFC 3875 section 6) into HTTP/1.1. A CGI response has no status line: a Status field gives the status, and a Location field without it means a redirect. */
+/**
+ * Translator of successive CGI responses (RFC 3875 section 6) into HTTP/1.1. A CGI response has no
+ * status line: a Status field gives the status, and a Location field without it means a redirect.
+ */
 final class ResponseTranslator {
 
-    /** Text that is not a valid HTTP/1.1 response, so that the downstream parser reports a malformed response. */
+    /**
+     * Text that is not a valid HTTP/1.1 response, so that the downstream parser reports a malformed
+     * response.
+     */
     static final String MALFORMED = "malformed answer of a FastCGI application\r\n\r\n";
 
     private static final byte[] FIRST_LINE =
@@ -56,7 +62,10 @@ final class ResponseTranslator {
         LENGTH,
         /** The translator encodes the body in chunks. */
         CHUNKS,
-        /** The application supplied its own transfer coding, which may be wrong, so the connection closes after the body. */
+        /**
+         * The application supplied its own transfer coding, which may be wrong, so the connection
+         * closes after the body.
+         */
         PASS_THROUGH,
         /** The response has been forwarded completely, or is truncated. */
         DONE
@@ -110,7 +119,9 @@ final class ResponseTranslator {
         return state == State.DONE;
     }
 
-    /** Returns whether the connection must close to signal the end or truncation of the response. */
+    /**
+     * Returns whether the connection must close to signal the end or truncation of the response.
+     */
     boolean endsWithConnection() {
         return endsWithConnection;
     }
@@ -127,7 +138,11 @@ final class ResponseTranslator {
         state = State.DONE;
     }
 
-    /** Returns the translation of the data received so far. @param ended whether the application's output is complete @return null if there is nothing to forward; {@link #MALFORMED} for an invalid response */
+    /**
+     * Returns the translation of the data received so far. @param ended whether the application's
+     * output is complete @return null if there is nothing to forward; {@link #MALFORMED} for an
+     * invalid response
+     */
     @Nullable ByteBuf next(boolean ended) {
         ByteBuf in = pending == null ? Unpooled.EMPTY_BUFFER : pending;
         return switch (state) {
@@ -197,7 +212,10 @@ final class ResponseTranslator {
         }
     }
 
-    /** Translates body data. @param encodedHead a buffer holding the head, or null if the head was already forwarded */
+    /**
+     * Translates body data. @param encodedHead a buffer holding the head, or null if the head was
+     * already forwarded
+     */
     private @Nullable ByteBuf body(ByteBuf in, boolean ended, @Nullable ByteBuf encodedHead) {
         int count = in.readableBytes();
         if (state == State.LENGTH) {

@@ -13,7 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** FastCGI connection that multiplexes requests (specification section 3.3), optionally after querying the application's limits (section 4.1). FastCGI has no flow control, so one slow client stalls all requests. Confined to one event loop. */
+/**
+ * FastCGI connection that multiplexes requests (specification section 3.3), optionally after
+ * querying the application's limits (section 4.1). FastCGI has no flow control, so one slow client
+ * stalls all requests. Confined to one event loop.
+ */
 public final class SharedConnection extends ByteToMessageDecoder {
 
     private static final String MAX_REQS = "FCGI_MAX_REQS";
@@ -39,7 +43,10 @@ public final class SharedConnection extends ByteToMessageDecoder {
     private final FastCgiApp.Multiplexing sharing;
     private final Owner owner;
 
-    /** Requests by id, until the application ends them. An aborted request still counts toward the limit. */
+    /**
+     * Requests by id, until the application ends them. An aborted request still counts toward the
+     * limit.
+     */
     private final Map<Integer, RequestChannel> requests = new HashMap<>();
 
     /** Maximum number of concurrent requests, or 0 until known. */
@@ -55,7 +62,9 @@ public final class SharedConnection extends ByteToMessageDecoder {
         this.owner = owner;
     }
 
-    /** Starts the connection, once it is established and this handler is in the socket's pipeline. */
+    /**
+     * Starts the connection, once it is established and this handler is in the socket's pipeline.
+     */
     public void start() {
         if (!sharing.queriesValues()) {
             applyLimits(Map.of());
@@ -69,7 +78,9 @@ public final class SharedConnection extends ByteToMessageDecoder {
         ChannelFuture _ = socket.writeAndFlush(record.writeBytes(names), socket.voidPromise());
     }
 
-    /** Returns whether the connection can take another request and is not stalled by a slow client. */
+    /**
+     * Returns whether the connection can take another request and is not stalled by a slow client.
+     */
     public boolean hasCapacity() {
         return socket.isActive() && pausedCount == 0 && requests.size() < maxRequests;
     }
@@ -130,7 +141,8 @@ public final class SharedConnection extends ByteToMessageDecoder {
                     type == FastCgiRecords.GET_VALUES_RESULT
                             ? FastCgiRecords.pairs(
                                     record.slice(
-                                            FastCgiRecords.HEADER_BYTES, record.getUnsignedShort(LENGTH)))
+                                            FastCgiRecords.HEADER_BYTES,
+                                            record.getUnsignedShort(LENGTH)))
                             : Map.of());
             return;
         }
@@ -159,7 +171,10 @@ public final class SharedConnection extends ByteToMessageDecoder {
         owner.ready();
     }
 
-    /** Overrides the decoder's version, which would keep reading while paused because it sees no decoded message. */
+    /**
+     * Overrides the decoder's version, which would keep reading while paused because it sees no
+     * decoded message.
+     */
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         discardSomeReadBytes();

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Pool of the multiplexed FastCGI connections of one event loop. A request uses an existing connection with spare capacity, or opens a new one. */
+/**
+ * Pool of the multiplexed FastCGI connections of one event loop. A request uses an existing
+ * connection with spare capacity, or opens a new one.
+ */
 final class ApplicationPool {
 
     private record Key(ServerRuntime server, @Nullable String sharing) {}
@@ -39,7 +42,11 @@ final class ApplicationPool {
         return session.local(ApplicationPool.class, ApplicationPool::new);
     }
 
-    /** Assigns a connection and notifies the handler of success or failure. Success is never reported during this call. @param sharing the connection properties that depend on the request @return whether an existing connection was reused */
+    /**
+     * Assigns a connection and notifies the handler of success or failure. Success is never
+     * reported during this call. @param sharing the connection properties that depend on the
+     * request @return whether an existing connection was reused
+     */
     boolean open(
             ServerRuntime server,
             @Nullable String sharing,
@@ -93,7 +100,9 @@ final class ApplicationPool {
             ChannelHandlerContext own = Check.present(context, "pipeline");
             connection =
                     new SharedConnection(
-                            own.channel(), Check.present(application.multiplexing(), "sharing"), this);
+                            own.channel(),
+                            Check.present(application.multiplexing(), "sharing"),
+                            this);
             own.pipeline().addBefore(own.name(), null, connection);
             loop.armIn(deadline, key.server().backendRuntime().config().timeouts().connectMs());
             connection.start();

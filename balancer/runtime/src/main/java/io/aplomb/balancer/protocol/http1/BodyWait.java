@@ -18,7 +18,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 
-/** Wait for the start of a request body that a rule needs. The body stays unread in the client's input buffer, and rules inspect a copy. */
+/**
+ * Wait for the start of a request body that a rule needs. The body stays unread in the client's
+ * input buffer, and rules inspect a copy.
+ */
 final class BodyWait {
 
     private static final byte[] CONTINUE =
@@ -33,7 +36,11 @@ final class BodyWait {
         this.limitBytes = limitBytes;
     }
 
-    /** Returns whether the body must be buffered before rules and load balancing. That is the case with {@code option http-buffer-request} in the frontend or the chosen backend, or with the backend's {@code balance url_param check_post}. */
+    /**
+     * Returns whether the body must be buffered before rules and load balancing. That is the case
+     * with {@code option http-buffer-request} in the frontend or the chosen backend, or with the
+     * backend's {@code balance url_param check_post}.
+     */
     static boolean precedesRules(Stream stream, boolean inBackend) {
         if (!inBackend) {
             return stream.frontendConfig().http().bufferRequest();
@@ -48,10 +55,15 @@ final class BodyWait {
                         && by.checkPost());
     }
 
-    /** Starts the wait. The proxy answers {@code Expect: 100-continue} itself and does not forward the field (RFC 9110 section 10.1.1). */
-    void start(ClientConnection client, HttpHead request, StreamMetrics metrics, long requiredBytes) {
+    /**
+     * Starts the wait. The proxy answers {@code Expect: 100-continue} itself and does not forward
+     * the field (RFC 9110 section 10.1.1).
+     */
+    void start(
+            ClientConnection client, HttpHead request, StreamMetrics metrics, long requiredBytes) {
         atLeastBytes = requiredBytes;
-        boolean expectsContinue = request.expectsContinue() && Framing.ofRequest(request) != BodyKind.NONE;
+        boolean expectsContinue =
+                request.expectsContinue() && Framing.ofRequest(request) != BodyKind.NONE;
         if (expectsContinue && request.remove(FieldName.EXPECT) > 0) {
             metrics.count(CONTINUE_COUNTED_BYTES);
             client.write(Unpooled.wrappedBuffer(CONTINUE));
@@ -64,7 +76,9 @@ final class BodyWait {
         return atLeastBytes;
     }
 
-    /** Returns whether the whole body, the required number of bytes, or a full buffer has arrived. */
+    /**
+     * Returns whether the whole body, the required number of bytes, or a full buffer has arrived.
+     */
     boolean isEnough(
             ClientConnection client, RequestUpload upload, HttpHead request, long requiredBytes) {
         if (!upload.hasBody() || isFull(client, request)) {

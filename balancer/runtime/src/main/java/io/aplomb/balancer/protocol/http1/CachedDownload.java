@@ -17,7 +17,10 @@ import java.util.Collections;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/** Sender of one cached response, paced by the client. Response rules and compression apply as they do to a server's response. */
+/**
+ * Sender of one cached response, paced by the client. Response rules and compression apply as they
+ * do to a server's response.
+ */
 final class CachedDownload {
 
     private final Exchange exchange;

@@ -40,7 +40,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handler of a client's HTTP/1 connection. Reads requests in sequence and passes each to an {@link Exchange}. Confined to one event loop.
+ * Handler of a client's HTTP/1 connection. Reads requests in sequence and passes each to an {@link
+ * Exchange}. Confined to one event loop.
  *
  * <pre>
  *  IDLE --first byte--> HEAD --head complete--> EXCHANGE --answered--> IDLE
@@ -53,7 +54,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientConnection extends ChannelInboundHandlerAdapter implements LiveSession {
 
-    /** How long a closing connection is drained, so that a TCP reset does not destroy the response. */
+    /**
+     * How long a closing connection is drained, so that a TCP reset does not destroy the response.
+     */
     private static final long LINGER_MS = 1_000;
 
     private enum Phase {
@@ -105,12 +108,19 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /** The HTTP/2 connection whose streams this handler serves, or null for HTTP/1. */
     private final @Nullable Stream parentConnection;
 
-    /** Creates the handler of an accepted connection. @param entryPoint the entry point at which the connection holds a slot @param http2 takes over the connection if the client uses HTTP/2 */
+    /**
+     * Creates the handler of an accepted connection. @param entryPoint the entry point at which the
+     * connection holds a slot @param http2 takes over the connection if the client uses HTTP/2
+     */
     public ClientConnection(EntryPoint entryPoint, Http2Takeover http2) {
         this(entryPoint, http2, null, new ClientSession(entryPoint.session().environment()));
     }
 
-    /** Creates a handler that serves HTTP/2 streams in sequence, each as an HTTP/1.1 exchange. @param parentConnection the state of the HTTP/2 connection, which outlives the stream */
+    /**
+     * Creates a handler that serves HTTP/2 streams in sequence, each as an HTTP/1.1
+     * exchange. @param parentConnection the state of the HTTP/2 connection, which outlives the
+     * stream
+     */
     public static ClientConnection ofStream(EntryPoint entryPoint, Stream parentConnection) {
         ClientSession own = new ClientSession(entryPoint.session().environment());
         return new ClientConnection(entryPoint, Http2Takeover.NEVER, parentConnection, own);
@@ -402,7 +412,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             case ERROR -> {
                 boolean fresh = requests == 0 && http2 != Http2Takeover.NEVER;
                 if (fresh
-                        && Http2Detection.isPreface(entryPoint, loan.session().client(), parser, bytes)) {
+                        && Http2Detection.isPreface(
+                                entryPoint, loan.session().client(), parser, bytes)) {
                     handOverToHttp2();
                     return false;
                 }
@@ -593,7 +604,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     PrivateConnections privateConnections() {
-        return parentConnection == null ? privateConnections : PrivateConnections.of(channel().parent());
+        return parentConnection == null
+                ? privateConnections
+                : PrivateConnections.of(channel().parent());
     }
 
     // ---- output
@@ -646,7 +659,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     // ---- closing
 
-    /** Closes after pending writes. If the client may still be sending, drains its input for a while, because closing with unread input makes the kernel send a reset. */
+    /**
+     * Closes after pending writes. If the client may still be sending, drains its input for a
+     * while, because closing with unread input makes the kernel send a reset.
+     */
     private void closeAfterFlush() {
         boolean maySend = !inputEnded && (bufferedBytes() > 0 || !loan.hasClientFinished());
         dropInput();
@@ -743,12 +759,17 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
     }
 
-    /** Closes after writing a truncated response, whose framing reveals the truncation to the client. */
+    /**
+     * Closes after writing a truncated response, whose framing reveals the truncation to the
+     * client.
+     */
     void closeTruncated() {
         closeAfterFlush();
     }
 
-    /** Closes with a reset, for a truncated message that a normal close would make look complete. */
+    /**
+     * Closes with a reset, for a truncated message that a normal close would make look complete.
+     */
     void reset() {
         if (phase != Phase.CLOSED) {
             Connections.resetOnClose(channel());

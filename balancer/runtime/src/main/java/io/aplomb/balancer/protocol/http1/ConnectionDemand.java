@@ -1,6 +1,10 @@
 package io.aplomb.balancer.protocol.http1;
 
-/** Estimate of how many connections to a server one loop needs, based on peak concurrent use. It rises immediately, and falls halfway to the recent peak at each purge (manual 5.2 "pool-purge-delay"). Not thread-safe. */
+/**
+ * Estimate of how many connections to a server one loop needs, based on peak concurrent use. It
+ * rises immediately, and falls halfway to the recent peak at each purge (manual 5.2
+ * "pool-purge-delay"). Not thread-safe.
+ */
 final class ConnectionDemand {
 
     private int used;

@@ -3,7 +3,10 @@ package io.aplomb.balancer.protocol.http1;
 import io.aplomb.balancer.model.HttpSettings.ConnectionMode;
 import io.aplomb.balancer.routing.stream.Stream;
 
-/** Keep-alive policy. The frontend decides for client connections, and the stricter of frontend and backend for server connections (manual 4, {@code option http-keep-alive} and related options). */
+/**
+ * Keep-alive policy. The frontend decides for client connections, and the stricter of frontend and
+ * backend for server connections (manual 4, {@code option http-keep-alive} and related options).
+ */
 final class ConnectionModes {
 
     private ConnectionModes() {}

@@ -6,7 +6,12 @@ import io.aplomb.balancer.routing.rules.TcpVerdict;
 import io.aplomb.balancer.routing.stream.RulePause;
 import io.aplomb.balancer.routing.stream.Stream;
 
-/** Evaluation of the {@code tcp-request content} and {@code tcp-response content} rules in HTTP mode, where they precede the HTTP rules (manual 4.2). Request rules see the parsed request and wait only for its body. Response rules see the response only with {@code tcp-response inspect-delay}; without it, HAProxy evaluates them before the response arrives. */
+/**
+ * Evaluation of the {@code tcp-request content} and {@code tcp-response content} rules in HTTP
+ * mode, where they precede the HTTP rules (manual 4.2). Request rules see the parsed request and
+ * wait only for its body. Response rules see the response only with {@code tcp-response
+ * inspect-delay}; without it, HAProxy evaluates them before the response arrives.
+ */
 final class ContentRules {
 
     private ContentRules() {}
@@ -14,7 +19,10 @@ final class ContentRules {
     /** Result of the content rules. */
     enum Outcome {
         PASS,
-        /** A rule is waiting; for a request, see {@link io.aplomb.balancer.routing.stream.RuleState#pause}. */
+        /**
+         * A rule is waiting; for a request, see {@link
+         * io.aplomb.balancer.routing.stream.RuleState#pause}.
+         */
         PAUSE,
         /** Close without a response. */
         CLOSE,
@@ -24,7 +32,9 @@ final class ContentRules {
         DROP
     }
 
-    /** Runs the request rules. @param timeoutMs how much longer a rule may wait for more of the body */
+    /**
+     * Runs the request rules. @param timeoutMs how much longer a rule may wait for more of the body
+     */
     static Outcome onRequest(Proxy proxy, Stream stream, long timeoutMs) {
         stream.inputFinal(timeoutMs <= 0);
         TcpVerdict verdict = TcpRules.requestContent(proxy, stream);
@@ -53,7 +63,10 @@ final class ContentRules {
         return stream.backendConfig().rules().responseInspectDelayMs() > 0;
     }
 
-    /** Runs the response rules. @param mayWait whether more of the body may arrive and the inspect delay has not expired */
+    /**
+     * Runs the response rules. @param mayWait whether more of the body may arrive and the inspect
+     * delay has not expired
+     */
     static Outcome onResponse(Stream stream, boolean mayWait) {
         Proxy proxy = stream.backendConfig();
         if (proxy.rules().tcpResponseContent().isEmpty()) {

@@ -12,7 +12,10 @@ final class EarlyHintsSender {
 
     private EarlyHintsSender() {}
 
-    /** Sends pending hints immediately, since they are useful only before the response. HTTP/1.0 clients get none. */
+    /**
+     * Sends pending hints immediately, since they are useful only before the response. HTTP/1.0
+     * clients get none.
+     */
     static void send(Exchange exchange, Stream stream) {
         String hints = stream.ruleState().earlyHints().take();
         HttpHead request = stream.requestHead();

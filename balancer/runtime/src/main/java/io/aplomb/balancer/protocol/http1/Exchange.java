@@ -94,7 +94,8 @@ final class Exchange implements Dispatch.Owner {
         this.session = session;
         this.loop = session.loop();
         this.stream = stream;
-        this.dispatch = new Dispatch(loop, stream, session.newServerRequest(), session.services(), this);
+        this.dispatch =
+                new Dispatch(loop, stream, session.newServerRequest(), session.services(), this);
         this.upload = new RequestUpload(session.bufferBytes());
         this.download =
                 new ResponseDownload(this, dispatch, session, stream, stream.responseBuffer());
@@ -311,7 +312,10 @@ final class Exchange implements Dispatch.Owner {
         reply(kind.recordAndReply(stream, stream.requestHead() != null && mayKeepClient()));
     }
 
-    /** Replies as a verdict demands. The buffered body is discarded, but the reply can still read it. */
+    /**
+     * Replies as a verdict demands. The buffered body is discarded, but the reply can still read
+     * it.
+     */
     private void reply(Verdict verdict) {
         if (!upload.isFinished()) {
             stream.requestBody(stream.requestBody());
@@ -458,7 +462,10 @@ final class Exchange implements Dispatch.Owner {
         client.abort();
     }
 
-    /** Ends the exchange on an operator command or a server state change, with an error response if still possible. */
+    /**
+     * Ends the exchange on an operator command or a server state change, with an error response if
+     * still possible.
+     */
     void shutDown(ErrorKind reason) {
         switch (state) {
             case IDLE -> {}
@@ -617,7 +624,8 @@ final class Exchange implements Dispatch.Owner {
     }
 
     boolean keepsClient() {
-        return clientWantsKeep() && (upload.isFinished() || download.mayUploadAfterResponse(request()));
+        return clientWantsKeep()
+                && (upload.isFinished() || download.mayUploadAfterResponse(request()));
     }
 
     /** Switches to forwarding raw bytes, after a 101 or a 2xx response to CONNECT. */
@@ -635,7 +643,10 @@ final class Exchange implements Dispatch.Owner {
         client.write(bytes);
     }
 
-    /** Retries, if allowed, after a missing response or one that {@code retry-on} lists. @param responseBytesSeen whether the server had started to respond */
+    /**
+     * Retries, if allowed, after a missing response or one that {@code retry-on} lists. @param
+     * responseBytesSeen whether the server had started to respond
+     */
     boolean retry(RetryCondition condition, boolean responseBytesSeen) {
         RetryMode retryMode =
                 upload.isReplayable()
@@ -658,7 +669,10 @@ final class Exchange implements Dispatch.Owner {
         return retryMode.start(dispatch, stream, releaseConnection);
     }
 
-    /** Returns whether the request may have raced with the close of a reused server connection, in which case the client should retry. */
+    /**
+     * Returns whether the request may have raced with the close of a reused server connection, in
+     * which case the client should retry.
+     */
     boolean racedWithServerClose() {
         return lease.isReused() && !firstOnConnection && request().majorVersion() == 1;
     }
@@ -731,7 +745,8 @@ final class Exchange implements Dispatch.Owner {
     @Nullable SessionView view(SessionView.Side clientSide) {
         return state == ExchangeState.IDLE
                 ? null
-                : SessionView.of(stream, dispatch, clientSide, lease.view(loop.remainingMs(deadline)));
+                : SessionView.of(
+                        stream, dispatch, clientSide, lease.view(loop.remainingMs(deadline)));
     }
 
     // ---- time
@@ -775,7 +790,10 @@ final class Exchange implements Dispatch.Owner {
         }
     }
 
-    /** Releases resources when the client connection closes. Any active exchange has already been ended. */
+    /**
+     * Releases resources when the client connection closes. Any active exchange has already been
+     * ended.
+     */
     void dispose() {
         loop.forget(deadline);
         ruleWait.close();

@@ -81,7 +81,10 @@ final class ExchangeDeadlines {
         }
     }
 
-    /** Returns the error for a server-side timeout during a transfer. {@code timeout tunnel} is attributed to the client. */
+    /**
+     * Returns the error for a server-side timeout during a transfer. {@code timeout tunnel} is
+     * attributed to the client.
+     */
     ErrorKind transferTimeout(ClientConnection client) {
         return upload.isTunnel() && timeouts.tunnelMs(0) > 0 && !client.inputEnded()
                 ? ErrorKind.CLIENT_TIMEOUT

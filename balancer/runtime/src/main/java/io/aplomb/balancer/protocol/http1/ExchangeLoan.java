@@ -5,7 +5,11 @@ import io.aplomb.balancer.routing.stream.ClientSession;
 import io.aplomb.balancer.routing.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Holder of a connection's session and of the exchange it borrows from {@link SpareExchanges}. The connection has an exchange from accept to the end of the first request, and then only during a request. Confined to one event loop. */
+/**
+ * Holder of a connection's session and of the exchange it borrows from {@link SpareExchanges}. The
+ * connection has an exchange from accept to the end of the first request, and then only during a
+ * request. Confined to one event loop.
+ */
 final class ExchangeLoan {
 
     private final ClientConnection client;
@@ -30,7 +34,10 @@ final class ExchangeLoan {
         return session;
     }
 
-    /** Returns the exchange, borrowing one if necessary. Cancels a pending return, because the caller may store this client's state in it. */
+    /**
+     * Returns the exchange, borrowing one if necessary. Cancels a pending return, because the
+     * caller may store this client's state in it.
+     */
     Exchange exchange() {
         returnPending = false;
         if (exchange == null) {
@@ -55,7 +62,10 @@ final class ExchangeLoan {
         exchange.rules().upgraded(from.backend());
     }
 
-    /** Called when a request ends normally. @param last whether the connection will close; the stream is then not reset, because closing inspects the request */
+    /**
+     * Called when a request ends normally. @param last whether the connection will close; the
+     * stream is then not reset, because closing inspects the request
+     */
     void requestEnded(boolean last) {
         reset = !last;
         if (reset) {
@@ -105,7 +115,9 @@ final class ExchangeLoan {
         }
     }
 
-    /** Releases resources when the connection closes. Any active exchange has already been ended. */
+    /**
+     * Releases resources when the connection closes. Any active exchange has already been ended.
+     */
     void close() {
         if (exchange == null) {
             session.close();

@@ -3,7 +3,10 @@ package io.aplomb.balancer.protocol.http1;
 import io.aplomb.balancer.model.Timeouts;
 import io.aplomb.balancer.routing.stream.Stream;
 
-/** Effective timeouts of an exchange: those of its frontend and backend, unless a rule overrides them. */
+/**
+ * Effective timeouts of an exchange: those of its frontend and backend, unless a rule overrides
+ * them.
+ */
 final class ExchangeTimeouts {
 
     private final Stream stream;
@@ -24,7 +27,10 @@ final class ExchangeTimeouts {
         return ofFrontend().clientMs();
     }
 
-    /** Returns the timeout for a request and its body ({@code option http-buffer-request}); 0 for no limit. */
+    /**
+     * Returns the timeout for a request and its body ({@code option http-buffer-request}); 0 for no
+     * limit.
+     */
     long wholeRequestMs() {
         return ofBackend().httpRequestMs();
     }

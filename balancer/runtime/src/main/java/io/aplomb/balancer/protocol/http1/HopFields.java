@@ -14,7 +14,9 @@ import java.util.Set;
 
 /** Handling of hop-by-hop fields (RFC 9110 section 7.6.1) in each {@link Dialect}. */
 final class HopFields {
-    /** Fields that are kept even if Connection lists them, because other processing depends on them. */
+    /**
+     * Fields that are kept even if Connection lists them, because other processing depends on them.
+     */
     private static final Set<String> PROTECTED_FIELDS =
             Set.of(
                     "close",
@@ -52,7 +54,9 @@ final class HopFields {
         }
     }
 
-    /** Cleans a head after the rules have run. The caller then adds the next hop's Connection field. */
+    /**
+     * Cleans a head after the rules have run. The caller then adds the next hop's Connection field.
+     */
     static void beforeSend(HttpHead head) {
         if (head.dialect() == Dialect.RFC) {
             head.remove(FieldName.CONNECTION);
@@ -66,7 +70,10 @@ final class HopFields {
         }
     }
 
-    /** Restores the Transfer-Encoding added for an HTTP/2 message, which {@link #afterReceive} hides from the rules because the peer did not send it. */
+    /**
+     * Restores the Transfer-Encoding added for an HTTP/2 message, which {@link #afterReceive} hides
+     * from the rules because the peer did not send it.
+     */
     static void declareChunks(HttpHead head) {
         if (hasSyntheticChunks(head)) {
             Framing.restoreFields(head);
@@ -77,7 +84,10 @@ final class HopFields {
         return head.majorVersion() == 2 && head.isChunked();
     }
 
-    /** Reduces TE to {@code trailers}, which is valid on every hop that preserves trailers. gRPC requires it. */
+    /**
+     * Reduces TE to {@code trailers}, which is valid on every hop that preserves trailers. gRPC
+     * requires it.
+     */
     private static void keepOnlyTrailers(HttpHead head) {
         for (int at = head.indexOf(FieldName.TE); at >= 0; at = head.indexOf(FieldName.TE, at)) {
             if (options(head, at).contains(TRAILERS) && head.setValueAt(at, TRAILERS)) {
@@ -103,7 +113,10 @@ final class HopFields {
         }
     }
 
-    /** Removes {@code close} and {@code keep-alive} from a Connection field. Returns whether other options remain. */
+    /**
+     * Removes {@code close} and {@code keep-alive} from a Connection field. Returns whether other
+     * options remain.
+     */
     private static boolean keepOtherOptions(HttpHead head, int at) {
         List<String> all = options(head, at);
         List<String> others =
@@ -126,7 +139,8 @@ final class HopFields {
             names.addAll(options(head, at));
         }
         for (String name : names) {
-            if (!PROTECTED_FIELDS.contains(name.toLowerCase(Locale.ROOT)) && FieldName.isValid(name)) {
+            if (!PROTECTED_FIELDS.contains(name.toLowerCase(Locale.ROOT))
+                    && FieldName.isValid(name)) {
                 head.remove(FieldName.of(name));
             }
         }

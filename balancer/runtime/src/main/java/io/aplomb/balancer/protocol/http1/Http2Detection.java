@@ -21,7 +21,10 @@ final class Http2Detection {
         return entryPoint.listener().bind().speaksHttp2() || (tls != null && tls.agreedOnHttp2());
     }
 
-    /** Returns whether the input is the prior-knowledge preface, which resembles a request line (RFC 9113 section 3.3). @param parser the parser that rejected the first bytes */
+    /**
+     * Returns whether the input is the prior-knowledge preface, which resembles a request line (RFC
+     * 9113 section 3.3). @param parser the parser that rejected the first bytes
+     */
     static boolean isPreface(
             EntryPoint entryPoint, StreamConnection client, HeadParser parser, ByteBuf first) {
         TlsFacts tls = client.tls();

@@ -8,7 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** FIFO queues of idle connections, by sharing key. Only one loop modifies them; other threads may call {@link #has} and {@link #size} for an approximate result. */
+/**
+ * FIFO queues of idle connections, by sharing key. Only one loop modifies them; other threads may
+ * call {@link #has} and {@link #size} for an approximate result.
+ */
 final class IdleConnections {
 
     private final Deque<ServerConnection> keyless = new ArrayDeque<>();

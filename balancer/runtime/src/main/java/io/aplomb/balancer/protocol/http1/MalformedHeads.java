@@ -26,7 +26,8 @@ final class MalformedHeads {
                         parser.errorLineOffset(),
                         in.toString(in.readerIndex(), length, StandardCharsets.ISO_8859_1));
         Instant time =
-                Instant.ofEpochMilli(TimeUnit.MICROSECONDS.toMillis(stream.environment().wallClockUs()));
+                Instant.ofEpochMilli(
+                        TimeUnit.MICROSECONDS.toMillis(stream.environment().wallClockUs()));
         Party frontend = new Party(stream.frontendConfig().name(), stream.frontendConfig().id());
         Party backend =
                 server == null

@@ -28,7 +28,10 @@ final class MessageHeads {
                 : Compliance.STRICT;
     }
 
-    /** Returns the status with which to reject a well-formed request before any rule runs, or 0 to accept it. */
+    /**
+     * Returns the status with which to reject a well-formed request before any rule runs, or 0 to
+     * accept it.
+     */
     static int refusal(HttpHead request, Stream stream) {
         if (request.majorVersion() == 1 && Upgrades.lacksKey(request)) {
             return 400;
@@ -67,7 +70,10 @@ final class MessageHeads {
                 && ListValue.has(head, FieldName.CONNECTION, "close");
     }
 
-    /** Rewrites a request head for the server. @param keep whether to ask the server to keep the connection open */
+    /**
+     * Rewrites a request head for the server. @param keep whether to ask the server to keep the
+     * connection open
+     */
     static void forServer(HttpHead head, boolean keep) {
         // A rule may have removed the field.
         boolean upgrade = head.isUpgrade() && Upgrades.removeH2c(head);
@@ -118,7 +124,8 @@ final class MessageHeads {
         if (Upgrades.lacksKey(head)) {
             head.add(
                     Upgrades.WEBSOCKET_KEY,
-                    Upgrades.keyOf(stream.environment().nextRandom(), stream.environment().nextRandom()));
+                    Upgrades.keyOf(
+                            stream.environment().nextRandom(), stream.environment().nextRandom()));
         }
     }
 
@@ -129,7 +136,11 @@ final class MessageHeads {
         }
     }
 
-    /** Corrects the framing fields of a response after rules have changed them, the status or the request method. @param sent the framing that the server uses @return whether there is a body that the client does not expect */
+    /**
+     * Corrects the framing fields of a response after rules have changed them, the status or the
+     * request method. @param sent the framing that the server uses @return whether there is a body
+     * that the client does not expect
+     */
     static boolean reframe(HttpHead head, BodyKind sent, Stream stream) {
         if (sent == BodyKind.TUNNEL) {
             return false;
@@ -146,13 +157,19 @@ final class MessageHeads {
         return false;
     }
 
-    /** Removes the framing fields, which RFC 9110 section 8.6 and RFC 9112 section 6.1 forbid with 1xx and 204. */
+    /**
+     * Removes the framing fields, which RFC 9110 section 8.6 and RFC 9112 section 6.1 forbid with
+     * 1xx and 204.
+     */
     static void removeFraming(HttpHead head) {
         head.remove(FieldName.CONTENT_LENGTH);
         head.remove(FieldName.TRANSFER_ENCODING);
     }
 
-    /** Rewrites a response head for the client. @param keep whether the client connection stays open @param clientMinorVersion the minor version of the request */
+    /**
+     * Rewrites a response head for the client. @param keep whether the client connection stays
+     * open @param clientMinorVersion the minor version of the request
+     */
     static void forClient(HttpHead head, boolean keep, int clientMinorVersion) {
         if (head.status() == 101) {
             removeFraming(head);

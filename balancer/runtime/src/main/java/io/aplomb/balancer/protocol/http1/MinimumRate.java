@@ -14,12 +14,22 @@ import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollSocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/** Handler that enforces {@code http-request set-min-rate}. It is inserted before a {@link ClientConnection} at the first request that sets a rate, and counts the bytes in both directions. Only time spent waiting for the client is charged. Confined to the connection's event loop. */
+/**
+ * Handler that enforces {@code http-request set-min-rate}. It is inserted before a {@link
+ * ClientConnection} at the first request that sets a rate, and counts the bytes in both directions.
+ * Only time spent waiting for the client is charged. Confined to the connection's event loop.
+ */
 final class MinimumRate extends ChannelDuplexHandler {
-    /** Each check charges exactly this much, even if it runs late, so that proxy overload does not penalize clients. */
+    /**
+     * Each check charges exactly this much, even if it runs late, so that proxy overload does not
+     * penalize clients.
+     */
     private static final int TICK_MS = 250;
 
-    /** Without this limit, the kernel buffers megabytes and hides the client's read rate for minutes. */
+    /**
+     * Without this limit, the kernel buffers megabytes and hides the client's read rate for
+     * minutes.
+     */
     private static final long UNSENT_BYTES = 32 << 10;
 
     private final Loop loop;

@@ -32,7 +32,10 @@ final class PrivateConnections {
         return created;
     }
 
-    /** Returns a sharing key unique to this client, built from the number of the first request that needed one. */
+    /**
+     * Returns a sharing key unique to this client, built from the number of the first request that
+     * needed one.
+     */
     String ownKey(@Nullable String key, long requestNumber) {
         if (owner < 0) {
             owner = requestNumber;

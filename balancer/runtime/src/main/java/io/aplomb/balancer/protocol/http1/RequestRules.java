@@ -13,7 +13,9 @@ import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a request through the rules of its frontend and backend, resuming after a rule has waited. */
+/**
+ * Runs a request through the rules of its frontend and backend, resuming after a rule has waited.
+ */
 final class RequestRules implements BufferedBodies {
     private final Exchange exchange;
     private final Stream stream;
@@ -41,7 +43,10 @@ final class RequestRules implements BufferedBodies {
         stream.bodies(this);
     }
 
-    /** Records that the frontend's content rules already ran in TCP mode, and the backend they chose, if any. */
+    /**
+     * Records that the frontend's content rules already ran in TCP mode, and the backend they
+     * chose, if any.
+     */
     void upgraded(@Nullable BackendRuntime backend) {
         contentDone = true;
         chosen = backend;
@@ -69,7 +74,10 @@ final class RequestRules implements BufferedBodies {
         return inBackend || enterBackend() ? backend() : null;
     }
 
-    /** Assigns the backend for the log line, as HAProxy does, without running rules on the partial body. */
+    /**
+     * Assigns the backend for the log line, as HAProxy does, without running rules on the partial
+     * body.
+     */
     void bodyAborted() {
         if (!inBackend) {
             var _ = enterBackend();

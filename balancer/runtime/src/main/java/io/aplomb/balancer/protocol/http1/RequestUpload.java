@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Forwarder of a request body from client to server. While a retry is possible, it retains the sent data, up to one buffer. */
+/**
+ * Forwarder of a request body from client to server. While a retry is possible, it retains the sent
+ * data, up to one buffer.
+ */
 final class RequestUpload implements SplicedBody.Source {
 
     private final int replayLimitBytes;
@@ -31,7 +34,10 @@ final class RequestUpload implements SplicedBody.Source {
         this.replayLimitBytes = replayLimitBytes;
     }
 
-    /** Starts the body of a request and validates the part that arrived with the head. @return the status with which to reject the request before any rule runs, or 0 to accept it */
+    /**
+     * Starts the body of a request and validates the part that arrived with the head. @return the
+     * status with which to reject the request before any rule runs, or 0 to accept it
+     */
     int admit(HttpHead request, ByteBuf rest, Stream stream) {
         int refusal = MessageHeads.refusal(request, stream);
         if (refusal != 0) {
@@ -53,12 +59,17 @@ final class RequestUpload implements SplicedBody.Source {
         recording = true;
     }
 
-    /** Returns whether the buffered start of the body is well-formed. Call before forwarding any of it. */
+    /**
+     * Returns whether the buffered start of the body is well-formed. Call before forwarding any of
+     * it.
+     */
     boolean hasValidStart(@Nullable ByteBuf in) {
         return in == null || body.lookAhead(in);
     }
 
-    /** Sets the payload limit, 0 for none. Returns false if the declared length already exceeds it. */
+    /**
+     * Sets the payload limit, 0 for none. Returns false if the declared length already exceeds it.
+     */
     boolean limit(long maxBytes) {
         maxPayloadBytes = maxBytes;
         return !isTooLarge();
@@ -134,7 +145,10 @@ final class RequestUpload implements SplicedBody.Source {
         return recording;
     }
 
-    /** Returns the maximum memory that the request may hold while waiting for a server: its head, the data retained for replay, and the input buffered until reading pauses. */
+    /**
+     * Returns the maximum memory that the request may hold while waiting for a server: its head,
+     * the data retained for replay, and the input buffered until reading pauses.
+     */
     long waitingBytes(HttpHead head) {
         long room = 2L * replayLimitBytes;
         long length = head.contentLength();
@@ -158,7 +172,10 @@ final class RequestUpload implements SplicedBody.Source {
         }
     }
 
-    /** Forwards buffered data while the server's channel is writable. @return false if the body is malformed or too large */
+    /**
+     * Forwards buffered data while the server's channel is writable. @return false if the body is
+     * malformed or too large
+     */
     boolean pump(ClientConnection client, ServerConnection server) {
         ByteBuf in = client.input();
         // A tunnel's last bytes must be queued before its output is shut down.
@@ -218,7 +235,9 @@ final class RequestUpload implements SplicedBody.Source {
         sent.add(piece.retainedDuplicate());
     }
 
-    /** Discards the buffered part of the body. If that was all of it, the connection stays reusable. */
+    /**
+     * Discards the buffered part of the body. If that was all of it, the connection stays reusable.
+     */
     void discard(ClientConnection client) {
         if (refused) {
             // The end of such a body is unknown, so nothing after it is ever read.

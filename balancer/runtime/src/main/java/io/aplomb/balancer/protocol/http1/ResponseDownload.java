@@ -62,7 +62,10 @@ final class ResponseDownload implements SplicedBody.Source {
     /** Whether the body passes through {@link #compression}. */
     private boolean compressing;
 
-    /** Whether the body is read but dropped, because rules changed the response to one without a body. */
+    /**
+     * Whether the body is read but dropped, because rules changed the response to one without a
+     * body.
+     */
     private boolean discarding;
 
     /** The rule that is waiting for the body, or null. */
@@ -77,7 +80,10 @@ final class ResponseDownload implements SplicedBody.Source {
     /** Whether the server was asked to close, or announced it in a 1xx response. */
     private boolean closeRequested;
 
-    /** Whether the response is fully sent while the upload or the end of the server's stream is still pending. */
+    /**
+     * Whether the response is fully sent while the upload or the end of the server's stream is
+     * still pending.
+     */
     private boolean respondedEarly;
 
     private boolean keepServer;
@@ -154,7 +160,10 @@ final class ResponseDownload implements SplicedBody.Source {
         keepClient = false;
     }
 
-    /** Returns whether the client can detect a truncated body from its length or chunks. Otherwise only a reset signals the truncation. */
+    /**
+     * Returns whether the client can detect a truncated body from its length or chunks. Otherwise
+     * only a reset signals the truncation.
+     */
     boolean isTruncationDetectable() {
         return isFromCache()
                 || switch (body.kind()) {
@@ -164,7 +173,9 @@ final class ResponseDownload implements SplicedBody.Source {
                 };
     }
 
-    /** Processes buffered input, after a read from the server or when the client becomes writable. */
+    /**
+     * Processes buffered input, after a read from the server or when the client becomes writable.
+     */
     void pump() {
         if (cached != null) {
             cached.pump();
@@ -188,7 +199,10 @@ final class ResponseDownload implements SplicedBody.Source {
         }
     }
 
-    /** Reads heads up to the final one. By then the exchange may have ended and this object may serve the next pipelined request, so no state may be touched afterwards. */
+    /**
+     * Reads heads up to the final one. By then the exchange may have ended and this object may
+     * serve the next pipelined request, so no state may be touched afterwards.
+     */
     private void readHead(ServerConnection server, ByteBuf in) {
         boolean more = true;
         while (more) {
@@ -210,7 +224,10 @@ final class ResponseDownload implements SplicedBody.Source {
         }
     }
 
-    /** Handles a complete head. Returns true if it was an interim response and more input is buffered. */
+    /**
+     * Handles a complete head. Returns true if it was an interim response and more input is
+     * buffered.
+     */
     private boolean headComplete(ServerConnection server, ByteBuf in) {
         int status = head.status();
         if (status < 200 && status != SWITCHING_PROTOCOLS) {
@@ -317,7 +334,10 @@ final class ResponseDownload implements SplicedBody.Source {
         }
     }
 
-    /** Makes a waiting content rule decide on the data received so far. Returns false if no rule is waiting. */
+    /**
+     * Makes a waiting content rule decide on the data received so far. Returns false if no rule is
+     * waiting.
+     */
     boolean endInspection() {
         if (!inspecting) {
             return false;
@@ -368,7 +388,10 @@ final class ResponseDownload implements SplicedBody.Source {
         return waiting != null || inspecting;
     }
 
-    /** Returns the body received so far, before any of it is forwarded, or null if there is no head yet. */
+    /**
+     * Returns the body received so far, before any of it is forwarded, or null if there is no head
+     * yet.
+     */
     @Nullable Payload buffered() {
         if (!headDone || stream.responseHead() == null || !exchange.hasServer()) {
             return null;
@@ -482,7 +505,10 @@ final class ResponseDownload implements SplicedBody.Source {
         return request == null ? 1 : request.minorVersion();
     }
 
-    /** Forwards the buffered body data. @param encodedHead a buffer to send first, to which small pieces are appended, or null */
+    /**
+     * Forwards the buffered body data. @param encodedHead a buffer to send first, to which small
+     * pieces are appended, or null
+     */
     private void pumpBody(ServerConnection server, ByteBuf in, @Nullable ByteBuf encodedHead) {
         if (compressing) {
             compressBody(server, in, encodedHead);
@@ -526,7 +552,10 @@ final class ResponseDownload implements SplicedBody.Source {
         bodyForwarded(server, in, from);
     }
 
-    /** Compresses and forwards the buffered body data, flushing the compressor so that the client does not wait. */
+    /**
+     * Compresses and forwards the buffered body data, flushing the compressor so that the client
+     * does not wait.
+     */
     private void compressBody(ServerConnection server, ByteBuf in, @Nullable ByteBuf encodedHead) {
         ResponseCompression compressor = Check.present(compression, "compression");
         if (encodedHead != null) {
@@ -627,11 +656,17 @@ final class ResponseDownload implements SplicedBody.Source {
         exchange.responseDone(keepServer, keepClient);
     }
 
-    /** Returns whether the exchange must continue so that a server that responded early gets the rest of the request. */
+    /**
+     * Returns whether the exchange must continue so that a server that responded early gets the
+     * rest of the request.
+     */
     private boolean awaitUpload(ServerConnection server) {
         boolean received = exchange.upload().isFinished();
-        boolean uploadContinues = received ? server.hasUnsent() : mayUploadAfterResponse(stream.requestBuffer());
-        if (!uploadContinues || endsByClose() || !(server.isOpenAndDrained() || (!received && dropsUpload()))) {
+        boolean uploadContinues =
+                received ? server.hasUnsent() : mayUploadAfterResponse(stream.requestBuffer());
+        if (!uploadContinues
+                || endsByClose()
+                || !(server.isOpenAndDrained() || (!received && dropsUpload()))) {
             return false;
         }
         // The server may parse the rest of the body as a request, and the next request as part of
@@ -643,7 +678,10 @@ final class ResponseDownload implements SplicedBody.Source {
         return true;
     }
 
-    /** Returns whether the server has closed and the request body is so short that discarding it is cheaper than closing the client connection. */
+    /**
+     * Returns whether the server has closed and the request body is so short that discarding it is
+     * cheaper than closing the client connection.
+     */
     boolean dropsUpload() {
         HttpHead request = stream.requestBuffer();
         return ended
@@ -658,7 +696,10 @@ final class ResponseDownload implements SplicedBody.Source {
         return head.majorVersion() == 2 && StreamChannel.awaitEnd(server.channel(), this::finished);
     }
 
-    /** Returns whether the upload may continue after the response. A client that expects 100 and is refused is unlikely to send the body (RFC 9110 section 10.1.1). */
+    /**
+     * Returns whether the upload may continue after the response. A client that expects 100 and is
+     * refused is unlikely to send the body (RFC 9110 section 10.1.1).
+     */
     boolean mayUploadAfterResponse(HttpHead request) {
         if (isFromCache()) {
             return false;
@@ -674,7 +715,10 @@ final class ResponseDownload implements SplicedBody.Source {
         return respondedEarly;
     }
 
-    /** Called when the upload progresses or stops. Returns true if only the upload was pending, after trying to finish the exchange. */
+    /**
+     * Called when the upload progresses or stops. Returns true if only the upload was pending,
+     * after trying to finish the exchange.
+     */
     boolean endsWithUpload() {
         if (!respondedEarly) {
             return false;
@@ -718,7 +762,10 @@ final class ResponseDownload implements SplicedBody.Source {
         exchange.client().flush();
     }
 
-    /** Handles the server's end of a tunnel. As in HAProxy, an upgraded connection ends with it, but after CONNECT the client may continue sending. */
+    /**
+     * Handles the server's end of a tunnel. As in HAProxy, an upgraded connection ends with it, but
+     * after CONNECT the client may continue sending.
+     */
     private void tunnelEnded(ServerConnection server) {
         ClientConnection client = exchange.client();
         boolean upgraded = stream.requestBuffer().methodToken() != HttpMethod.CONNECT;

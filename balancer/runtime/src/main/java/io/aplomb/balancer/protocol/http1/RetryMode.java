@@ -6,18 +6,26 @@ import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.upstream.Dispatch;
 import io.aplomb.http.Dialect;
 
-/** Way to retry a request that was sent and got no response, or a response that triggers a retry. */
+/**
+ * Way to retry a request that was sent and got no response, or a response that triggers a retry.
+ */
 enum RetryMode {
     /** No retry; the client gets the result. */
     NONE,
     /** The reused idle connection was already dead: open a new one to the same server. */
     DIAL_AGAIN,
-    /** The server failed and the request is safe to repeat: send it to another server ({@code option hold}). */
+    /**
+     * The server failed and the request is safe to repeat: send it to another server ({@code option
+     * hold}).
+     */
     REPLAY,
     /** A retry that {@code retry-on} requests. */
     RETRY;
 
-    /** Selects the retry mode. @param lease the lease of the connection on which the request was sent @param responseBytesSeen whether the server had started to respond */
+    /**
+     * Selects the retry mode. @param lease the lease of the connection on which the request was
+     * sent @param responseBytesSeen whether the server had started to respond
+     */
     static RetryMode of(
             Stream stream, ServerLease lease, RetryCondition condition, boolean responseBytesSeen) {
         BackendPart part = stream.backendConfig().backend();
@@ -33,7 +41,9 @@ enum RetryMode {
         boolean configured = part.retryOn().contains(condition);
         // HAProxy counts a dead idle connection among the retries; nginx does not.
         boolean counted =
-                configured && part.hold() == null && stream.requestBuffer().dialect() == Dialect.HAPROXY;
+                configured
+                        && part.hold() == null
+                        && stream.requestBuffer().dialect() == Dialect.HAPROXY;
         if (safeToRepeat && lease.mayBeStale() && !counted) {
             return DIAL_AGAIN;
         }
@@ -45,7 +55,10 @@ enum RetryMode {
         return configured ? RETRY : NONE;
     }
 
-    /** Starts the retry. @param releaseConnection releases the current connection @return false, with nothing changed, if no attempt remains */
+    /**
+     * Starts the retry. @param releaseConnection releases the current connection @return false,
+     * with nothing changed, if no attempt remains
+     */
     boolean start(Dispatch dispatch, Stream stream, Runnable releaseConnection) {
         return switch (this) {
             case NONE -> false;

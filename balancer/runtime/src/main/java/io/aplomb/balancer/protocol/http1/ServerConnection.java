@@ -36,7 +36,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Connection to a server, either in use by one exchange or idle in the {@link ServerPool}. Confined to one event loop. */
+/**
+ * Connection to a server, either in use by one exchange or idle in the {@link ServerPool}. Confined
+ * to one event loop.
+ */
 final class ServerConnection extends ServerHandler {
 
     private ServerRuntime server;
@@ -68,7 +71,10 @@ final class ServerConnection extends ServerHandler {
     /** Requests sent on it so far. */
     private int requests;
 
-    /** Bytes that the server had acknowledged before the current request, or 0 if unknown or unusable. */
+    /**
+     * Bytes that the server had acknowledged before the current request, or 0 if unknown or
+     * unusable.
+     */
     private long acknowledgedBefore;
 
     /** Only the client connection that opened it may use it. */
@@ -122,13 +128,18 @@ final class ServerConnection extends ServerHandler {
         makePrivate();
     }
 
-    /** Migrates an idle private connection after a reload, but only if it is authenticated and so cannot be replaced. Otherwise closes it. */
+    /**
+     * Migrates an idle private connection after a reload, but only if it is authenticated and so
+     * cannot be replaced. Otherwise closes it.
+     */
     void followReload() {
         if (!server.backendRuntime().isRetired()) {
             return;
         }
         ServerRuntime successor = server.newest();
-        if (authenticated && !successor.backendRuntime().isRetired() && successor.isReachedAs(server)) {
+        if (authenticated
+                && !successor.backendRuntime().isRetired()
+                && successor.isReachedAs(server)) {
             server = successor;
             pool = ServerPool.of(successor, loop());
         } else {
@@ -144,7 +155,12 @@ final class ServerConnection extends ServerHandler {
         return inputEnded;
     }
 
-    /** Returns whether the server closed the connection and cannot have processed the request. A FIN acknowledges all data received, and a server that has closed processes no further request (RFC 9112 section 9.6). A reset proves nothing, because it may overtake a delayed acknowledgement. */
+    /**
+     * Returns whether the server closed the connection and cannot have processed the request. A FIN
+     * acknowledges all data received, and a server that has closed processes no further request
+     * (RFC 9112 section 9.6). A reset proves nothing, because it may overtake a delayed
+     * acknowledgement.
+     */
     boolean isUnprocessed() {
         return StreamChannel.isUnprocessed(channel())
                 || (inputEnded
@@ -244,7 +260,10 @@ final class ServerConnection extends ServerHandler {
         }
     }
 
-    /** Moves the connection to another loop. It must be neither in use nor pooled. @param callback receives the connection on the new loop, or null if it closed in the meantime */
+    /**
+     * Moves the connection to another loop. It must be neither in use nor pooled. @param callback
+     * receives the connection on the new loop, or null if it closed in the meantime
+     */
     void moveTo(ServerPool successor, Consumer<@Nullable ServerConnection> callback) {
         channel()
                 .deregister()
@@ -270,7 +289,10 @@ final class ServerConnection extends ServerHandler {
         fastCgi = handler;
     }
 
-    /** Hides framing added by the FastCGI translator, so that rules see the application's own response. */
+    /**
+     * Hides framing added by the FastCGI translator, so that rules see the application's own
+     * response.
+     */
     void beforeRules(HttpHead response) {
         if (fastCgi != null && fastCgi.hasAddedFraming()) {
             MessageHeads.removeFraming(response);

@@ -17,7 +17,10 @@ import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.upstream.Dialer;
 import org.jspecify.annotations.Nullable;
 
-/** An exchange's hold on a server connection, which it reuses or opens for a request and then releases. */
+/**
+ * An exchange's hold on a server connection, which it reuses or opens for a request and then
+ * releases.
+ */
 final class ServerLease {
 
     private final Exchange exchange;
@@ -62,7 +65,10 @@ final class ServerLease {
         return connection != null && connection.isUnprocessed();
     }
 
-    /** Returns whether the server may have been closing the connection when the request arrived. A mere stream reset does not count. */
+    /**
+     * Returns whether the server may have been closing the connection when the request arrived. A
+     * mere stream reset does not count.
+     */
     boolean mayBeStale() {
         boolean reset =
                 connection != null
@@ -81,7 +87,10 @@ final class ServerLease {
         reused = false;
     }
 
-    /** Reuses an idle connection if the reuse mode allows it, or opens one. May notify the exchange synchronously. */
+    /**
+     * Reuses an idle connection if the reuse mode allows it, or opens one. May notify the exchange
+     * synchronously.
+     */
     void acquire(ServerRuntime target, ClientConnection client, boolean firstOnConnection) {
         FastCgiApp application = applicationOf(target);
         if (application != null

@@ -8,7 +8,13 @@ import io.aplomb.balancer.transport.Loop;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Pool of one loop's connections to one server (manual 4.2 "http-reuse", 5.2 "pool-max-conn", "pool-low-conn", "pool-purge-delay"). <p>Only its own loop modifies it, so it needs no lock. A loop that lacks a connection reads the other loops' pools as a hint, and sends one of them a task to hand a connection over. */
+/**
+ * Pool of one loop's connections to one server (manual 4.2 "http-reuse", 5.2 "pool-max-conn",
+ * "pool-low-conn", "pool-purge-delay").
+ *
+ * <p>Only its own loop modifies it, so it needs no lock. A loop that lacks a connection reads the
+ * other loops' pools as a hint, and sends one of them a task to hand a connection over.
+ */
 public final class ServerPool implements PoolMetrics {
 
     /** A loop that runs short more often than this should open more connections of its own. */
@@ -125,7 +131,10 @@ public final class ServerPool implements PoolMetrics {
         return takeovers <= MAX_TAKEOVERS_PER_PERIOD;
     }
 
-    /** Moves an idle connection from another loop to this one. @param callback called later on this loop with the connection, or with null if it was taken or closed in the meantime */
+    /**
+     * Moves an idle connection from another loop to this one. @param callback called later on this
+     * loop with the connection, or with null if it was taken or closed in the meantime
+     */
     void takeOver(
             ServerPool donor,
             @Nullable String key,
@@ -161,7 +170,9 @@ public final class ServerPool implements PoolMetrics {
         server.idleConnections().decrement();
     }
 
-    /** Closes one idle connection if file descriptors are scarce. Called before opening a new one. */
+    /**
+     * Closes one idle connection if file descriptors are scarce. Called before opening a new one.
+     */
     void makeRoom() {
         if (loop.sockets().isExhausted()) {
             close(1);

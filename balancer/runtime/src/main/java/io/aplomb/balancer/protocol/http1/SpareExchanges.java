@@ -7,10 +7,23 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** Pool of one loop's unused exchanges. A connection holds an exchange only during a request. <p>An exchange with its stream and heads is three times as large as the rest of a connection. If each connection owned one, the garbage collector would copy it for every client that stays a few seconds, and pauses would grow accordingly. <p>Only an exchange that ended normally is returned, and only at the end of the loop iteration, because the code that ended it is still on the stack and may use its client. Confined to one event loop. */
+/**
+ * Pool of one loop's unused exchanges. A connection holds an exchange only during a request.
+ *
+ * <p>An exchange with its stream and heads is three times as large as the rest of a connection. If
+ * each connection owned one, the garbage collector would copy it for every client that stays a few
+ * seconds, and pauses would grow accordingly.
+ *
+ * <p>Only an exchange that ended normally is returned, and only at the end of the loop iteration,
+ * because the code that ended it is still on the stack and may use its client. Confined to one
+ * event loop.
+ */
 public final class SpareExchanges {
 
-    /** About 3 MB with typical heads. Exchanges that a burst creates beyond this are garbage collected. */
+    /**
+     * About 3 MB with typical heads. Exchanges that a burst creates beyond this are garbage
+     * collected.
+     */
     private static final int MAX_SPARE = 512;
 
     private final Loop loop;
@@ -30,7 +43,9 @@ public final class SpareExchanges {
         return context.local(SpareExchanges.class, SpareExchanges::new);
     }
 
-    /** Returns the most recently used exchange, which may still be in the CPU cache, or a new one. */
+    /**
+     * Returns the most recently used exchange, which may still be in the CPU cache, or a new one.
+     */
     Exchange take(EntryPoint entryPoint) {
         Exchange known = entryPoint.session() == context ? spare.pollLast() : null;
         return known != null ? known : new Exchange(entryPoint.session(), entryPoint.newStream());
@@ -50,7 +65,10 @@ public final class SpareExchanges {
         }
     }
 
-    /** Returns an exchange to the pool, or disposes of it if the pool is full or its configuration is outdated. */
+    /**
+     * Returns an exchange to the pool, or disposes of it if the pool is full or its configuration
+     * is outdated.
+     */
     void offer(Exchange exchange) {
         if (context == null) {
             context = exchange.session();
@@ -62,7 +80,10 @@ public final class SpareExchanges {
         }
     }
 
-    /** Empties the pool after a reload. Otherwise a loop without requests would retain the previous configuration, with its maps and caches. */
+    /**
+     * Empties the pool after a reload. Otherwise a loop without requests would retain the previous
+     * configuration, with its maps and caches.
+     */
     public static void followReload(SessionContext newest) {
         SpareExchanges own = of(newest);
         own.spare.forEach(Exchange::dispose);

@@ -6,7 +6,11 @@ import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.transport.Output;
 import io.aplomb.balancer.transport.Splicer;
 
-/** Splicing of one message body while the receiver keeps up. Otherwise the next bytes are copied, which pauses reading. The end of the body is always copied, so that it completes like any other body. */
+/**
+ * Splicing of one message body while the receiver keeps up. Otherwise the next bytes are copied,
+ * which pauses reading. The end of the body is always copied, so that it completes like any other
+ * body.
+ */
 final class SplicedBody implements Splicer.Owner {
 
     /** The side of an exchange that forwards a body. */

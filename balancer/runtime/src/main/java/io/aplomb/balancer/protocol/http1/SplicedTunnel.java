@@ -4,7 +4,10 @@ import io.aplomb.balancer.listener.SplicedDirection;
 import io.aplomb.balancer.routing.stream.Stream;
 import java.util.function.BooleanSupplier;
 
-/** Splicing of a tunnel while the receiver keeps up. Otherwise the next bytes are copied, which pauses reading. */
+/**
+ * Splicing of a tunnel while the receiver keeps up. Otherwise the next bytes are copied, which
+ * pauses reading.
+ */
 final class SplicedTunnel {
 
     private SplicedTunnel() {}

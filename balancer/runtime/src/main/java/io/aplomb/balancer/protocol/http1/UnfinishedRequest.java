@@ -95,7 +95,10 @@ final class UnfinishedRequest {
         }
     }
 
-    /** Counts the buffered input, except in the HAProxy dialect, which counts nothing before the head is complete. */
+    /**
+     * Counts the buffered input, except in the HAProxy dialect, which counts nothing before the
+     * head is complete.
+     */
     private void countInput() {
         int bytes = exchange.client().bufferedBytes();
         if (stream.requestBuffer().dialect() != Dialect.HAPROXY) {

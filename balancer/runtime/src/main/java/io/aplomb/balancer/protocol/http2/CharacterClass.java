@@ -6,7 +6,10 @@ import java.util.regex.Pattern;
 /** Set of allowed bytes, as a lookup table. Immutable. */
 final class CharacterClass {
 
-    /** The token characters (RFC 9110 section 5.6.2) without upper-case letters, for the start of a regex character class. */
+    /**
+     * The token characters (RFC 9110 section 5.6.2) without upper-case letters, for the start of a
+     * regex character class.
+     */
     static final String TOKEN = "-!#$%&'*+.^_`|~0-9a-z";
 
     private final boolean[] allowed = new boolean[256];

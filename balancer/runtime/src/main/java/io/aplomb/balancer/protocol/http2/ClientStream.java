@@ -41,7 +41,10 @@ final class ClientStream extends FramedStream {
         rejected = true;
     }
 
-    /** Returns whether {@code :scheme} is http, which the translated request does not show if it has no authority. */
+    /**
+     * Returns whether {@code :scheme} is http, which the translated request does not show if it has
+     * no authority.
+     */
     boolean isSchemeHttp() {
         return schemeHttp;
     }
@@ -80,7 +83,10 @@ final class ClientStream extends FramedStream {
         return !done && !untranslatable && (!connection.isClosing() || isDraining());
     }
 
-    /** Returns whether both messages are complete but the handler is still forwarding the request to a server that responded early. That does not require the client connection. */
+    /**
+     * Returns whether both messages are complete but the handler is still forwarding the request to
+     * a server that responded early. That does not require the client connection.
+     */
     boolean isDraining() {
         return !done && isEndSent() && incoming().isEnded();
     }
@@ -112,7 +118,10 @@ final class ClientStream extends FramedStream {
                 : source.awaitsEndStream() || (bodySkipped && !relaysHeadOnly());
     }
 
-    /** Sends the response heads, each of which arrives in one buffer. Returns false if they must wait. */
+    /**
+     * Sends the response heads, each of which arrives in one buffer. Returns false if they must
+     * wait.
+     */
     private boolean sendHeads(ByteBuf bytes) {
         while (!isHeadSent() && !isClosed() && bytes.isReadable()) {
             if (!connection.isWritable()) {
@@ -131,7 +140,8 @@ final class ClientStream extends FramedStream {
             } else {
                 // gRPC signals errors with a head that ends the stream.
                 boolean empty =
-                        relaysHeadOnly() && bytes.readableBytes() == IncomingMessage.LAST_CHUNK_BYTES;
+                        relaysHeadOnly()
+                                && bytes.readableBytes() == IncomingMessage.LAST_CHUNK_BYTES;
                 sendHead(empty ? BodyKind.NONE : kind, head.contentLength());
             }
         }
@@ -140,7 +150,10 @@ final class ClientStream extends FramedStream {
 
     // ---- closing
 
-    /** Records that the handler wrote {@link EndOfOutput#REUSABLE}, which may be queued behind the response. */
+    /**
+     * Records that the handler wrote {@link EndOfOutput#REUSABLE}, which may be queued behind the
+     * response.
+     */
     void handlerDone() {
         done = true;
     }

@@ -12,7 +12,11 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Decoded fields of a HEADERS frame, validated so that each remains a single field in HTTP/1.1 (RFC 9113 sections 8.2 and 8.3). One instance is refilled for every frame of a connection. Performs no I/O. */
+/**
+ * Decoded fields of a HEADERS frame, validated so that each remains a single field in HTTP/1.1 (RFC
+ * 9113 sections 8.2 and 8.3). One instance is refilled for every frame of a connection. Performs no
+ * I/O.
+ */
 final class FieldBlock {
 
     /** Connection-specific HTTP/1.1 fields, which HTTP/2 forbids (section 8.2.2). */
@@ -130,7 +134,10 @@ final class FieldBlock {
         return textBytes;
     }
 
-    /** Writes a line for each regular field except those named {@code omitted}. Cookies are joined (section 8.2.3). */
+    /**
+     * Writes a line for each regular field except those named {@code omitted}. Cookies are joined
+     * (section 8.2.3).
+     */
     void writeLines(@Nullable AsciiString omitted, ByteBuf out) {
         int firstCookie = -1;
         for (int i = 0; i < names.size(); i++) {
@@ -153,7 +160,10 @@ final class FieldBlock {
         out.writeShort(CRLF);
     }
 
-    /** Returns the fields as trailer lines, each with its CRLF, or null if they are not valid trailers. */
+    /**
+     * Returns the fields as trailer lines, each with its CRLF, or null if they are not valid
+     * trailers.
+     */
     @Nullable String asTrailers() {
         if (malformed || !pseudo.isEmpty() || contentLength >= 0 || names.contains(HOST)) {
             return null;

@@ -11,7 +11,14 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Encoder of HTTP/1.1 heads and trailers into HPACK field blocks (RFC 9113 section 8.3, RFC 7541), directly from their bytes. Like HAProxy, it uses only the static table and no Huffman coding. This is cheap, and the size of one client's request reveals nothing about another's (RFC 7541 section 7.1). <p>Each call overwrites the previous block. Performs no I/O. */
+/**
+ * Encoder of HTTP/1.1 heads and trailers into HPACK field blocks (RFC 9113 section 8.3, RFC 7541),
+ * directly from their bytes. Like HAProxy, it uses only the static table and no Huffman coding.
+ * This is cheap, and the size of one client's request reveals nothing about another's (RFC 7541
+ * section 7.1).
+ *
+ * <p>Each call overwrites the previous block. Performs no I/O.
+ */
 final class FieldEncoder {
 
     // Indexes of RFC 7541 appendix A.
@@ -82,7 +89,10 @@ final class FieldEncoder {
         return length;
     }
 
-    /** Records that the peer limited its table size, which the next block must confirm (RFC 7541 section 4.2). */
+    /**
+     * Records that the peer limited its table size, which the next block must confirm (RFC 7541
+     * section 4.2).
+     */
     void tableSizeChanged() {
         tableSizePending = true;
     }
@@ -103,7 +113,10 @@ final class FieldEncoder {
         }
     }
 
-    /** Encodes a request. An upgrade becomes an extended CONNECT (RFC 8441 section 5). @param scheme the scheme for a target that has none */
+    /**
+     * Encodes a request. An upgrade becomes an extended CONNECT (RFC 8441 section 5). @param scheme
+     * the scheme for a target that has none
+     */
     void request(HttpHead head, String scheme) {
         startBlock();
         boolean upgrade = head.isUpgrade();
@@ -132,7 +145,10 @@ final class FieldEncoder {
         }
     }
 
-    /** Encodes the target's pseudo-header fields. An origin-form target keeps its Host field. @return whether an authority was written */
+    /**
+     * Encodes the target's pseudo-header fields. An origin-form target keeps its Host
+     * field. @return whether an authority was written
+     */
     private boolean target(HttpHead head, String defaultScheme) {
         if (head.methodToken() == HttpMethod.CONNECT) {
             field(AUTHORITY, head.target());
@@ -219,7 +235,10 @@ final class FieldEncoder {
         length += count;
     }
 
-    /** Encodes an integer (RFC 7541 section 5.1). {@code prefix} is the largest value that fits in the prefix. */
+    /**
+     * Encodes an integer (RFC 7541 section 5.1). {@code prefix} is the largest value that fits in
+     * the prefix.
+     */
     private void integer(int value, int prefix) {
         writeByte(Math.min(value, prefix));
         if (value >= prefix) {

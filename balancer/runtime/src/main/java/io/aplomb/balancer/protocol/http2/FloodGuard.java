@@ -1,6 +1,9 @@
 package io.aplomb.balancer.protocol.http2;
 
-/** Limit on the unproductive work that a client can cause (RFC 9113 section 10.5). Uses two token buckets, refilled by time and by useful traffic. Performs no I/O. */
+/**
+ * Limit on the unproductive work that a client can cause (RFC 9113 section 10.5). Uses two token
+ * buckets, refilled by time and by useful traffic. Performs no I/O.
+ */
 final class FloodGuard {
 
     /** Twice the number of streams that a browser can cancel when it leaves a page. */

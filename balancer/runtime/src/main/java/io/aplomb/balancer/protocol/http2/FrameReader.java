@@ -20,7 +20,10 @@ import io.netty.util.AsciiString;
 import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
-/** Splits a connection's input into frames, decodes them with Netty, and passes them to the {@link Multiplexer}. Buffers at most one incomplete frame and one incomplete field block. */
+/**
+ * Splits a connection's input into frames, decodes them with Netty, and passes them to the {@link
+ * Multiplexer}. Buffers at most one incomplete frame and one incomplete field block.
+ */
 final class FrameReader extends Http2FrameAdapter {
 
     private static final ByteBuf PREFACE = Http2CodecUtil.connectionPrefaceBuf();
@@ -52,7 +55,10 @@ final class FrameReader extends Http2FrameAdapter {
         awaitsPreface = true;
     }
 
-    /** Takes ownership of the bytes and reads all complete frames. @throws Http2Exception for a connection error */
+    /**
+     * Takes ownership of the bytes and reads all complete frames. @throws Http2Exception for a
+     * connection error
+     */
     void read(ChannelHandlerContext ctx, ByteBuf bytes) throws Http2Exception {
         ByteBuf in = InputBuffers.append(input, bytes);
         input = null;
@@ -186,7 +192,10 @@ final class FrameReader extends Http2FrameAdapter {
         connection.onWindowUpdate(stream, bytes);
     }
 
-    /** Netty's HPACK decoder, adapted to fill {@link #fields} instead of a new hash table for each block. */
+    /**
+     * Netty's HPACK decoder, adapted to fill {@link #fields} instead of a new hash table for each
+     * block.
+     */
     private final class Decoder extends DefaultHttp2HeadersDecoder {
         private final Http2Headers sink =
                 new DefaultHttp2Headers(false, 0) {

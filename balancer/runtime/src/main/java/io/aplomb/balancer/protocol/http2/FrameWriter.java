@@ -13,7 +13,10 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writer that batches the frames (RFC 9113 section 6) of all streams in one buffer until the next flush, so that the frames of one loop iteration share a TLS record and a system call. */
+/**
+ * Writer that batches the frames (RFC 9113 section 6) of all streams in one buffer until the next
+ * flush, so that the frames of one loop iteration share a TLS record and a system call.
+ */
 final class FrameWriter extends ChannelOutboundHandlerAdapter {
 
     /** The size that every peer accepts; longer frames would only delay other streams. */
@@ -27,13 +30,19 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
     private @Nullable ByteBuf pending;
     private boolean flushRequested;
 
-    /** Stream id of the last buffered frame if it is DATA, otherwise 0. The next field is that frame's offset. */
+    /**
+     * Stream id of the last buffered frame if it is DATA, otherwise 0. The next field is that
+     * frame's offset.
+     */
     private int lastDataStream;
 
     private int lastFrameIndex;
     private int backlog;
 
-    /** Creates a writer. @param nextContext the context of the handler before which the writer is inserted @param flusher flushes a context, immediately or soon */
+    /**
+     * Creates a writer. @param nextContext the context of the handler before which the writer is
+     * inserted @param flusher flushes a context, immediately or soon
+     */
     FrameWriter(ChannelHandlerContext nextContext, Consumer<ChannelHandlerContext> flusher) {
         this.nextContext = nextContext;
         this.flusher = flusher;
@@ -59,7 +68,10 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
                 .writeBytes(block.array(), at, rest);
     }
 
-    /** Writes {@code count} bytes as DATA, extending the stream's last frame if it is still buffered and has room. */
+    /**
+     * Writes {@code count} bytes as DATA, extending the stream's last frame if it is still buffered
+     * and has room.
+     */
     void data(int stream, ByteBuf source, int count) {
         if (pending != null
                 && lastDataStream == stream
@@ -72,7 +84,10 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
         lastDataStream = stream;
     }
 
-    /** Sends END_STREAM on the stream's last DATA frame if that is still buffered and {@code alone} is false, otherwise on an empty frame. */
+    /**
+     * Sends END_STREAM on the stream's last DATA frame if that is still buffered and {@code alone}
+     * is false, otherwise on an empty frame.
+     */
     void endStream(int stream, boolean alone) {
         if (!alone && pending != null && lastDataStream == stream) {
             pending.setByte(lastFrameIndex + FLAGS_OFFSET, Http2Flags.END_STREAM);

@@ -11,7 +11,11 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
-/** One HTTP/2 stream (RFC 9113 section 5.1). It translates between the frames of its connection and the bytes of one HTTP/1.1 exchange on its channel. It closes when both directions have ended or either side resets it; its channel may still have unread bytes then. */
+/**
+ * One HTTP/2 stream (RFC 9113 section 5.1). It translates between the frames of its connection and
+ * the bytes of one HTTP/1.1 exchange on its channel. It closes when both directions have ended or
+ * either side resets it; its channel may still have unread bytes then.
+ */
 abstract sealed class FramedStream permits ClientStream, ServerStream {
 
     private final Multiplexer connection;
@@ -38,7 +42,10 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     /** Whether the handler must be notified of the end of input after the last bytes. */
     private boolean shutdownPending;
 
-    /** The stream whose message this one forwards ({@code source}), and the one that forwards this stream's message ({@code sink}). */
+    /**
+     * The stream whose message this one forwards ({@code source}), and the one that forwards this
+     * stream's message ({@code sink}).
+     */
     private @Nullable FramedStream source;
 
     private @Nullable FramedStream sink;
@@ -62,7 +69,10 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         return true;
     }
 
-    /** Returns whether the incoming message is complete as HTTP/1.1 and only END_STREAM is outstanding. */
+    /**
+     * Returns whether the incoming message is complete as HTTP/1.1 and only END_STREAM is
+     * outstanding.
+     */
     boolean awaitsEndStream() {
         return !closed && incoming.lacksOnlyEnd();
     }
@@ -151,7 +161,10 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         }
     }
 
-    /** Aborts the stream. @param refused whether the peer states that it did not process the stream (section 8.7) */
+    /**
+     * Aborts the stream. @param refused whether the peer states that it did not process the stream
+     * (section 8.7)
+     */
     final void abort(boolean refused) {
         unprocessed = refused;
         abort();
@@ -231,7 +244,10 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         connection.markReadable(this);
     }
 
-    /** Delivers the received text to the handler and credits the peer's window, unless reading is paused. */
+    /**
+     * Delivers the received text to the handler and credits the peer's window, unless reading is
+     * paused.
+     */
     void deliver() {
         if (!channel.isReading() || !mayDeliver()) {
             return;
@@ -263,7 +279,10 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         return sendWindowBytes <= Integer.MAX_VALUE;
     }
 
-    /** Sends the connection encoder's current block as the final head, followed by a body of the given kind. */
+    /**
+     * Sends the connection encoder's current block as the final head, followed by a body of the
+     * given kind.
+     */
     final void sendHead(BodyKind kind, long lengthBytes) {
         headSent = true;
         outgoing.start(kind, lengthBytes, Compliance.RELAXED);
@@ -281,7 +300,10 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         closeIfEnded();
     }
 
-    /** Sends as much of an HTTP/1.1-framed body as flow control allows. Returns false if some remains. */
+    /**
+     * Sends as much of an HTTP/1.1-framed body as flow control allows. Returns false if some
+     * remains.
+     */
     final boolean sendBody(ByteBuf bytes) {
         while (headSent && !endSent && !closed) {
             if (unsentBytes == 0) {

@@ -33,10 +33,19 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Handler of a client's HTTP/2 connection. It serves each stream as an HTTP/1.1 exchange and closes the connection when it has been idle too long. After a successful exchange, the channel and its handler are reused for a later stream; the handler closes the channel if none arrives. Confined to one event loop. */
-public final class Http2ClientConnection extends Multiplexer implements LiveSession, EntryPoint.SharedAdmission {
+/**
+ * Handler of a client's HTTP/2 connection. It serves each stream as an HTTP/1.1 exchange and closes
+ * the connection when it has been idle too long. After a successful exchange, the channel and its
+ * handler are reused for a later stream; the handler closes the channel if none arrives. Confined
+ * to one event loop.
+ */
+public final class Http2ClientConnection extends Multiplexer
+        implements LiveSession, EntryPoint.SharedAdmission {
 
-    /** Time for the client to close after GOAWAY. Data that it sent to a closed socket would cause a reset that truncates its last response. */
+    /**
+     * Time for the client to close after GOAWAY. Data that it sent to a closed socket would cause a
+     * reset that truncates its last response.
+     */
     private static final long LINGER_MS = 1_000;
 
     private final Loop loop;
@@ -104,7 +113,11 @@ public final class Http2ClientConnection extends Multiplexer implements LiveSess
         reader().expectPreface();
     }
 
-    /** Takes over a connection; see {@link io.aplomb.balancer.protocol.http1.Http2Takeover}. @param exchanges creates a handler that serves streams in sequence, from the entry point and the connection's state */
+    /**
+     * Takes over a connection; see {@link io.aplomb.balancer.protocol.http1.Http2Takeover}. @param
+     * exchanges creates a handler that serves streams in sequence, from the entry point and the
+     * connection's state
+     */
     public static void takeOver(
             ChannelHandlerContext previous,
             EntryPoint entryPoint,
@@ -230,13 +243,17 @@ public final class Http2ClientConnection extends Multiplexer implements LiveSess
 
     // ---- streams and their channels
 
-    /** Also limits busy channels, since a handler outlives its stream while it finishes uploading to a server that responded early. */
+    /**
+     * Also limits busy channels, since a handler outlives its stream while it finishes uploading to
+     * a server that responded early.
+     */
     private boolean isFull() {
         return streamCount() >= maxStreams() || channels.size() - spare.size() > 2L * maxStreams();
     }
 
     private StreamChannel newChannel() {
-        StreamChannel channel = StreamChannel.open(this, exchanges.apply(streamEntryPoint, session));
+        StreamChannel channel =
+                StreamChannel.open(this, exchanges.apply(streamEntryPoint, session));
         channels.add(channel);
         return channel;
     }
@@ -266,7 +283,10 @@ public final class Http2ClientConnection extends Multiplexer implements LiveSess
         armIfIdle();
     }
 
-    /** Switches to the newest configuration for each request, as on an HTTP/1.1 keep-alive connection. */
+    /**
+     * Switches to the newest configuration for each request, as on an HTTP/1.1 keep-alive
+     * connection.
+     */
     private void useNewestConfiguration() {
         EntryPoint newest = entryPoint.newest();
         if (newest != entryPoint) {
@@ -282,7 +302,10 @@ public final class Http2ClientConnection extends Multiplexer implements LiveSess
         }
     }
 
-    /** Parses a head that a handler wrote. The result is valid until the next call, or null if parsing fails. */
+    /**
+     * Parses a head that a handler wrote. The result is valid until the next call, or null if
+     * parsing fails.
+     */
     @Nullable HttpHead parseResponse(ByteBuf bytes) {
         responseParser.reset();
         return responseParser.parse(bytes, responseHead) == HeadParser.Result.COMPLETE
@@ -319,7 +342,10 @@ public final class Http2ClientConnection extends Multiplexer implements LiveSess
         }
     }
 
-    /** Sends the first GOAWAY of a graceful shutdown (RFC 9113 section 6.8). The client must open no more streams, but those in flight are served. */
+    /**
+     * Sends the first GOAWAY of a graceful shutdown (RFC 9113 section 6.8). The client must open no
+     * more streams, but those in flight are served.
+     */
     private void announceShutdown() {
         if (!shutdownAnnounced && !goAwaySent) {
             shutdownAnnounced = true;
@@ -377,7 +403,10 @@ public final class Http2ClientConnection extends Multiplexer implements LiveSess
         endIfDrained();
     }
 
-    /** Releases the {@code maxconn} slot once the connection is closed and all its requests have ended. */
+    /**
+     * Releases the {@code maxconn} slot once the connection is closed and all its requests have
+     * ended.
+     */
     private void endIfDrained() {
         if (disconnected && channels.isEmpty()) {
             session.close();

@@ -31,16 +31,29 @@ import java.util.Objects;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
-/** Pool of one loop's HTTP/2 connections to servers. A request gets a stream on a connection that has capacity and that {@code http-reuse} allows, or else opens a new connection. If TLS negotiates HTTP/1.1 instead, the request gets that connection to itself. Confined to one event loop. */
+/**
+ * Pool of one loop's HTTP/2 connections to servers. A request gets a stream on a connection that
+ * has capacity and that {@code http-reuse} allows, or else opens a new connection. If TLS
+ * negotiates HTTP/1.1 instead, the request gets that connection to itself. Confined to one event
+ * loop.
+ */
 public final class Http2ServerPool {
 
-    /** With {@code http-reuse safe}, single-request clients leave idle connections that are never reused. */
+    /**
+     * With {@code http-reuse safe}, single-request clients leave idle connections that are never
+     * reused.
+     */
     private static final int MAX_IDLE = 256;
 
     private final Loop loop;
     private final Map<Group, SequencedSet<PooledConnection>> groups = new HashMap<>();
 
-    /** Constraints on the connections that a request may use. @param sharing the connection properties that depend on the request ({@link Dialer#sharingKey}) @param owner the socket of a client that must have the connection to itself, so that it cannot stall other clients; otherwise null @param takesIdle whether a connection without streams is acceptable */
+    /**
+     * Constraints on the connections that a request may use. @param sharing the connection
+     * properties that depend on the request ({@link Dialer#sharingKey}) @param owner the socket of
+     * a client that must have the connection to itself, so that it cannot stall other clients;
+     * otherwise null @param takesIdle whether a connection without streams is acceptable
+     */
     public record Claim(@Nullable String sharing, @Nullable Channel owner, boolean takesIdle) {}
 
     /** Destination of a connection. @param known whether HTTP/2 is used without TLS negotiation */
@@ -78,7 +91,10 @@ public final class Http2ServerPool {
         };
     }
 
-    /** Opens a stream, or a connection, for one request. @param handler notified of success or failure @return whether an existing connection was reused */
+    /**
+     * Opens a stream, or a connection, for one request. @param handler notified of success or
+     * failure @return whether an existing connection was reused
+     */
     public boolean open(
             ServerRuntime server,
             Claim claim,
@@ -166,10 +182,14 @@ public final class Http2ServerPool {
     }
 
     /** One shared connection, from the start of connecting. */
-    private final class PooledConnection extends ServerMultiplexer implements LoopPools.Multiplexed {
+    private final class PooledConnection extends ServerMultiplexer
+            implements LoopPools.Multiplexed {
         private final Target target;
 
-        /** With {@code http-reuse never}, the client that owns this connection and whose close ends it. */
+        /**
+         * With {@code http-reuse never}, the client that owns this connection and whose close ends
+         * it.
+         */
         private final @Nullable Channel owningClient;
 
         private final ChannelFutureListener onOwnerClosed = _ -> drain();
@@ -202,10 +222,16 @@ public final class Http2ServerPool {
             waiting.add(first);
             moveTo(target.known ? first.group : null);
             loop.armIn(deadline, target.server.backendRuntime().config().timeouts().connectMs());
-            socket = first.session.dialer().open(target.server, first.stream, new ProtocolSelector(this));
+            socket =
+                    first.session
+                            .dialer()
+                            .open(target.server, first.stream, new ProtocolSelector(this));
         }
 
-        /** Returns whether another request may use this connection. A connect attempt that its first request abandoned accepts none. */
+        /**
+         * Returns whether another request may use this connection. A connect attempt that its first
+         * request abandoned accepts none.
+         */
         boolean acceptsRequest() {
             return waiting.isEmpty()
                     ? hasCapacity()
@@ -249,7 +275,9 @@ public final class Http2ServerPool {
             return taken;
         }
 
-        /** Removes the connection from the pool and returns the requests that were still waiting. */
+        /**
+         * Removes the connection from the pool and returns the requests that were still waiting.
+         */
         List<Request> retire() {
             loop.forget(deadline);
             moveTo(null);
@@ -317,7 +345,10 @@ public final class Http2ServerPool {
                     });
         }
 
-        /** Closes the connection. Waiting requests are not notified, since each has its own {@code timeout connect}. */
+        /**
+         * Closes the connection. Waiting requests are not notified, since each has its own {@code
+         * timeout connect}.
+         */
         private void onTimeout() {
             if (retire().isEmpty()) {
                 drain();

@@ -6,7 +6,10 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 
-/** Buffer of a stream's received but undelivered data, in HTTP/1.1 format. It admits no byte that the head's framing does not cover (RFC 9113 section 8.1.1). Performs no I/O. */
+/**
+ * Buffer of a stream's received but undelivered data, in HTTP/1.1 format. It admits no byte that
+ * the head's framing does not cover (RFC 9113 section 8.1.1). Performs no I/O.
+ */
 final class IncomingMessage {
 
     /** Size of the last chunk without trailers. */
@@ -47,7 +50,10 @@ final class IncomingMessage {
         buffer(0).writeShort(FieldBlock.CRLF);
     }
 
-    /** Appends data, or drops it if the message has no body. Returns false if it makes the message malformed. */
+    /**
+     * Appends data, or drops it if the message has no body. Returns false if it makes the message
+     * malformed.
+     */
     boolean add(ByteBuf data) {
         int count = data.readableBytes();
         if (body == null || (body == BodyKind.LENGTH && count > remainingBytes)) {
@@ -95,12 +101,17 @@ final class IncomingMessage {
         return ended;
     }
 
-    /** Returns whether the body has reached its declared length, so that only trailers or END_STREAM can follow. */
+    /**
+     * Returns whether the body has reached its declared length, so that only trailers or END_STREAM
+     * can follow.
+     */
     boolean lacksOnlyEnd() {
         return body == BodyKind.LENGTH && remainingBytes == 0 && !ended;
     }
 
-    /** Returns the trailers of a body with a Content-Length, which HTTP/1.1 framing cannot carry. */
+    /**
+     * Returns the trailers of a body with a Content-Length, which HTTP/1.1 framing cannot carry.
+     */
     String trailers() {
         return trailers;
     }

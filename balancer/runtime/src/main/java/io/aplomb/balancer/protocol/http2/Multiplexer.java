@@ -27,7 +27,16 @@ import java.util.SequencedSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Logic shared by both ends of an HTTP/2 connection: streams, flow control (RFC 9113 section 5.2) and error handling (section 5.4). <p>All frames of a read are processed before any stream's handler sees them. A head and its body therefore arrive in one buffer, and a request that is reset immediately never reaches a server. <p>The stream windows bound the input. As in HAProxy, the connection window is kept wide open, so that an unread stream does not block the others. */
+/**
+ * Logic shared by both ends of an HTTP/2 connection: streams, flow control (RFC 9113 section 5.2)
+ * and error handling (section 5.4).
+ *
+ * <p>All frames of a read are processed before any stream's handler sees them. A head and its body
+ * therefore arrive in one buffer, and a request that is reset immediately never reaches a server.
+ *
+ * <p>The stream windows bound the input. As in HAProxy, the connection window is kept wide open, so
+ * that an unread stream does not block the others.
+ */
 abstract class Multiplexer extends ChannelInboundHandlerAdapter {
 
     /** Maximum number of frames queued for a peer that provokes replies and does not read them. */
@@ -145,7 +154,10 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         return settings;
     }
 
-    /** Returns how many undelivered bytes a stream may hold. Never below the default, because the peer may not have seen a smaller setting yet. */
+    /**
+     * Returns how many undelivered bytes a stream may hold. Never below the default, because the
+     * peer may not have seen a smaller setting yet.
+     */
     final int receiveWindowBytes() {
         return Math.max(side.initialWindowBytes(), DEFAULT_WINDOW_BYTES);
     }
@@ -284,7 +296,10 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Requests a connection WINDOW_UPDATE because a stream accepted DATA. Credit for discarded data waits until it justifies a frame. */
+    /**
+     * Requests a connection WINDOW_UPDATE because a stream accepted DATA. Credit for discarded data
+     * waits until it justifies a frame.
+     */
     final void creditSoon() {
         creditDue = true;
     }
@@ -364,7 +379,10 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         return !closing && context().channel().isWritable();
     }
 
-    /** Sends one DATA frame of at most {@code maxBytes}. Returns the bytes sent, or 0 if the window or the socket is full. */
+    /**
+     * Sends one DATA frame of at most {@code maxBytes}. Returns the bytes sent, or 0 if the window
+     * or the socket is full.
+     */
     final int sendData(int id, ByteBuf source, int maxBytes) {
         int count =
                 (int) Math.min(Math.min(maxBytes, FrameWriter.MAX_PAYLOAD_BYTES), sendWindowBytes);
@@ -390,7 +408,10 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Lets waiting streams send in round-robin order. A stream that exhausts the window moves behind those that got none of it. */
+    /**
+     * Lets waiting streams send in round-robin order. A stream that exhausts the window moves
+     * behind those that got none of it.
+     */
     private void resume() {
         boolean hadWindow = sendWindowBytes > 0;
         for (int turns = waiting.size(); turns > 0 && !waiting.isEmpty() && isWritable(); turns--) {

@@ -8,7 +8,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.util.AsciiString;
 
-/** Translation of an HTTP/2 request head into HTTP/1.1 syntax, keeping the version 2.0 (RFC 9113 section 8.3.1; RFC 8441 section 5 for extended CONNECT). Performs no I/O. */
+/**
+ * Translation of an HTTP/2 request head into HTTP/1.1 syntax, keeping the version 2.0 (RFC 9113
+ * section 8.3.1; RFC 8441 section 5 for extended CONNECT). Performs no I/O.
+ */
 final class RequestTranslation {
 
     private static final AsciiString VERSION = AsciiString.cached(" HTTP/2.0\r\n");
@@ -17,15 +20,20 @@ final class RequestTranslation {
     private static final AsciiString CONNECT = AsciiString.cached("CONNECT");
     private static final AsciiString OPTIONS = AsciiString.cached("OPTIONS");
 
-    private static final CharacterClass METHOD = new CharacterClass("[" + CharacterClass.TOKEN + "A-Z]");
-    private static final CharacterClass PROTOCOL = new CharacterClass("[" + CharacterClass.TOKEN + "A-Z/]");
+    private static final CharacterClass METHOD =
+            new CharacterClass("[" + CharacterClass.TOKEN + "A-Z]");
+    private static final CharacterClass PROTOCOL =
+            new CharacterClass("[" + CharacterClass.TOKEN + "A-Z/]");
     private static final CharacterClass SCHEME = new CharacterClass("[-+.a-zA-Z0-9]");
     private static final CharacterClass AUTHORITY = new CharacterClass("[^\\p{Cntrl} /?#]");
     private static final CharacterClass PATH = new CharacterClass("[^\\p{Cntrl} ]");
 
     private RequestTranslation() {}
 
-    /** Returns whether the request has the pseudo-header fields that its kind requires, and no malformed field. */
+    /**
+     * Returns whether the request has the pseudo-header fields that its kind requires, and no
+     * malformed field.
+     */
     static boolean isWellFormed(FieldBlock fields) {
         AsciiString authority = fields.get(Pseudo.AUTHORITY);
         if (fields.isMalformed()
@@ -48,7 +56,10 @@ final class RequestTranslation {
                         || (authority != null && isTunnel(fields) && isProtocol(protocol)));
     }
 
-    /** Returns whether the pseudo-header fields are free of characters that would shift the boundaries within the request line. The HTTP/1.1 parser checks the rest. */
+    /**
+     * Returns whether the pseudo-header fields are free of characters that would shift the
+     * boundaries within the request line. The HTTP/1.1 parser checks the rest.
+     */
     static boolean fitsRequestLine(FieldBlock fields) {
         AsciiString scheme = fields.get(Pseudo.SCHEME);
         AsciiString authority = fields.get(Pseudo.AUTHORITY);
@@ -58,7 +69,9 @@ final class RequestTranslation {
                 && (authority == null || AUTHORITY.matchesAll(authority));
     }
 
-    /** Validates {@code :protocol}. Rejects h2c, whose tunnel would let requests bypass all rules. */
+    /**
+     * Validates {@code :protocol}. Rejects h2c, whose tunnel would let requests bypass all rules.
+     */
     private static boolean isProtocol(AsciiString protocol) {
         return PROTOCOL.matchesAll(protocol) && !protocol.contentEqualsIgnoreCase("h2c");
     }
@@ -75,7 +88,9 @@ final class RequestTranslation {
         return HEAD.equals(fields.get(Pseudo.METHOD)) ? HttpMethod.HEAD : HttpMethod.OTHER;
     }
 
-    /** Returns the HTTP/1.1 framing of the body. @param ended whether the stream ended with the head */
+    /**
+     * Returns the HTTP/1.1 framing of the body. @param ended whether the stream ended with the head
+     */
     static BodyKind body(FieldBlock fields, boolean ended) {
         if (isTunnel(fields)) {
             return BodyKind.TUNNEL;
@@ -104,7 +119,10 @@ final class RequestTranslation {
         }
     }
 
-    /** Writes the target, in absolute-form if possible. {@code OPTIONS *} then has no path (RFC 9112 section 3.2.4). */
+    /**
+     * Writes the target, in absolute-form if possible. {@code OPTIONS *} then has no path (RFC 9112
+     * section 3.2.4).
+     */
     private static void writeTarget(FieldBlock fields, ByteBuf out) {
         AsciiString authority = fields.get(Pseudo.AUTHORITY);
         AsciiString path = fields.get(Pseudo.PATH);

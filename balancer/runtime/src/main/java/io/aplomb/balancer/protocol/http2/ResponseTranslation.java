@@ -9,7 +9,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.util.AsciiString;
 
-/** Translation of an HTTP/2 response head into HTTP/1.1 syntax (RFC 9113 section 8.3.2). Performs no I/O. */
+/**
+ * Translation of an HTTP/2 response head into HTTP/1.1 syntax (RFC 9113 section 8.3.2). Performs no
+ * I/O.
+ */
 final class ResponseTranslation {
 
     private static final int SWITCHING_PROTOCOLS = 101;
@@ -20,7 +23,9 @@ final class ResponseTranslation {
 
     private ResponseTranslation() {}
 
-    /** Returns the status, or -1 for a malformed response. HTTP/2 does not allow 101 (section 8.6). */
+    /**
+     * Returns the status, or -1 for a malformed response. HTTP/2 does not allow 101 (section 8.6).
+     */
     static int status(FieldBlock fields) {
         AsciiString digits = fields.get(FieldBlock.Pseudo.STATUS);
         if (fields.isMalformed()
@@ -52,7 +57,10 @@ final class ResponseTranslation {
         fields.writeLines(null, out);
     }
 
-    /** Writes a 2xx response to an extended CONNECT as a 101, with the lines from {@link #upgradeFieldsFor}. */
+    /**
+     * Writes a 2xx response to an extended CONNECT as a 101, with the lines from {@link
+     * #upgradeFieldsFor}.
+     */
     static void writeUpgrade(FieldBlock fields, String upgradeFields, ByteBuf out) {
         ByteBufUtil.writeAscii(out, "HTTP/1.1 101 \r\n");
         fields.writeLines(upgradeFields.contains(ACCEPT) ? ACCEPT : null, out);
@@ -64,7 +72,9 @@ final class ResponseTranslation {
         ByteBufUtil.writeAscii(out, "malformed fields of an HTTP/2 response\r\n\r\n");
     }
 
-    /** Returns the field lines with which an HTTP/1.1 server would accept this request's upgrade. */
+    /**
+     * Returns the field lines with which an HTTP/1.1 server would accept this request's upgrade.
+     */
     static String upgradeFieldsFor(HttpHead request) {
         String lines = "connection: upgrade\r\nupgrade: " + Upgrades.protocol(request) + "\r\n";
         return Upgrades.isWebSocket(request) && request.contains(Upgrades.WEBSOCKET_KEY)

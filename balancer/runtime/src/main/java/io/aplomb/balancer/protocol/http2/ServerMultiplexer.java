@@ -19,7 +19,10 @@ abstract class ServerMultiplexer extends Multiplexer {
     private boolean draining;
     private boolean offersUpgrades;
 
-    /** Whether an idle stream was reset, after which no new stream may be opened. The connection still goes idle, because closing while the server sends its preface would cause a TCP reset. */
+    /**
+     * Whether an idle stream was reset, after which no new stream may be opened. The connection
+     * still goes idle, because closing while the server sends its preface would cause a TCP reset.
+     */
     private boolean unusable;
 
     ServerMultiplexer(

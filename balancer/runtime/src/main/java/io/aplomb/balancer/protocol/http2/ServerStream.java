@@ -8,7 +8,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Error;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP/2 stream to a server. Its handler writes a {@link StreamRequest} and the body, and reads the response. */
+/**
+ * HTTP/2 stream to a server. Its handler writes a {@link StreamRequest} and the body, and reads the
+ * response.
+ */
 final class ServerStream extends FramedStream {
 
     private final ServerMultiplexer connection;
@@ -78,7 +81,10 @@ final class ServerStream extends FramedStream {
         return true;
     }
 
-    /** Also waits after a HEAD request, because a proxy that converted it to GET ends the stream only after skipping the body. */
+    /**
+     * Also waits after a HEAD request, because a proxy that converted it to GET ends the stream
+     * only after skipping the body.
+     */
     @Override
     boolean awaitsEndStream() {
         return super.awaitsEndStream()
@@ -103,7 +109,10 @@ final class ServerStream extends FramedStream {
 
     // ---- closing
 
-    /** Drops further output. The handler still reads the received data, whose framing shows whether it is complete. */
+    /**
+     * Drops further output. The handler still reads the received data, whose framing shows whether
+     * it is complete.
+     */
     @Override
     void onAborted() {
         shutDownInput();

@@ -33,7 +33,9 @@ public final class SingleStream implements AutoCloseable {
     private final Channel stream = multiplexer.open(new Collector());
     private @Nullable Runnable unsent;
 
-    /** Queues the request. It appears in {@link #output} once the server's SETTINGS have arrived. */
+    /**
+     * Queues the request. It appears in {@link #output} once the server's SETTINGS have arrived.
+     */
     public void request(HttpHead head, byte[] body) {
         unsent = () -> write(head, body);
     }
@@ -65,7 +67,10 @@ public final class SingleStream implements AutoCloseable {
         connection.writeInbound(data);
     }
 
-    /** Reads the available part of the response, in HTTP/1.1 format. Returns the number of bytes read. */
+    /**
+     * Reads the available part of the response, in HTTP/1.1 format. Returns the number of bytes
+     * read.
+     */
     public int readResponse(byte[] into, int offset) {
         int count = Math.min(response.readableBytes(), into.length - offset);
         response.readBytes(into, offset, count);

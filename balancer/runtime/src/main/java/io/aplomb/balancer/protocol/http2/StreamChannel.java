@@ -11,7 +11,14 @@ import io.netty.channel.ChannelOutboundBuffer;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Channel that presents an HTTP/2 stream to an HTTP/1.1 handler; its parent is the socket. Writes wait in its outbound buffer until flow control allows them, so writability has the same meaning as for a socket. While reading is paused, the peer gets no window credit. <p>On the client side, it carries successive streams, like a keep-alive connection. Confined to one event loop. */
+/**
+ * Channel that presents an HTTP/2 stream to an HTTP/1.1 handler; its parent is the socket. Writes
+ * wait in its outbound buffer until flow control allows them, so writability has the same meaning
+ * as for a socket. While reading is paused, the peer gets no window credit.
+ *
+ * <p>On the client side, it carries successive streams, like a keep-alive connection. Confined to
+ * one event loop.
+ */
 public final class StreamChannel extends VirtualChannel {
 
     private final Multiplexer connection;
@@ -32,7 +39,11 @@ public final class StreamChannel extends VirtualChannel {
         return channel;
     }
 
-    /** Declares that the next message written to {@code to} is the one read from {@code from}. If both are streams, the message then ends as it did at the source, which HTTP/1.1 cannot always express: with its head, or with trailers after a Content-Length. */
+    /**
+     * Declares that the next message written to {@code to} is the one read from {@code from}. If
+     * both are streams, the message then ends as it did at the source, which HTTP/1.1 cannot always
+     * express: with its head, or with trailers after a Content-Length.
+     */
     public static void relay(Channel from, Channel to) {
         if (from instanceof StreamChannel source
                 && source.stream != null
@@ -42,28 +53,41 @@ public final class StreamChannel extends VirtualChannel {
         }
     }
 
-    /** Declares that the next response has a body that the client will not receive. The stream then ends with the exchange instead of the head, so that the server connection is free for the next request. */
+    /**
+     * Declares that the next response has a body that the client will not receive. The stream then
+     * ends with the exchange instead of the head, so that the server connection is free for the
+     * next request.
+     */
     public static void skipBody(Channel channel) {
         if (channel instanceof StreamChannel own && own.stream instanceof ClientStream client) {
             client.skipBody();
         }
     }
 
-    /** After a complete response, runs a task once the server has also ended the stream, possibly with trailers. @return false if there is nothing to wait for, in which case the task does not run */
+    /**
+     * After a complete response, runs a task once the server has also ended the stream, possibly
+     * with trailers. @return false if there is nothing to wait for, in which case the task does not
+     * run
+     */
     public static boolean awaitEnd(Channel channel, Runnable task) {
         return channel instanceof StreamChannel own
                 && own.stream instanceof ServerStream server
                 && server.awaitEnd(task);
     }
 
-    /** Makes closing a client's stream close its whole connection, for the {@code reject} action. */
+    /**
+     * Makes closing a client's stream close its whole connection, for the {@code reject} action.
+     */
     public static void rejectOnClose(Channel channel) {
         if (channel instanceof StreamChannel own && own.stream instanceof ClientStream client) {
             client.rejectOnClose();
         }
     }
 
-    /** Returns whether the channel is a stream that the server states it did not process (RFC 9113 section 8.7). */
+    /**
+     * Returns whether the channel is a stream that the server states it did not process (RFC 9113
+     * section 8.7).
+     */
     public static boolean isUnprocessed(@Nullable Channel channel) {
         return channel instanceof StreamChannel own
                 && own.stream != null

@@ -17,14 +17,20 @@ final class InspectedPayload implements Payload {
     private boolean complete;
     private @Nullable HeadParser parser;
 
-    /** Points the view at a buffer, which it does not modify. The view is valid until the input changes. */
+    /**
+     * Points the view at a buffer, which it does not modify. The view is valid until the input
+     * changes.
+     */
     InspectedPayload wrap(@Nullable ByteBuf waiting, boolean noMore) {
         bytes = waiting;
         complete = noMore;
         return this;
     }
 
-    /** Parses the data as an HTTP request, so that HTTP samples can read it (manual 4.2 "tcp-request content"). */
+    /**
+     * Parses the data as an HTTP request, so that HTTP samples can read it (manual 4.2 "tcp-request
+     * content").
+     */
     void parseRequest(Stream stream, HeadLimits limits) {
         ByteBuf waiting = bytes;
         if (waiting == null || stream.requestHead() != null || stream.isNotHttp()) {

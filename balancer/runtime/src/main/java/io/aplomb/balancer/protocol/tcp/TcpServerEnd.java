@@ -38,7 +38,10 @@ final class TcpServerEnd extends ServerHandler {
         end.close();
     }
 
-    /** Abandons the connection after pending writes, or immediately if it is still connecting and so could never flush. */
+    /**
+     * Abandons the connection after pending writes, or immediately if it is still connecting and so
+     * could never flush.
+     */
     void abandonAfterFlush(long timeoutMs) {
         if (connected) {
             end.closeAfterFlush(timeoutMs);

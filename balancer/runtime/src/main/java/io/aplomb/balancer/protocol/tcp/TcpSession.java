@@ -49,7 +49,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Session in TCP mode. It inspects the first bytes if rules require it, connects to a server, and
- * relays in both directions until both sides finish. Confined to the client connection's event loop.
+ * relays in both directions until both sides finish. Confined to the client connection's event
+ * loop.
  *
  * <pre>
  *  HANDSHAKING -> INSPECTING -> DISPATCHING -> RELAYING -> ENDED
@@ -97,7 +98,11 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
     private boolean delayExpired;
     private final Consumer<HttpUpgrade> http;
 
-    /** Creates the session of an accepted connection. @param entryPoint the entry point at which the connection holds a slot @param http takes over the connection if a rule or the backend requires HTTP mode */
+    /**
+     * Creates the session of an accepted connection. @param entryPoint the entry point at which the
+     * connection holds a slot @param http takes over the connection if a rule or the backend
+     * requires HTTP mode
+     */
     public TcpSession(EntryPoint entryPoint, Consumer<HttpUpgrade> http) {
         this.http = http;
         this.entryPoint = entryPoint;
@@ -105,7 +110,8 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         this.loop = session.loop();
         this.client = new TcpEnd(loop);
         this.stream = entryPoint.newStream();
-        this.dispatch = new Dispatch(loop, stream, session.newServerRequest(), session.services(), this);
+        this.dispatch =
+                new Dispatch(loop, stream, session.newServerRequest(), session.services(), this);
         this.ruleWait = new RuleWait(session, stream, this::inspect);
     }
 
@@ -222,7 +228,10 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         }
     }
 
-    /** Returns whether the client closed without sending anything while no connection attempt is in progress. */
+    /**
+     * Returns whether the client closed without sending anything while no connection attempt is in
+     * progress.
+     */
     private boolean clientLeftWithoutData() {
         return client.inputEnded()
                 && client.bufferedBytes() == 0
@@ -324,7 +333,9 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         }
         if (verdict != TcpVerdict.SWITCH_TO_HTTP) {
             protocol =
-                    verdict == TcpVerdict.SWITCH_TO_HTTP1 ? Bind.Protocol.HTTP_1 : Bind.Protocol.HTTP_2;
+                    verdict == TcpVerdict.SWITCH_TO_HTTP1
+                            ? Bind.Protocol.HTTP_1
+                            : Bind.Protocol.HTTP_2;
         }
         retire();
         stream.upgradeToHttp();
@@ -624,7 +635,8 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                         stream,
                         dispatch,
                         client.view(
-                                stream.metrics().bytesFromClient(), loop.remainingMs(clientDeadline)),
+                                stream.metrics().bytesFromClient(),
+                                loop.remainingMs(clientDeadline)),
                         serverEnd == null
                                 ? SessionView.Side.NONE
                                 : serverEnd
@@ -702,7 +714,9 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         finish();
     }
 
-    /** Rejects the client with a FIN first, because closing with unread input would send a reset. */
+    /**
+     * Rejects the client with a FIN first, because closing with unread input would send a reset.
+     */
     private void rejectClient() {
         client.finishSending();
         finish();

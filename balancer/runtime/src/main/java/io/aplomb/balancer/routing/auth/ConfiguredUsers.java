@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The userlists of one configuration, used by {@code http_auth} and {@code http_auth_group}. Thread-safe. */
+/**
+ * The userlists of one configuration, used by {@code http_auth} and {@code http_auth_group}.
+ * Thread-safe.
+ */
 public final class ConfiguredUsers implements UserLists {
 
     private final Map<String, UserList> lists;

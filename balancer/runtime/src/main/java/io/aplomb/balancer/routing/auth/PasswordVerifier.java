@@ -12,10 +12,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.commons.codec.digest.Crypt;
 import org.apache.commons.codec.digest.Md5Crypt;
 
-/** Verifier for passwords stored as plain text, as crypt(3) hashes with DES, MD5 ({@code $1$}), SHA-256 ({@code $5$}) or SHA-512 ({@code $6$}), or in htpasswd's MD5 variant ({@code $apr1$}). <p>crypt(3) deliberately takes milliseconds per call, and every request carries the password, so successful checks are cached. The cache holds only keyed digests. Thread-safe. */
+/**
+ * Verifier for passwords stored as plain text, as crypt(3) hashes with DES, MD5 ({@code $1$}),
+ * SHA-256 ({@code $5$}) or SHA-512 ({@code $6$}), or in htpasswd's MD5 variant ({@code $apr1$}).
+ *
+ * <p>crypt(3) deliberately takes milliseconds per call, and every request carries the password, so
+ * successful checks are cached. The cache holds only keyed digests. Thread-safe.
+ */
 final class PasswordVerifier {
 
-    /** Cache capacity, sized for the users active at one time. A full cache is cleared, which only costs time. */
+    /**
+     * Cache capacity, sized for the users active at one time. A full cache is cleared, which only
+     * costs time.
+     */
     private static final int MAX_CACHED = 4_096;
 
     private static final int KEY_BYTES = 32;

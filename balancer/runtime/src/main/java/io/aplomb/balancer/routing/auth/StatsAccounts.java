@@ -6,14 +6,20 @@ import io.aplomb.balancer.model.StatsPage;
 import java.security.MessageDigest;
 import java.util.Base64;
 
-/** Authentication for a statistics page ({@code stats auth}), whose passwords are configured in plain text. */
+/**
+ * Authentication for a statistics page ({@code stats auth}), whose passwords are configured in
+ * plain text.
+ */
 public final class StatsAccounts {
 
     private static final String BASIC = "Basic ";
 
     private StatsAccounts() {}
 
-    /** Returns whether the value of the Authorization field grants access. A page without accounts is always accessible. */
+    /**
+     * Returns whether the value of the Authorization field grants access. A page without accounts
+     * is always accessible.
+     */
     public static boolean isAuthorized(StatsPage page, String authorization) {
         if (page.users().isEmpty()) {
             return true;

@@ -7,7 +7,10 @@ import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Copies a response body into its cache entries while it is forwarded to the client. Confined to the stream's event loop. */
+/**
+ * Copies a response body into its cache entries while it is forwarded to the client. Confined to
+ * the stream's event loop.
+ */
 public final class BodyRecorder {
 
     private final List<ObjectStore.Entry> entries = new ArrayList<>();
@@ -27,7 +30,10 @@ public final class BodyRecorder {
         entries.add(entry);
     }
 
-    /** Records the bytes consumed from the buffer since the given index, which are the next body bytes including framing. */
+    /**
+     * Records the bytes consumed from the buffer since the given index, which are the next body
+     * bytes including framing.
+     */
     public void consumed(ByteBuf in, int fromIndex) {
         if (entries.isEmpty()) {
             return;

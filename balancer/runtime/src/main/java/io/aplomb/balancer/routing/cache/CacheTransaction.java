@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Cache state of one request, from {@code cache-use}, which fixes its keys, until {@link #close}. Implements the policy of manual section 6.1. Confined to the stream's event loop. */
+/**
+ * Cache state of one request, from {@code cache-use}, which fixes its keys, until {@link #close}.
+ * Implements the policy of manual section 6.1. Confined to the stream's event loop.
+ */
 public final class CacheTransaction {
 
     /** Request fields that responses may vary on, besides Accept-Encoding. */
@@ -102,7 +105,10 @@ public final class CacheTransaction {
         return Lookup.HIT;
     }
 
-    /** Runs {@code cache-store}. The head is copied now; the caller must pass the body to {@link #recorder}. */
+    /**
+     * Runs {@code cache-store}. The head is copied now; the caller must pass the body to {@link
+     * #recorder}.
+     */
     public void store(String name, HttpHead response) {
         Keys keys = keysByCache.getOrDefault(name, lastKeys);
         if (hit != null || keys == null) {
@@ -131,7 +137,10 @@ public final class CacheTransaction {
         return hit == null ? null : hit.cache();
     }
 
-    /** Writes the head of the cached response and returns its body, or null if the head does not fit. Requires a hit. */
+    /**
+     * Writes the head of the cached response and returns its body, or null if the head does not
+     * fit. Requires a hit.
+     */
     public @Nullable StoredBody serve(HttpHead head) {
         Hit found = Check.present(hit, "hit");
         Metadata metadata = found.entry().metadata();
@@ -163,7 +172,11 @@ public final class CacheTransaction {
         }
     }
 
-    /** Builds the primary key. A target without a scheme counts as https, so that HTTP/1.1 and HTTP/2 share entries. The key has both the Host field and the target's authority, because rules and servers do not use the same one. */
+    /**
+     * Builds the primary key. A target without a scheme counts as https, so that HTTP/1.1 and
+     * HTTP/2 share entries. The key has both the Host field and the target's authority, because
+     * rules and servers do not use the same one.
+     */
     private static String primaryKey(HttpHead request) {
         String scheme = Authority.scheme(request);
         String host = request.firstValue(FieldName.HOST);
@@ -172,7 +185,10 @@ public final class CacheTransaction {
                 : String.join("\n", scheme, host, request.authority(), request.pathAndQuery());
     }
 
-    /** Returns whether the key covers the whole request. It omits the body and the fields that Connection marks for removal; a response that depends on them must not reach other clients. */
+    /**
+     * Returns whether the key covers the whole request. It omits the body and the fields that
+     * Connection marks for removal; a response that depends on them must not reach other clients.
+     */
     private static boolean isCoveredByKey(HttpHead request) {
         return Framing.ofRequest(request) == BodyKind.NONE && !request.hasOtherConnectionOption();
     }

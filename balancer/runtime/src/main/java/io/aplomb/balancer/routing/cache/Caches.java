@@ -14,7 +14,10 @@ public final class Caches {
 
     private static final Logger LOG = LoggerFactory.getLogger(Caches.class);
 
-    /** All caches together get a quarter of the heap, because small objects take several times their wire size. */
+    /**
+     * All caches together get a quarter of the heap, because small objects take several times their
+     * wire size.
+     */
     private static final int HEAP_DIVISOR = 4;
 
     record Cache(CacheSection section, long budgetBytes, ObjectStore store) {}
@@ -30,7 +33,7 @@ public final class Caches {
         if (share < 1) {
             LOG.warn(
                     "the caches are limited to {} MB instead of {} MB; for the full size,"
- + " add -Xmx{}m to APLOMB_JAVA_OPTS",
+                            + " add -Xmx{}m to APLOMB_JAVA_OPTS",
                     limitBytes >> 20,
                     wantedBytes >> 20,
                     (wantedBytes >> 20) * (HEAP_DIVISOR + 1));
@@ -59,7 +62,10 @@ public final class Caches {
                 });
     }
 
-    /** Returns the output of {@code show cache} (management guide 9.3), with identity hashes in place of addresses. */
+    /**
+     * Returns the output of {@code show cache} (management guide 9.3), with identity hashes in
+     * place of addresses.
+     */
     public String describe(long nowNs) {
         StringBuilder out = new StringBuilder();
         for (CacheSection section : sections) {

@@ -13,7 +13,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Memory-bounded store of responses by key and variant, shared by all event loops. The caller decides what to store and for how long. <p>Lookups are lock-free: they read an immutable list from a concurrent map and set a flag. Changes hold the store's monitor. Eviction uses the second-chance approximation of LRU: the oldest entry is evicted unless it has been used since it was last the oldest. <p>Entries are reference-counted. Their blocks count against the budget from the first byte received until the last reader finishes, so slow servers and clients cannot make the store exceed it. */
+/**
+ * Memory-bounded store of responses by key and variant, shared by all event loops. The caller
+ * decides what to store and for how long.
+ *
+ * <p>Lookups are lock-free: they read an immutable list from a concurrent map and set a flag.
+ * Changes hold the store's monitor. Eviction uses the second-chance approximation of LRU: the
+ * oldest entry is evicted unless it has been used since it was last the oldest.
+ *
+ * <p>Entries are reference-counted. Their blocks count against the budget from the first byte
+ * received until the last reader finishes, so slow servers and clients cannot make the store exceed
+ * it.
+ */
 final class ObjectStore {
 
     /** The unit of accounting, as in HAProxy. */
@@ -36,7 +47,10 @@ final class ObjectStore {
         this.maxVariants = maxVariants;
     }
 
-    /** Returns a complete, unexpired response that matches the request, or null. The caller must release it. */
+    /**
+     * Returns a complete, unexpired response that matches the request, or null. The caller must
+     * release it.
+     */
     @Nullable Entry find(String key, SelectingFields request, long nowNs) {
         for (Entry entry : variants(key)) {
             if (entry.complete
@@ -50,7 +64,11 @@ final class ObjectStore {
         return null;
     }
 
-    /** Starts storing a response, replacing those that match its request. @param bodyBytes the announced body length, or 0 if unknown @return the entry, which the caller must fill and release; null if there is no space or the variant already exists */
+    /**
+     * Starts storing a response, replacing those that match its request. @param bodyBytes the
+     * announced body length, or 0 if unknown @return the entry, which the caller must fill and
+     * release; null if there is no space or the variant already exists
+     */
     synchronized @Nullable Entry create(
             Metadata metadata, SelectingFields request, long bodyBytes, long nowNs) {
         for (Entry other : variants(metadata.key())) {
@@ -165,7 +183,10 @@ final class ObjectStore {
             return Math.max(0, references.get() - 1);
         }
 
-        /** Appends body data. Returns false if it does not fit, after which the entry can only be released. */
+        /**
+         * Appends body data. Returns false if it does not fit, after which the entry can only be
+         * released.
+         */
         boolean append(ByteBuf data) {
             if (!grow(data.readableBytes())) {
                 return false;

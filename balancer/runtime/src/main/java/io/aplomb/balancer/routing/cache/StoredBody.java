@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** A body without framing, stored in segments to avoid large arrays. One thread writes it; afterwards it is read-only. */
+/**
+ * A body without framing, stored in segments to avoid large arrays. One thread writes it;
+ * afterwards it is read-only.
+ */
 public final class StoredBody {
 
     /** The size of one TLS record or one HTTP/2 frame. */

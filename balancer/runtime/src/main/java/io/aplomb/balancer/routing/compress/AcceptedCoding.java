@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Content coding negotiation between the client and the allowed algorithms (RFC 9110 section 12.5.3). */
+/**
+ * Content coding negotiation between the client and the allowed algorithms (RFC 9110 section
+ * 12.5.3).
+ */
 final class AcceptedCoding {
 
     private static final int FULL_QUALITY = 1_000;
@@ -15,13 +18,20 @@ final class AcceptedCoding {
     /** A quality value: 0 to 1 with up to three decimals. */
     private static final Pattern QUALITY = Pattern.compile("([01])(?:\\.([0-9]{0,3}))?");
 
-    /** Browsers that accept compressed responses but mishandle them: all Mozilla/4 agents except Internet Explorer 6 SP2 and later. */
+    /**
+     * Browsers that accept compressed responses but mishandle them: all Mozilla/4 agents except
+     * Internet Explorer 6 SP2 and later.
+     */
     private static final Pattern BROKEN_BROWSER =
             Pattern.compile("Mozilla/4(?!.{16}MSIE (?:[7-9]|6.{20}SV1))");
 
     private AcceptedCoding() {}
 
-    /** Returns the algorithm with the client's highest quality value; ties go to the one that the client lists first. @param allowed the algorithms in order of preference @return null if the client accepts none of them */
+    /**
+     * Returns the algorithm with the client's highest quality value; ties go to the one that the
+     * client lists first. @param allowed the algorithms in order of preference @return null if the
+     * client accepts none of them
+     */
     static @Nullable Algorithm choose(HttpHead request, List<Algorithm> allowed) {
         Algorithm best = null;
         int bestQuality = 0;

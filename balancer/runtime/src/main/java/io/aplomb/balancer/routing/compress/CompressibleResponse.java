@@ -20,7 +20,10 @@ final class CompressibleResponse {
 
     private CompressibleResponse() {}
 
-    /** Returns whether the response meets the manual's conditions. @param body the framing of the response body @param types content type prefixes, or empty for all types */
+    /**
+     * Returns whether the response meets the manual's conditions. @param body the framing of the
+     * response body @param types content type prefixes, or empty for all types
+     */
     static boolean test(HttpHead head, BodyKind body, List<String> types) {
         int status = head.status();
         boolean delimited =
@@ -47,7 +50,10 @@ final class CompressibleResponse {
         return text.regionMatches(true, 0, prefix, 0, prefix.length());
     }
 
-    /** Checks that the ETag is absent or can be made weak; otherwise it would claim byte-identical content. */
+    /**
+     * Checks that the ETag is absent or can be made weak; otherwise it would claim byte-identical
+     * content.
+     */
     private static boolean hasCleanTag(HttpHead head) {
         return switch (head.count(FieldName.ETAG)) {
             case 0 -> true;
@@ -56,7 +62,10 @@ final class CompressibleResponse {
         };
     }
 
-    /** Rewrites the head for the compressed response. @return false if the head has no space left, in which case the response passes uncompressed */
+    /**
+     * Rewrites the head for the compressed response. @return false if the head has no space left,
+     * in which case the response passes uncompressed
+     */
     static boolean rewrite(HttpHead head, Algorithm algorithm) {
         boolean chunked = head.isChunked();
         boolean done =

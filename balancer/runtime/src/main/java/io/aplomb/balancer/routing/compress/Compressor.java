@@ -45,7 +45,9 @@ sealed interface Compressor {
             }
         }
 
-        /** Returns whether the output buffer was filled, in which case more output may be pending. */
+        /**
+         * Returns whether the output buffer was filled, in which case more output may be pending.
+         */
         private boolean deflate(ByteBuf out, int flush) {
             out.ensureWritable(MIN_OUTPUT_BYTES);
             ByteBuffer output = out.nioBuffer(out.writerIndex(), out.writableBytes());

@@ -41,7 +41,10 @@ final class CompressorPool {
         this.usedAtNs = threads.getCurrentThreadCpuTime();
     }
 
-    /** Returns whether the limits allow compressing another response, and if so counts it in {@link RunningProxies#compressions}. */
+    /**
+     * Returns whether the limits allow compressing another response, and if so counts it in {@link
+     * RunningProxies#compressions}.
+     */
     boolean admit(Compression.Limits limits, RunningProxies proxies) {
         return (limits.cpuPercent() >= ALL_PERCENT || busyPercent() <= limits.cpuPercent())
                 && (proxies.compressedBytesPerSecond() == 0
@@ -60,7 +63,8 @@ final class CompressorPool {
             warned = true;
             LOG.warn("tune.zlib.* has no effect: libz.so.1 is not installed");
         }
-        return new Compression.Zlib(defaults.windowBits(), defaults.memoryLevel(), wanted.maxBytes());
+        return new Compression.Zlib(
+                defaults.windowBits(), defaults.memoryLevel(), wanted.maxBytes());
     }
 
     private long inputRate(RunningProxies proxies) {

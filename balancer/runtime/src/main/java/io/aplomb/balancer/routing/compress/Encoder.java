@@ -23,7 +23,10 @@ final class Encoder {
     private boolean headerWritten;
     private long inputBytes;
 
-    /** Creates an encoder. @param compressor a fresh raw deflate compressor, which the caller continues to own */
+    /**
+     * Creates an encoder. @param compressor a fresh raw deflate compressor, which the caller
+     * continues to own
+     */
     Encoder(Algorithm algorithm, Compressor compressor) {
         this.algorithm = algorithm;
         this.compressor = compressor;

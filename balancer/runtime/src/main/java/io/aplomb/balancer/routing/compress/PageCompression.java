@@ -10,12 +10,18 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 
-/** Compresses the statistics page and the metrics export under the same conditions as a server response. */
+/**
+ * Compresses the statistics page and the metrics export under the same conditions as a server
+ * response.
+ */
 public final class PageCompression {
 
     private PageCompression() {}
 
-    /** Returns the compressed page, or the original if compression does not apply. The page's head must be the stream's response head. */
+    /**
+     * Returns the compressed page, or the original if compression does not apply. The page's head
+     * must be the stream's response head.
+     */
     public static PreparedReply of(PreparedReply page, SessionContext session, Stream stream) {
         HttpHead head = stream.responseHead();
         ResponseCompression compression =

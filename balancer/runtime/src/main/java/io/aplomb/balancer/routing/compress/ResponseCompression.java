@@ -17,7 +17,11 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Compression of one response. Call {@link #ofRequest} before sending the request, {@link #decide} when the response head arrives and {@link #begin} when forwarding it, then pass the body. Always call {@link #close}. Confined to the stream's event loop. */
+/**
+ * Compression of one response. Call {@link #ofRequest} before sending the request, {@link #decide}
+ * when the response head arrives and {@link #begin} when forwarding it, then pass the body. Always
+ * call {@link #close}. Confined to the stream's event loop.
+ */
 public final class ResponseCompression {
 
     /** Space reserved in front of a chunk for its size line, which is known last. */
@@ -42,7 +46,10 @@ public final class ResponseCompression {
         this.compressors = session.local(CompressorPool.class, CompressorPool::new);
     }
 
-    /** Negotiates the algorithm with the client. With {@code compression offload}, also removes Accept-Encoding from the request. @return null if the response will not be compressed */
+    /**
+     * Negotiates the algorithm with the client. With {@code compression offload}, also removes
+     * Accept-Encoding from the request. @return null if the response will not be compressed
+     */
     public static @Nullable ResponseCompression ofRequest(
             SessionContext session, Stream stream, HttpHead request) {
         Compression front = stream.frontendConfig().http().compression();
@@ -64,7 +71,9 @@ public final class ResponseCompression {
             accepted = Algorithm.IDENTITY;
         }
         boolean eligible = request.minorVersion() > 0 && request.methodToken() != HttpMethod.HEAD;
-        return accepted == null || !eligible ? null : new ResponseCompression(session, stream, accepted);
+        return accepted == null || !eligible
+                ? null
+                : new ResponseCompression(session, stream, accepted);
     }
 
     private static boolean isOffload(@Nullable Compression compression) {
@@ -80,7 +89,10 @@ public final class ResponseCompression {
         return !first.isEmpty() || front == null ? first : part.apply(front);
     }
 
-    /** Decides whether to compress, based on the response as the server sent it, before any rule changes it. */
+    /**
+     * Decides whether to compress, based on the response as the server sent it, before any rule
+     * changes it.
+     */
     public void decide(HttpHead response, BodyKind body) {
         List<String> types =
                 prefer(
@@ -97,7 +109,10 @@ public final class ResponseCompression {
         return session.proxies().config().global().tuning().compression();
     }
 
-    /** Rewrites the response head for the client. @return whether the body must be passed to this object */
+    /**
+     * Rewrites the response head for the client. @return whether the body must be passed to this
+     * object
+     */
     public boolean begin(HttpHead response) {
         if (!admitted || !CompressibleResponse.rewrite(response, algorithm)) {
             return false;
@@ -118,7 +133,10 @@ public final class ResponseCompression {
         encoder().encode(in, count, chunk(count));
     }
 
-    /** Returns the pending output as a chunk, or null if there has been no input since the last flush. */
+    /**
+     * Returns the pending output as a chunk, or null if there has been no input since the last
+     * flush.
+     */
     public @Nullable ByteBuf flush() {
         ByteBuf out = chunk;
         if (out == null) {
@@ -130,7 +148,10 @@ public final class ResponseCompression {
         return out;
     }
 
-    /** Returns the remaining output and the last chunk. @param trailers the trailer lines, each ending in CRLF */
+    /**
+     * Returns the remaining output and the last chunk. @param trailers the trailer lines, each
+     * ending in CRLF
+     */
     public ByteBuf finish(String trailers) {
         ByteBuf out = chunk(0);
         encoder().finish(out);
@@ -156,7 +177,10 @@ public final class ResponseCompression {
         return present;
     }
 
-    /** Writes the size line in front of the chunk. An empty chunk is dropped, since it would end the body. */
+    /**
+     * Writes the size line in front of the chunk. An empty chunk is dropped, since it would end the
+     * body.
+     */
     private void frame(ByteBuf out) {
         int size = out.writerIndex() - SIZE_BYTES;
         if (size == 0) {

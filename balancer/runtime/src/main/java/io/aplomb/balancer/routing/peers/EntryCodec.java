@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Codec for the key and data of a stick table entry, whose layout depends on the table definition. */
+/**
+ * Codec for the key and data of a stick table entry, whose layout depends on the table definition.
+ */
 final class EntryCodec {
 
     private static final long INTEGER_BITS = 0xFFFF_FFFFL;
@@ -38,7 +40,8 @@ final class EntryCodec {
         }
     }
 
-    private static void writeValue(ByteBuf out, @Nullable StoredValue value, ServerNameDictionary names) {
+    private static void writeValue(
+            ByteBuf out, @Nullable StoredValue value, ServerNameDictionary names) {
         switch (value) {
             case null -> throw new IllegalArgumentException("entry lacks a stored data type");
             case StoredValue.Name(String name) -> names.write(out, name);
@@ -54,9 +57,15 @@ final class EntryCodec {
         }
     }
 
-    /** Decodes an entry from a peer. @param local the local table, which has the same key type @param remote the peer's table, which determines the data columns */
+    /**
+     * Decodes an entry from a peer. @param local the local table, which has the same key
+     * type @param remote the peer's table, which determines the data columns
+     */
     static EntryState read(
-            PeerMessage.Update update, TableShape local, TableShape remote, ServerNameDictionary names)
+            PeerMessage.Update update,
+            TableShape local,
+            TableShape remote,
+            ServerNameDictionary names)
             throws PeerProtocolException {
         ByteBuf in = update.entry();
         Value key = readKey(in, local);

@@ -10,7 +10,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Transfers the stick tables of a stopping process to its successor on the same machine (peers-v2.0.txt, "Resync from local old process"). Connects to its own former address, on which the successor now listens, and sends all entries without being asked. <p>If nothing listens there, no successor exists and the handover ends. */
+/**
+ * Transfers the stick tables of a stopping process to its successor on the same machine
+ * (peers-v2.0.txt, "Resync from local old process"). Connects to its own former address, on which
+ * the successor now listens, and sends all entries without being asked.
+ *
+ * <p>If nothing listens there, no successor exists and the handover ends.
+ */
 final class Handover implements PeerConnection.Owner {
 
     /** Maximum number of connection attempts to a successor that is not ready. */
@@ -27,7 +33,10 @@ final class Handover implements PeerConnection.Owner {
     private boolean retryRequested;
     private boolean confirmed;
 
-    /** Creates the handover. @param dialer connects to a peer's address @param done completed with whether the successor confirmed the transfer */
+    /**
+     * Creates the handover. @param dialer connects to a peer's address @param done completed with
+     * whether the successor confirmed the transfer
+     */
     Handover(
             PeersSection section,
             List<TableLink> tables,
@@ -47,7 +56,8 @@ final class Handover implements PeerConnection.Owner {
         retryRequested = false;
         String name = section.localPeer();
         HelloMessage hello =
-                new HelloMessage(HelloMessage.MINOR_VERSION, name, name, ProcessHandle.current().pid());
+                new HelloMessage(
+                        HelloMessage.MINOR_VERSION, name, name, ProcessHandle.current().pid());
         for (Peer peer : section.peers()) {
             if (peer.name().equals(name)) {
                 dialer.accept(peer, new PeerConnection(this, hello));
@@ -97,7 +107,9 @@ final class Handover implements PeerConnection.Owner {
     @Override
     public void onClosed(PeerConnection connection) {
         if (retryRequested && attempts < MAX_ATTEMPTS) {
-            var _ = loop.executor().schedule(this::connect, RETRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
+            var _ =
+                    loop.executor()
+                            .schedule(this::connect, RETRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
         } else {
             boolean _ = done.complete(confirmed);
         }

@@ -27,7 +27,10 @@ final class MessageReader {
 
     private MessageReader() {}
 
-    /** Decodes the next message. Returns null and leaves the buffer unchanged if it is incomplete. @throws PeerProtocolException if the input violates the protocol */
+    /**
+     * Decodes the next message. Returns null and leaves the buffer unchanged if it is
+     * incomplete. @throws PeerProtocolException if the input violates the protocol
+     */
     static @Nullable PeerMessage next(ByteBuf in) throws PeerProtocolException {
         if (in.readableBytes() < HEADER_BYTES) {
             return null;
@@ -134,7 +137,8 @@ final class MessageReader {
             return new Column(type, 1, 0);
         }
         if (Varint.read(content) != number) {
-            throw PeerProtocolException.malformed("parameters do not belong to data type " + type.keyword());
+            throw PeerProtocolException.malformed(
+                    "parameters do not belong to data type " + type.keyword());
         }
         int elements = type.isArray() ? Varint.readInt(content, MAX_ELEMENTS) : 1;
         long periodMs = type.isRate() ? Varint.read(content) : 0;

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Handler for one peer connection. Performs the handshake and then delegates to a {@link PeerSession}. */
+/**
+ * Handler for one peer connection. Performs the handshake and then delegates to a {@link
+ * PeerSession}.
+ */
 final class PeerConnection extends ByteToMessageDecoder {
 
     /** Fits a host name of up to 255 bytes and a process id. */
@@ -19,10 +22,16 @@ final class PeerConnection extends ByteToMessageDecoder {
 
     /** Owner of the connection. Its methods are called on the connection's event loop. */
     interface Owner {
-        /** Handles an incoming hello message. Returns the response status, or null to close without one. Must call {@link PeerConnection#startSession} before returning SUCCESS. */
+        /**
+         * Handles an incoming hello message. Returns the response status, or null to close without
+         * one. Must call {@link PeerConnection#startSession} before returning SUCCESS.
+         */
         @Nullable Status onHello(PeerConnection connection, HelloMessage hello);
 
-        /** Handles the response to the local hello message. Must call {@link PeerConnection#startSession} on SUCCESS. */
+        /**
+         * Handles the response to the local hello message. Must call {@link
+         * PeerConnection#startSession} on SUCCESS.
+         */
         void onStatus(PeerConnection connection, @Nullable Status status);
 
         void onMessage(PeerConnection connection, PeerMessage message);
@@ -42,7 +51,9 @@ final class PeerConnection extends ByteToMessageDecoder {
     private @Nullable PeerSession session;
     private boolean closed;
 
-    /** Creates the handler. @param hello the hello message to send, or null to wait for the peer's */
+    /**
+     * Creates the handler. @param hello the hello message to send, or null to wait for the peer's
+     */
     PeerConnection(Owner owner, @Nullable HelloMessage hello) {
         this.owner = owner;
         this.hello = hello;

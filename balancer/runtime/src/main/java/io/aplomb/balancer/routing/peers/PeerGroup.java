@@ -31,7 +31,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runtime of one {@code peers} section, which maintains its connections and replicates its table changes. <p>Confined to the peers event loop unless noted. */
+/**
+ * Runtime of one {@code peers} section, which maintains its connections and replicates its table
+ * changes.
+ *
+ * <p>Confined to the peers event loop unless noted.
+ */
 final class PeerGroup implements PeerConnection.Owner {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerGroup.class);
@@ -115,14 +120,18 @@ final class PeerGroup implements PeerConnection.Owner {
         }
     }
 
-    /** Disconnects from the peers and transfers the tables to the successor process, if any. @param done completed with whether a successor took them */
+    /**
+     * Disconnects from the peers and transfers the tables to the successor process, if any. @param
+     * done completed with whether a successor took them
+     */
     void handOver(CompletableFuture<Boolean> done) {
         stop();
         new Handover(section, links(), this::dial, loop, done).connect();
     }
 
     /** Returns whether this group matches the given configuration. Callable from any thread. */
-    boolean matches(PeersSection wanted, Collection<StickTable> wantedTables, TlsContexts contexts) {
+    boolean matches(
+            PeersSection wanted, Collection<StickTable> wantedTables, TlsContexts contexts) {
         return section.localPeer().equals(wanted.localPeer())
                 && section.peers().equals(wanted.peers())
                 && section.log().equals(wanted.log())
@@ -132,7 +141,10 @@ final class PeerGroup implements PeerConnection.Owner {
                 && hasSameTrust(contexts);
     }
 
-    /** Returns whether the trust settings are unchanged. A peer with a revoked certificate must not stay connected. */
+    /**
+     * Returns whether the trust settings are unchanged. A peer with a revoked certificate must not
+     * stay connected.
+     */
     private boolean hasSameTrust(TlsContexts newer) {
         Bind bind = section.bind();
         return (bind == null || bind.tls() == null || newer.admitsAs(bind, tls, bind))
@@ -178,7 +190,8 @@ final class PeerGroup implements PeerConnection.Owner {
     private void changed() {
         if (sendScheduled.compareAndSet(false, true)) {
             ScheduledFuture<?> _ =
-                    loop.executor().schedule(this::sendUpdates, BATCH_DELAY_MS, TimeUnit.MILLISECONDS);
+                    loop.executor()
+                            .schedule(this::sendUpdates, BATCH_DELAY_MS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -285,7 +298,9 @@ final class PeerGroup implements PeerConnection.Owner {
         ScheduledFuture<?> _ =
                 loop.executor()
                         .schedule(
-                                connection::closeUnlessEstablished, HANDSHAKE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+                                connection::closeUnlessEstablished,
+                                HANDSHAKE_TIMEOUT_MS,
+                                TimeUnit.MILLISECONDS);
     }
 
     private void disconnect(RemotePeer remote) {
@@ -333,8 +348,7 @@ final class PeerGroup implements PeerConnection.Owner {
             // It starts the transfer without a request.
             boolean _ = resync.trySelectSource(hello.from());
             connection.startSession(
-                    new PeerSession(
-                            hello.from(), links(), resync, timed, section.updatesAtOnce()));
+                    new PeerSession(hello.from(), links(), resync, timed, section.updatesAtOnce()));
             return Status.SUCCESS;
         }
         RemotePeer remote = remotes.get(hello.from());
@@ -433,7 +447,8 @@ final class PeerGroup implements PeerConnection.Owner {
                 log(NOTICE_LEVEL, remote.peer.name() + " is disconnected");
             }
             resync.disconnected(remote.peer.name(), nowMs());
-            remote.timers.disconnected(nowMs(), ThreadLocalRandom.current().nextLong(MAX_JITTER_MS));
+            remote.timers.disconnected(
+                    nowMs(), ThreadLocalRandom.current().nextLong(MAX_JITTER_MS));
         }
     }
 }

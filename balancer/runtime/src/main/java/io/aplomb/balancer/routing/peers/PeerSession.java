@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *   RECEIVING -- end marker received --> UPDATING
  * </pre>
  *
- * If both sides have just started, each may send and receive a resync at the same time. Not thread-safe.
+ * If both sides have just started, each may send and receive a resync at the same time. Not
+ * thread-safe.
  */
 final class PeerSession {
 
@@ -46,7 +47,10 @@ final class PeerSession {
     private boolean receivingResync;
     private int confirmations;
 
-    /** Creates the session. @param tables the replication state of the local tables for this peer @param supportsTimedUpdates whether the peer uses version 2.1 or later */
+    /**
+     * Creates the session. @param tables the replication state of the local tables for this
+     * peer @param supportsTimedUpdates whether the peer uses version 2.1 or later
+     */
     PeerSession(
             String peer,
             List<TableLink> tables,
@@ -72,7 +76,10 @@ final class PeerSession {
         resyncPhase = ResyncPhase.SENDING;
     }
 
-    /** Processes a message from the peer. @throws PeerProtocolException if it violates the protocol; the caller must then close the connection */
+    /**
+     * Processes a message from the peer. @throws PeerProtocolException if it violates the protocol;
+     * the caller must then close the connection
+     */
     void receive(PeerMessage message, long nowMs) throws PeerProtocolException {
         switch (message) {
             case Control control -> control(control, nowMs);
@@ -82,7 +89,9 @@ final class PeerSession {
             case PeerMessage.Switch(int table) -> receivingTable = remoteTables.get(table);
             case PeerMessage.Update update -> {
                 if (receivingTable != null) {
-                    receivingTable.link().applyUpdate(peer, update, receivingTable.remoteShape(), names);
+                    receivingTable
+                            .link()
+                            .applyUpdate(peer, update, receivingTable.remoteShape(), names);
                 }
             }
             case Acknowledgement(int table, int update) -> acknowledged(table, update);
@@ -111,7 +120,8 @@ final class PeerSession {
     private void define(TableShape remoteShape) {
         receivingTable = null;
         for (TableLink link : tables) {
-            if (link.shape().name().equals(remoteShape.name()) && link.shape().hasKeysOf(remoteShape)) {
+            if (link.shape().name().equals(remoteShape.name())
+                    && link.shape().hasKeysOf(remoteShape)) {
                 receivingTable = new RemoteTable(link, remoteShape);
                 link.defined(remoteShape);
                 // Keep one id per table; otherwise a peer could grow the map without bound.
@@ -133,14 +143,18 @@ final class PeerSession {
         }
     }
 
-    /** Writes the pending messages. @return true if more remain, to be written once the channel is writable */
+    /**
+     * Writes the pending messages. @return true if more remain, to be written once the channel is
+     * writable
+     */
     boolean writePending(ByteBuf out) {
         if (resync.trySelectSource(peer)) {
             receivingResync = true;
             MessageWriter.write(out, Control.RESYNC_REQUEST);
         }
         for (RemoteTable remoteTable : remoteTables.values()) {
-            Acknowledgement message = remoteTable.link().acknowledgement(remoteTable.remoteShape().id());
+            Acknowledgement message =
+                    remoteTable.link().acknowledgement(remoteTable.remoteShape().id());
             if (message != null) {
                 MessageWriter.write(out, message);
             }

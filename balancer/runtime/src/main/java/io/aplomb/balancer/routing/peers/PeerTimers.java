@@ -1,6 +1,9 @@
 package io.aplomb.balancer.routing.peers;
 
-/** Timers that determine when to connect to a peer, send a heartbeat or disconnect. Times are monotonic milliseconds. */
+/**
+ * Timers that determine when to connect to a peer, send a heartbeat or disconnect. Times are
+ * monotonic milliseconds.
+ */
 final class PeerTimers {
 
     /** The same interval as in HAProxy. */
@@ -40,7 +43,8 @@ final class PeerTimers {
     Step due(long nowMs) {
         return switch (state) {
             case DISCONNECTED -> nowMs >= connectAtMs ? Step.CONNECT : Step.NOTHING;
-            case CONNECTING -> nowMs - lastSentMs >= HANDSHAKE_TIMEOUT_MS ? Step.DISCONNECT : Step.NOTHING;
+            case CONNECTING ->
+                    nowMs - lastSentMs >= HANDSHAKE_TIMEOUT_MS ? Step.DISCONNECT : Step.NOTHING;
             case CONNECTED -> {
                 if (nowMs - lastReceivedMs >= IDLE_TIMEOUT_MS) {
                     yield Step.DISCONNECT;
@@ -66,7 +70,10 @@ final class PeerTimers {
         lastSentMs = nowMs;
     }
 
-    /** Records the end of the connection. @param jitterMs random delay, so that two peers that connected to each other simultaneously do not collide again */
+    /**
+     * Records the end of the connection. @param jitterMs random delay, so that two peers that
+     * connected to each other simultaneously do not collide again
+     */
     void disconnected(long nowMs, long jitterMs) {
         state = State.DISCONNECTED;
         connectAtMs = nowMs + RETRY_MS + jitterMs;

@@ -22,7 +22,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Runtime of all {@code peers} sections, which replicate stick tables with other Aplomb or HAProxy instances. <p>Survives reloads; unchanged sections keep their connections. Thread-safe. */
+/**
+ * Runtime of all {@code peers} sections, which replicate stick tables with other Aplomb or HAProxy
+ * instances.
+ *
+ * <p>Survives reloads; unchanged sections keep their connections. Thread-safe.
+ */
 public final class Peers implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 16_384;
@@ -48,7 +53,10 @@ public final class Peers implements AutoCloseable {
         this.transport = transport;
     }
 
-    /** Starts the sections of a configuration and stops those that were changed or removed. @param tables all stick tables of the configuration @param tls its certificates */
+    /**
+     * Starts the sections of a configuration and stops those that were changed or removed. @param
+     * tables all stick tables of the configuration @param tls its certificates
+     */
     public synchronized void use(
             ProxyConfig config, Collection<StickTable> tables, TlsContexts tls) {
         Map<String, PeerGroup> next = new LinkedHashMap<>();
@@ -136,7 +144,10 @@ public final class Peers implements AutoCloseable {
         return PeersText.of(groups.values(), arguments);
     }
 
-    /** Starts transferring the tables to the successor process on this machine, if any. Does not block; {@link #close} waits for completion. Must be called after the listeners are closed. */
+    /**
+     * Starts transferring the tables to the successor process on this machine, if any. Does not
+     * block; {@link #close} waits for completion. Must be called after the listeners are closed.
+     */
     public synchronized void handOver() {
         for (PeerGroup group : groups.values()) {
             CompletableFuture<Boolean> done = new CompletableFuture<>();

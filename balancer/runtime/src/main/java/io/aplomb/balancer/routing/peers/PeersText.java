@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Formatter for {@code show peers} in HAProxy's format (management guide 9.3). Identity hashes replace memory addresses. The dictionary and the task fields that have no counterpart here are omitted. */
+/**
+ * Formatter for {@code show peers} in HAProxy's format (management guide 9.3). Identity hashes
+ * replace memory addresses. The dictionary and the task fields that have no counterpart here are
+ * omitted.
+ */
 final class PeersText {
 
     private static final String NEVER = "<NEVER>";
@@ -25,7 +29,8 @@ final class PeersText {
 
     /** Formats the named section, or all sections if none is named. */
     static String of(Collection<PeerGroup> groups, List<String> arguments) {
-        boolean option = !arguments.isEmpty() && List.of("dict", "-").contains(arguments.getFirst());
+        boolean option =
+                !arguments.isEmpty() && List.of("dict", "-").contains(arguments.getFirst());
         List<String> names = arguments.subList(option ? 1 : 0, arguments.size());
         StringBuilder out = new StringBuilder();
         for (PeerGroup group : groups) {
@@ -74,7 +79,9 @@ final class PeersText {
         out.append(
                 "        reconnect=%s heartbeat=%s"
                         .formatted(
-                                local || status.connected() ? NEVER : duration(status.reconnectInMs()),
+                                local || status.connected()
+                                        ? NEVER
+                                        : duration(status.reconnectInMs()),
                                 status.connected() ? duration(status.heartbeatInMs()) : NEVER));
         PeerStatus.Counts counts = status.counts();
         // A resync is confirmed as soon as it ends.

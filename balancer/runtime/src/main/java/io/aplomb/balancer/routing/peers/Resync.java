@@ -4,7 +4,12 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** State of a section's initial resync from its peers (peers-v2.0.txt, "Initial full resync"). <p>One peer at a time is asked for all entries. The resync is complete when an up-to-date peer has sent them, or when no peer has been available within the timeout. */
+/**
+ * State of a section's initial resync from its peers (peers-v2.0.txt, "Initial full resync").
+ *
+ * <p>One peer at a time is asked for all entries. The resync is complete when an up-to-date peer
+ * has sent them, or when no peer has been available within the timeout.
+ */
 final class Resync {
 
     /** How long to wait for a peer to resync from. */
@@ -32,12 +37,18 @@ final class Resync {
         return complete;
     }
 
-    /** Returns whether local updates are held back until the resync ends, so that a counter restarted at zero does not overwrite the true value elsewhere. A slow source holds them for at most {@link #TIMEOUT_MS}. */
+    /**
+     * Returns whether local updates are held back until the resync ends, so that a counter
+     * restarted at zero does not overwrite the true value elsewhere. A slow source holds them for
+     * at most {@link #TIMEOUT_MS}.
+     */
     boolean holdsUpdates() {
         return source != null && !overdue;
     }
 
-    /** Selects the connected peer as the resync source if one is needed, and returns whether it did. */
+    /**
+     * Selects the connected peer as the resync source if one is needed, and returns whether it did.
+     */
     boolean trySelectSource(String peer) {
         if (complete || source != null || partialSources.contains(peer)) {
             return false;

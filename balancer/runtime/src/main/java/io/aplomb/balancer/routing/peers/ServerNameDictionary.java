@@ -6,7 +6,12 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Per-connection dictionary of server names. Each name is sent once and then referred to by number. <p>Each side caches the most recent names from the other. The protocol document does not cover this; HAProxy's {@code src/peers.c} calls it the dictionary cache. */
+/**
+ * Per-connection dictionary of server names. Each name is sent once and then referred to by number.
+ *
+ * <p>Each side caches the most recent names from the other. The protocol document does not cover
+ * this; HAProxy's {@code src/peers.c} calls it the dictionary cache.
+ */
 final class ServerNameDictionary {
 
     /** Both sides rely on this size. */

@@ -9,7 +9,9 @@ import io.netty.buffer.Unpooled;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Replication state of one local table with one peer: the updates sent, acknowledged and received. */
+/**
+ * Replication state of one local table with one peer: the updates sent, acknowledged and received.
+ */
 final class TableLink {
 
     private static final long WIRE_BITS = 0xFFFF_FFFFL;
@@ -22,7 +24,10 @@ final class TableLink {
 
     private long lastSent;
 
-    /** Number of the last update written on this connection, or 0. Incremental updates are relative to it. */
+    /**
+     * Number of the last update written on this connection, or 0. Incremental updates are relative
+     * to it.
+     */
     private long written;
 
     private long resyncPosition;
@@ -69,7 +74,11 @@ final class TableLink {
         acknowledged = resyncEnd;
     }
 
-    /** Writes the next entries of a resync with their remaining lifetimes. Local changes not yet sent go out as ordinary updates, because they must apply even if the peer has the entry. @return the number of entries written */
+    /**
+     * Writes the next entries of a resync with their remaining lifetimes. Local changes not yet
+     * sent go out as ordinary updates, because they must apply even if the peer has the
+     * entry. @return the number of entries written
+     */
     int writeResync(ByteBuf out, int limit, boolean timed, ServerNameDictionary names) {
         List<EntryState> entries = table.changes(resyncPosition, resyncEnd, limit);
         for (EntryState entry : entries) {
@@ -126,7 +135,11 @@ final class TableLink {
     }
 
     /** Applies an update from the peer. */
-    void applyUpdate(String peer, PeerMessage.Update update, TableShape definition, ServerNameDictionary names)
+    void applyUpdate(
+            String peer,
+            PeerMessage.Update update,
+            TableShape definition,
+            ServerNameDictionary names)
             throws PeerProtocolException {
         lastReceived = update.number().orElse(lastReceived + 1);
         // Only resync updates carry a remaining lifetime.

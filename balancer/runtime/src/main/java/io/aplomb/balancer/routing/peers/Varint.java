@@ -2,7 +2,11 @@ package io.aplomb.balancer.routing.peers;
 
 import io.netty.buffer.ByteBuf;
 
-/** Codec for variable-length integers of one to ten bytes (peers-v2.0.txt, "Encoded Integer"). Values up to 239 take one byte; larger ones store four bits in the first byte and seven in each following byte. */
+/**
+ * Codec for variable-length integers of one to ten bytes (peers-v2.0.txt, "Encoded Integer").
+ * Values up to 239 take one byte; larger ones store four bits in the first byte and seven in each
+ * following byte.
+ */
 final class Varint {
 
     private static final int FIRST_LONG = 0xF0;

@@ -8,7 +8,11 @@ import io.aplomb.http.HttpMethod;
 import io.aplomb.http.ListValue;
 import java.util.Locale;
 
-/** Cacheability of a response in intermediate caches, as HAProxy determines it for {@code cookie ... nocache} and {@code option checkcache}. @param cacheable whether the response may be cached @param withCookies whether its cookies may be cached too */
+/**
+ * Cacheability of a response in intermediate caches, as HAProxy determines it for {@code cookie ...
+ * nocache} and {@code option checkcache}. @param cacheable whether the response may be
+ * cached @param withCookies whether its cookies may be cached too
+ */
 public record Cacheability(boolean cacheable, boolean withCookies) {
 
     private static final Cacheability NO = new Cacheability(false, false);
@@ -18,7 +22,10 @@ public record Cacheability(boolean cacheable, boolean withCookies) {
         return cacheable && withCookies;
     }
 
-    /** Determines cacheability from the method, status, Pragma, Cache-Control and freshness information. */
+    /**
+     * Determines cacheability from the method, status, Pragma, Cache-Control and freshness
+     * information.
+     */
     public static Cacheability of(HttpHead response, Stream stream) {
         HttpHead request = stream.requestHead();
         boolean byDefault =

@@ -8,7 +8,10 @@ import io.aplomb.http.HttpHead;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Implementation of {@code capture cookie}, which records the first matching cookie, including its name, for the log. */
+/**
+ * Implementation of {@code capture cookie}, which records the first matching cookie, including its
+ * name, for the log.
+ */
 public final class CookieCapture {
 
     private CookieCapture() {}
@@ -31,7 +34,10 @@ public final class CookieCapture {
         String found =
                 wanted == null
                         ? null
-                        : find(response, from -> Cookies.nextSetCookieField(response, from), wanted);
+                        : find(
+                                response,
+                                from -> Cookies.nextSetCookieField(response, from),
+                                wanted);
         if (found != null) {
             stream.captures().responseCookie(truncate(found, stream));
         }

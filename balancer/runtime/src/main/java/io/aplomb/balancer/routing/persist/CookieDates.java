@@ -1,6 +1,10 @@
 package io.aplomb.balancer.routing.persist;
 
-/** Codec for the dates in a persistence cookie with {@code maxidle} or {@code maxlife}. A date is the time since the epoch in units of four seconds, as five 6-bit characters, most significant first. */
+/**
+ * Codec for the dates in a persistence cookie with {@code maxidle} or {@code maxlife}. A date is
+ * the time since the epoch in units of four seconds, as five 6-bit characters, most significant
+ * first.
+ */
 final class CookieDates {
 
     static final char DELIMITER = '|';
@@ -30,7 +34,9 @@ final class CookieDates {
         return new String(text);
     }
 
-    /** Decodes the five characters at an index into epoch seconds, or returns 0 if they are invalid. */
+    /**
+     * Decodes the five characters at an index into epoch seconds, or returns 0 if they are invalid.
+     */
     static long decode(String value, int from) {
         if (from + LENGTH > value.length()) {
             return 0;

@@ -5,7 +5,10 @@ import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.ServerRuntime;
 
-/** Implementation of {@code force-persist}, {@code ignore-persist} and {@code option persist} (manual 4.2). */
+/**
+ * Implementation of {@code force-persist}, {@code ignore-persist} and {@code option persist}
+ * (manual 4.2).
+ */
 public final class PersistExceptions {
 
     private PersistExceptions() {}

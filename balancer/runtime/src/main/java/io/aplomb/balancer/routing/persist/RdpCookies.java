@@ -12,7 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Implementation of {@code persist rdp-cookie}. The routing token in a remote desktop client's first packet, such as {@code msts=3640205228.15629.0000}, holds the server's address and port as byte-reversed numbers (MS-RDPBCGR section 3.2.5.3.1, "routing token"). */
+/**
+ * Implementation of {@code persist rdp-cookie}. The routing token in a remote desktop client's
+ * first packet, such as {@code msts=3640205228.15629.0000}, holds the server's address and port as
+ * byte-reversed numbers (MS-RDPBCGR section 3.2.5.3.1, "routing token").
+ */
 public final class RdpCookies {
 
     private static final Pattern TOKEN = Pattern.compile("(\\d{1,10})\\.(\\d{1,5})\\.\\d+");

@@ -9,7 +9,10 @@ import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.http.Cookies;
 import io.aplomb.http.HttpHead;
 
-/** Selects the server named in the client's persistence cookie, and removes what the server must not see: the whole cookie with {@code insert indirect}, or the server name with {@code prefix}. */
+/**
+ * Selects the server named in the client's persistence cookie, and removes what the server must not
+ * see: the whole cookie with {@code insert indirect}, or the server name with {@code prefix}.
+ */
 public final class RequestCookies {
 
     static final char PREFIX_DELIMITER = '~';
@@ -81,7 +84,9 @@ public final class RequestCookies {
         return value;
     }
 
-    /** Stores the cookie's dates in the stream. Returns true if one of them invalidates the cookie. */
+    /**
+     * Stores the cookie's dates in the stream. Returns true if one of them invalidates the cookie.
+     */
     private static boolean readDates(String value, CookiePersistence config, Stream stream) {
         int first = value.indexOf(CookieDates.DELIMITER);
         int second = first < 0 ? -1 : value.indexOf(CookieDates.DELIMITER, first + 1);
@@ -94,7 +99,8 @@ public final class RequestCookies {
             lastSeen = 0;
             tooOld = true;
         }
-        if (config.maxLifeMs() > 0 && isOutOfRange(now - firstSeen, firstSeen, config.maxLifeMs())) {
+        if (config.maxLifeMs() > 0
+                && isOutOfRange(now - firstSeen, firstSeen, config.maxLifeMs())) {
             stream.termination().requestCookie(RequestCookie.OLD);
             firstSeen = 0;
             tooOld = true;
@@ -103,7 +109,10 @@ public final class RequestCookies {
         return tooOld;
     }
 
-    /** Returns whether a date is too old or in the future, allowing for the encoding rounding up by 3 s. */
+    /**
+     * Returns whether a date is too old or in the future, allowing for the encoding rounding up by
+     * 3 s.
+     */
     private static boolean isOutOfRange(long ageSeconds, long date, long limitMs) {
         return date != 0 && (ageSeconds < -3 || ageSeconds > limitMs / MS_PER_SECOND);
     }

@@ -21,7 +21,10 @@ public final class ResponseCookies {
 
     private ResponseCookies() {}
 
-    /** Processes the cookies that the server set. Returns false if the head has no space for the change. */
+    /**
+     * Processes the cookies that the server set. Returns false if the head has no space for the
+     * change.
+     */
     public static boolean manage(HttpHead response, BackendRuntime backend, Stream stream) {
         CookiePersistence config = backend.part().cookie();
         if (config == null) {

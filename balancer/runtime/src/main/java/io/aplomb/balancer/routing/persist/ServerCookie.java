@@ -15,7 +15,10 @@ public final class ServerCookie {
 
     private ServerCookie() {}
 
-    /** Returns the configured value, or with {@code dynamic} one derived from the address; null if there is none. */
+    /**
+     * Returns the configured value, or with {@code dynamic} one derived from the address; null if
+     * there is none.
+     */
     public static @Nullable String of(ServerRuntime server) {
         String configured = server.config().cookie();
         String key = server.backendRuntime().dynamicCookies().key();

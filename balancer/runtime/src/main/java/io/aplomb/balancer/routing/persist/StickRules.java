@@ -13,7 +13,11 @@ import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Implementation of {@code stick match}, {@code stick store-request}, {@code stick store-response} and {@code stick on}, which combines the first two (manual 4.2). An entry whose server is down is ignored, and is updated once the newly selected server responds. */
+/**
+ * Implementation of {@code stick match}, {@code stick store-request}, {@code stick store-response}
+ * and {@code stick on}, which combines the first two (manual 4.2). An entry whose server is down is
+ * ignored, and is updated once the newly selected server responds.
+ */
 public final class StickRules {
 
     private StickRules() {}
@@ -37,7 +41,10 @@ public final class StickRules {
         }
     }
 
-    /** Stores the server under the recorded keys and the response's keys. Called when the response arrives. */
+    /**
+     * Stores the server under the recorded keys and the response's keys. Called when the response
+     * arrives.
+     */
     public static void onResponse(BackendRuntime backend, Stream stream) {
         ServerRuntime server = stream.serverRuntime();
         if (server == null) {
@@ -89,7 +96,10 @@ public final class StickRules {
         boolean _ = PersistExceptions.prefer(server, backend, stream);
     }
 
-    /** Returns the entry's server by its key, which survives configuration changes, or else by its id. */
+    /**
+     * Returns the entry's server by its key, which survives configuration changes, or else by its
+     * id.
+     */
     private static @Nullable ServerRuntime storedServer(
             TrackingTable table, TableEntry entry, BackendRuntime backend) {
         String name = table.serverName(entry);

@@ -7,7 +7,10 @@ import io.aplomb.balancer.routing.stream.Termination.Phase;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
 
-/** Failures in the data path, each with its response status, its termination state in the log (manual 8.5), and the counters it affects. */
+/**
+ * Failures in the data path, each with its response status, its termination state in the log
+ * (manual 8.5), and the counters it affects.
+ */
 public enum ErrorKind {
     /** The request's head is not valid HTTP. */
     BAD_REQUEST(400, Cause.PROXY, Phase.REQUEST, Side.CLIENT),
@@ -102,7 +105,10 @@ public enum ErrorKind {
         return status;
     }
 
-    /** Records the termination state and counters. An earlier failure of the stream remains the one logged. */
+    /**
+     * Records the termination state and counters. An earlier failure of the stream remains the one
+     * logged.
+     */
     public void record(Stream stream) {
         stream.termination().end(cause, phase);
         switch (side) {
@@ -151,7 +157,10 @@ public enum ErrorKind {
         stream.countServer(Counter.RESPONSE_ERRORS);
     }
 
-    /** Calls {@link #record} and builds the error response. Use only if no response has been started. */
+    /**
+     * Calls {@link #record} and builds the error response. Use only if no response has been
+     * started.
+     */
     public PreparedReply recordAndReply(Stream stream, boolean mayKeep) {
         record(stream);
         return status < 0 || stream.requestHead() == null

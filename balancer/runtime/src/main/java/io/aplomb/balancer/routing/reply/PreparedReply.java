@@ -1,6 +1,10 @@
 package io.aplomb.balancer.routing.reply;
 
-/** Encoded, locally generated response. @param bytes the head and body, or empty to close silently; must not be modified @param status the status to log, or -1 if nothing is sent @param close whether the client connection closes afterwards */
+/**
+ * Encoded, locally generated response. @param bytes the head and body, or empty to close silently;
+ * must not be modified @param status the status to log, or -1 if nothing is sent @param close
+ * whether the client connection closes afterwards
+ */
 public record PreparedReply(byte[] bytes, int status, boolean close) {
 
     private static final byte[] EMPTY = {};
@@ -18,7 +22,10 @@ public record PreparedReply(byte[] bytes, int status, boolean close) {
         return bytes.length;
     }
 
-    /** Returns this reply with the status of its cause for the log, unless a rule has changed its status. */
+    /**
+     * Returns this reply with the status of its cause for the log, unless a rule has changed its
+     * status.
+     */
     PreparedReply loggedAs(int ownStatus, int logged) {
         return status == ownStatus ? new PreparedReply(bytes, logged, close) : this;
     }

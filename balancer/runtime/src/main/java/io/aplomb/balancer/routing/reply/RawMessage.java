@@ -10,7 +10,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.WeakHashMap;
 
-/** Parsed content of an {@code errorfile} (manual 4.2 "errorfile"): a status line, fields, an empty line and the verbatim body. Lines may end in a bare LF. @param hasLength whether there is a Content-Length; otherwise the body ends when the connection closes @param close whether the file's Connection field requests a close */
+/**
+ * Parsed content of an {@code errorfile} (manual 4.2 "errorfile"): a status line, fields, an empty
+ * line and the verbatim body. Lines may end in a bare LF. @param hasLength whether there is a
+ * Content-Length; otherwise the body ends when the connection closes @param close whether the
+ * file's Connection field requests a close
+ */
 public record RawMessage(
         int minorVersion,
         int status,
@@ -36,7 +41,10 @@ public record RawMessage(
         }
     }
 
-    /** Parses a message. Call it while loading the configuration, so that an invalid file is reported then. */
+    /**
+     * Parses a message. Call it while loading the configuration, so that an invalid file is
+     * reported then.
+     */
     public static RawMessage parse(Bytes message) throws InvalidMessageException {
         String text = new String(message.toArray(), ISO_8859_1);
         int lineEnd = text.indexOf('\n');
@@ -105,7 +113,11 @@ public record RawMessage(
         return line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
     }
 
-    /** Returns the parsed form of a message from the running configuration, cached per file. @throws IllegalArgumentException if the message is invalid, which {@link #parse} should have reported earlier */
+    /**
+     * Returns the parsed form of a message from the running configuration, cached per file. @throws
+     * IllegalArgumentException if the message is invalid, which {@link #parse} should have reported
+     * earlier
+     */
     static RawMessage ofChecked(Bytes message) {
         synchronized (PARSED) {
             return PARSED.computeIfAbsent(message, RawMessage::parseChecked);

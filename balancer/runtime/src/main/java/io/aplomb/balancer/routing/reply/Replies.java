@@ -15,14 +15,23 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Builder of locally generated responses. It writes each head into {@link Stream#responseHead()}, runs the http-after-response rules, and encodes the result. <p>The caller passes {@code mayKeep} if the client wants keep-alive, the proxy's mode allows it, and the request body has been read. A response may still require closing the connection. */
+/**
+ * Builder of locally generated responses. It writes each head into {@link Stream#responseHead()},
+ * runs the http-after-response rules, and encodes the result.
+ *
+ * <p>The caller passes {@code mayKeep} if the client wants keep-alive, the proxy's mode allows it,
+ * and the request body has been read. A response may still require closing the connection.
+ */
 public final class Replies {
 
     private static final byte[] NO_BODY = {};
 
     private Replies() {}
 
-    /** Returns the response for a final verdict, which is empty for verdicts that close the connection. */
+    /**
+     * Returns the response for a final verdict, which is empty for verdicts that close the
+     * connection.
+     */
     public static PreparedReply of(Verdict verdict, Stream stream, boolean mayKeep) {
         return switch (verdict) {
             case Verdict.Deny(var reply) -> reply(reply, stream, mayKeep);
@@ -53,7 +62,9 @@ public final class Replies {
         return new IllegalArgumentException("verdict has no local response: " + verdict);
     }
 
-    /** Returns the error response for a status: the backend's, the frontend's or the built-in one. */
+    /**
+     * Returns the error response for a status: the backend's, the frontend's or the built-in one.
+     */
     public static PreparedReply error(int status, Stream stream, boolean mayKeep) {
         ErrorReply configured = configured(status, stream);
         return switch (configured) {
@@ -77,14 +88,19 @@ public final class Replies {
         };
     }
 
-    /** Returns the error response for use before a valid request has arrived (400, 408). No rules run on it, and the connection closes. */
+    /**
+     * Returns the error response for use before a valid request has arrived (400, 408). No rules
+     * run on it, and the connection closes.
+     */
     public static PreparedReply beforeRequest(int status, Stream stream) {
         ErrorReply configured = configured(status, stream);
         if (configured instanceof ErrorReply.Raw(Bytes message)) {
             return new PreparedReply(message.toArray(), status, true);
         }
         BuiltInErrors.BuiltInError error = BuiltInErrors.of(status);
-        return error == null ? PreparedReply.SILENT_CLOSE : new PreparedReply(error.raw(), status, true);
+        return error == null
+                ? PreparedReply.SILENT_CLOSE
+                : new PreparedReply(error.raw(), status, true);
     }
 
     /** Returns the response of a built-in service, such as the statistics page. */
@@ -159,7 +175,10 @@ public final class Replies {
         return ReplyEncoder.finish(stream, NO_BODY, mayKeep && !hasBody(stream.requestHead()));
     }
 
-    /** Returns whether the request has a body. HAProxy closes after redirecting such a request, even if the body was read. */
+    /**
+     * Returns whether the request has a body. HAProxy closes after redirecting such a request, even
+     * if the body was read.
+     */
     private static boolean hasBody(@Nullable HttpHead request) {
         return request != null && (request.contentLength() > 0 || request.isChunked());
     }
@@ -209,7 +228,8 @@ public final class Replies {
         head.startResponse(raw.minorVersion(), raw.status(), raw.reason());
         stream.metrics().status(status);
         raw.fields().forEach(field -> add(head, field.name(), field.value()));
-        return ReplyEncoder.finish(stream, raw.body().toArray(), mayKeep && raw.hasLength() && !raw.close())
+        return ReplyEncoder.finish(
+                        stream, raw.body().toArray(), mayKeep && raw.hasLength() && !raw.close())
                 .loggedAs(raw.status(), status);
     }
 

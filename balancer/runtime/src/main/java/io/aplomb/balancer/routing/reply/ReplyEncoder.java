@@ -27,7 +27,10 @@ final class ReplyEncoder {
         return ByteStrings.of(out.toString());
     }
 
-    /** Runs the http-after-response rules, sets the Connection field and encodes the response. The body is omitted for a HEAD request. */
+    /**
+     * Runs the http-after-response rules, sets the Connection field and encodes the response. The
+     * body is omitted for a HEAD request.
+     */
     static PreparedReply finish(Stream stream, byte[] body, boolean keep) {
         HttpHead head = Check.present(stream.responseHead(), "response head");
         HttpHead request = stream.requestHead();

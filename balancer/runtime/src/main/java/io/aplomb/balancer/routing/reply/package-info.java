@@ -1,4 +1,7 @@
-/** Locally generated responses, byte for byte as HAProxy 2.6 sends them: errors, {@code return}, {@code deny}, redirects and authentication challenges. */
+/**
+ * Locally generated responses, byte for byte as HAProxy 2.6 sends them: errors, {@code return},
+ * {@code deny}, redirects and authentication challenges.
+ */
 @NullMarked
 package io.aplomb.balancer.routing.reply;
 

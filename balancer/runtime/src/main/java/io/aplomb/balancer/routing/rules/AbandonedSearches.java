@@ -6,11 +6,17 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counter and logger of regular expressions that reached their match limit. Such a search counts as no match, so a rule may have allowed a request that it should have denied. Thread-safe. */
+/**
+ * Counter and logger of regular expressions that reached their match limit. Such a search counts as
+ * no match, so a rule may have allowed a request that it should have denied. Thread-safe.
+ */
 public final class AbandonedSearches {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedSearches.class);
 
-    /** Minimum interval between warnings, because clients trigger them and must not be able to fill a disk. */
+    /**
+     * Minimum interval between warnings, because clients trigger them and must not be able to fill
+     * a disk.
+     */
     private static final long LOG_INTERVAL_MS = 10_000;
 
     private final LongSupplier nowMs;

@@ -9,7 +9,11 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import org.jspecify.annotations.Nullable;
 
-/** Implementation of {@code option forwardfor} and {@code option originalto} (manual 4.2). The header is always appended as a new field. If both frontend and backend set the option, one header is added with the backend's name, and {@code if-none} applies only if both specify it. */
+/**
+ * Implementation of {@code option forwardfor} and {@code option originalto} (manual 4.2). The
+ * header is always appended as a new field. If both frontend and backend set the option, one header
+ * is added with the backend's name, and {@code if-none} applies only if both specify it.
+ */
 final class AddressHeaders {
 
     private AddressHeaders() {}

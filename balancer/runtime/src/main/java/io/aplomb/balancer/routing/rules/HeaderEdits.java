@@ -15,7 +15,10 @@ import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Actions that edit header fields (manual 4.2 "http-request add-header" and following). They return false for a failed rewrite: the head is full, or the text is not a valid field value. */
+/**
+ * Actions that edit header fields (manual 4.2 "http-request add-header" and following). They return
+ * false for a failed rewrite: the head is full, or the text is not a valid field value.
+ */
 final class HeaderEdits {
 
     private HeaderEdits() {}
@@ -74,14 +77,17 @@ final class HeaderEdits {
     }
 
     /** Replaces the whole value if the pattern matches anywhere in its trimmed text. */
-    private static String replaceWhole(String value, ReplaceHeader action, FormatRenderer renderer) {
+    private static String replaceWhole(
+            String value, ReplaceHeader action, FormatRenderer renderer) {
         Matcher matcher = Regexes.search(action.pattern(), value.trim());
         return matcher != null
                 ? Replacement.expand(matcher, renderer.render(action.replacement()))
                 : value;
     }
 
-    /** Replaces each matching list element, including its surrounding whitespace, as HAProxy does. */
+    /**
+     * Replaces each matching list element, including its surrounding whitespace, as HAProxy does.
+     */
     private static String replaceEach(String value, ReplaceHeader action, FormatRenderer renderer) {
         StringJoiner out = new StringJoiner(",");
         for (String raw : ListValue.elements(value)) {

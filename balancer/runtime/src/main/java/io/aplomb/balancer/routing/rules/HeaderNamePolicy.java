@@ -3,7 +3,10 @@ package io.aplomb.balancer.routing.rules;
 import io.aplomb.balancer.model.HttpSettings.HeaderNames;
 import io.aplomb.http.HttpHead;
 
-/** Implementation of {@code option http-restrict-req-hdr-names}. It protects applications that convert names to variables and so confuse {@code x_real_ip} with {@code x-real-ip}. */
+/**
+ * Implementation of {@code option http-restrict-req-hdr-names}. It protects applications that
+ * convert names to variables and so confuse {@code x_real_ip} with {@code x-real-ip}.
+ */
 final class HeaderNamePolicy {
 
     private HeaderNamePolicy() {}

@@ -14,7 +14,13 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.StatusText;
 import java.util.List;
 
-/** Interpreter of {@code http-request}, {@code http-response} and {@code http-after-response} rules (manual 4.2). <p>A final action ends the rule set with its verdict. A failed rewrite is counted; in strict mode, the default, it also ends the set with {@link Verdict.Plain#FAILED}. */
+/**
+ * Interpreter of {@code http-request}, {@code http-response} and {@code http-after-response} rules
+ * (manual 4.2).
+ *
+ * <p>A final action ends the rule set with its verdict. A failed rewrite is counted; in strict
+ * mode, the default, it also ends the set with {@link Verdict.Plain#FAILED}.
+ */
 public final class HttpRules {
 
     private HttpRules() {}
@@ -25,7 +31,10 @@ public final class HttpRules {
         RESPONSE
     }
 
-    /** Runs request rules. After {@link Verdict.WaitForBody}, the next call resumes at the waiting rule. */
+    /**
+     * Runs request rules. After {@link Verdict.WaitForBody}, the next call resumes at the waiting
+     * rule.
+     */
     public static Verdict runRequest(List<Rule<HttpAction>> rules, Proxy proxy, Stream stream) {
         HttpHead head = stream.requestHead();
         return head == null || rules.isEmpty()
@@ -123,12 +132,14 @@ public final class HttpRules {
                 stream.metrics().servedByExporter();
                 yield new Verdict.Metrics(action instanceof HttpAction.StubStatus);
             }
-            case HttpAction.AddHeader add -> rewritten(HeaderEdits.add(head, add, renderer), stream);
+            case HttpAction.AddHeader add ->
+                    rewritten(HeaderEdits.add(head, add, renderer), stream);
             case HttpAction.EarlyHint(var name, var value) ->
                     rewritten(
                             stream.ruleState().earlyHints().add(name, renderer.render(value)),
                             stream);
-            case HttpAction.SetHeader set -> rewritten(HeaderEdits.set(head, set, renderer), stream);
+            case HttpAction.SetHeader set ->
+                    rewritten(HeaderEdits.set(head, set, renderer), stream);
             case HttpAction.ReplaceHeader replace ->
                     rewritten(HeaderEdits.replace(head, replace, renderer), stream);
             case HttpAction.ReplaceTarget replace ->

@@ -16,7 +16,10 @@ final class NormalizedTarget {
 
     private NormalizedTarget() {}
 
-    /** Normalizes the target. Returns whether the rewrite succeeded, or null if the target is malformed and the rule is strict. */
+    /**
+     * Normalizes the target. Returns whether the rewrite succeeded, or null if the target is
+     * malformed and the rule is strict.
+     */
     static @Nullable Boolean set(HttpHead head, HttpAction.NormalizeUri action) {
         String path = head.path();
         if (!path.startsWith("/")) {
@@ -62,7 +65,10 @@ final class NormalizedTarget {
         return "/" + String.join("/", kept);
     }
 
-    /** Resolves ".." segments. @param full whether to drop segments that go above the root; otherwise they stay at the front */
+    /**
+     * Resolves ".." segments. @param full whether to drop segments that go above the root;
+     * otherwise they stay at the front
+     */
     static String withoutParents(String path, boolean full) {
         List<String> kept = new ArrayList<>();
         int above = 0;
@@ -93,7 +99,10 @@ final class NormalizedTarget {
         return String.join("&", parameters);
     }
 
-    /** Converts escapes to upper case, or decodes those of unreserved characters. @return null if an escape is malformed in strict mode */
+    /**
+     * Converts escapes to upper case, or decodes those of unreserved characters. @return null if an
+     * escape is malformed in strict mode
+     */
     static @Nullable String escapes(String text, boolean strict, boolean decode) {
         StringBuilder out = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {

@@ -42,7 +42,9 @@ import org.jspecify.annotations.Nullable;
  *   serverRedirect()  the chosen server's {@code redir}
  * </pre>
  *
- * <p>A final verdict ends the request. Its termination state and counters are already recorded, and the caller only has to send {@link io.aplomb.balancer.routing.reply.Replies#of}. After a waiting verdict, the caller runs the same phase again, which resumes where it stopped.
+ * <p>A final verdict ends the request. Its termination state and counters are already recorded, and
+ * the caller only has to send {@link io.aplomb.balancer.routing.reply.Replies#of}. After a waiting
+ * verdict, the caller runs the same phase again, which resumes where it stopped.
  */
 public final class RequestPhases {
 
@@ -68,7 +70,10 @@ public final class RequestPhases {
         return recordVerdict(runProxyRules(proxy, stream), stream);
     }
 
-    /** Returns the backend for an HTTP request or TCP session, or null if there is none (see {@link io.aplomb.balancer.routing.reply.ErrorKind#NO_BACKEND}). */
+    /**
+     * Returns the backend for an HTTP request or TCP session, or null if there is none (see {@link
+     * io.aplomb.balancer.routing.reply.ErrorKind#NO_BACKEND}).
+     */
     public static @Nullable BackendRuntime chooseBackend(Stream stream) {
         Proxy.FrontendPart part = stream.frontendRuntime().part();
         for (UseBackend rule : part.useBackends()) {
@@ -95,7 +100,10 @@ public final class RequestPhases {
         return backend != null && backend.isPublished() ? backend : null;
     }
 
-    /** Runs the backend phase, once the stream has a backend. Runs no rules for a listen section's own backend. */
+    /**
+     * Runs the backend phase, once the stream has a backend. Runs no rules for a listen section's
+     * own backend.
+     */
     public static Verdict backend(Stream stream) {
         BackendRuntime backend = stream.backendRuntime();
         if (backend != null) {
@@ -137,7 +145,8 @@ public final class RequestPhases {
             if (condition != null && !condition.holds(stream)) {
                 continue;
             }
-            ServerRuntime server = backend.server(new FormatRenderer(stream).render(rule.serverName()));
+            ServerRuntime server =
+                    backend.server(new FormatRenderer(stream).render(rule.serverName()));
             if (server == null) {
                 // A computed name without a server falls back to balancing.
                 return;
@@ -150,7 +159,10 @@ public final class RequestPhases {
         }
     }
 
-    /** Applies {@code server ... redir}, which redirects GET and HEAD requests to the server's own address. */
+    /**
+     * Applies {@code server ... redir}, which redirects GET and HEAD requests to the server's own
+     * address.
+     */
     public static Verdict serverRedirect(ServerRuntime server, Stream stream) {
         String prefix = server.config().redirectPrefix();
         HttpHead request = stream.requestHead();
@@ -183,10 +195,14 @@ public final class RequestPhases {
         return Verdict.Plain.CONTINUE;
     }
 
-    /** Returns the frontend's monitor if the request matches {@code monitor-uri}, otherwise null. */
+    /**
+     * Returns the frontend's monitor if the request matches {@code monitor-uri}, otherwise null.
+     */
     public static @Nullable Monitor monitorOf(Stream stream) {
         Monitor monitor = stream.frontendRuntime().part().monitor();
-        return monitor != null && comparableTarget(stream.requestBuffer(), monitor.uri()).equals(monitor.uri())
+        return monitor != null
+                        && comparableTarget(stream.requestBuffer(), monitor.uri())
+                                .equals(monitor.uri())
                 ? monitor
                 : null;
     }
@@ -201,7 +217,9 @@ public final class RequestPhases {
         }
     }
 
-    /** Returns the index of the last field with this name, which is the one HAProxy captures, or -1. */
+    /**
+     * Returns the index of the last field with this name, which is the one HAProxy captures, or -1.
+     */
     static int lastIndexOf(HttpHead head, String header) {
         int found = -1;
         var name = ConfiguredNames.field(header);
@@ -233,17 +251,26 @@ public final class RequestPhases {
         return redirect(proxy.rules().redirects(), stream);
     }
 
-    /** Returns the target for comparison with a URI, without scheme and host unless that URI has them. */
+    /**
+     * Returns the target for comparison with a URI, without scheme and host unless that URI has
+     * them.
+     */
     private static String comparableTarget(HttpHead request, String uri) {
         return uri.startsWith("/") ? request.pathAndQuery() : request.target();
     }
 
-    /** Returns whether the statistics page handles this method. Other methods are forwarded to the servers. */
+    /**
+     * Returns whether the statistics page handles this method. Other methods are forwarded to the
+     * servers.
+     */
     private static boolean isStatsMethod(HttpMethod method) {
         return method == HttpMethod.GET || method == HttpMethod.HEAD || method == HttpMethod.POST;
     }
 
-    /** Authorizes access to the statistics page. Accounts apply only if no rule of the page decides (manual 4.2 "stats auth"). */
+    /**
+     * Authorizes access to the statistics page. Accounts apply only if no rule of the page decides
+     * (manual 4.2 "stats auth").
+     */
     private static Verdict statistics(
             StatsPage stats, HttpHead request, Proxy proxy, Stream stream) {
         stream.metrics().servedByStatistics();
@@ -256,7 +283,8 @@ public final class RequestPhases {
         }
         boolean allowed =
                 access.equals(Verdict.Plain.ALLOW)
-                        || StatsAccounts.isAuthorized(stats, request.firstValue(FieldName.AUTHORIZATION));
+                        || StatsAccounts.isAuthorized(
+                                stats, request.firstValue(FieldName.AUTHORIZATION));
         String realm = stats.realm() == null ? DEFAULT_REALM : stats.realm();
         if (!allowed) {
             return new Verdict.Authenticate(realm, proxy);
@@ -288,7 +316,9 @@ public final class RequestPhases {
         return header == null || id == null || request.add(ConfiguredNames.field(header), id);
     }
 
-    /** Records the termination state and counters of a final verdict. Other verdicts change nothing. */
+    /**
+     * Records the termination state and counters of a final verdict. Other verdicts change nothing.
+     */
     private static Verdict recordVerdict(Verdict verdict, Stream stream) {
         switch (verdict) {
             case Verdict.Plain plain -> recordPlainVerdict(plain, stream);

@@ -16,7 +16,11 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import java.util.List;
 
-/** Processing of a response before it is sent to the client, in HAProxy's order: captures, stick rules, http-response rules of the backend and then the frontend, persistence cookie, {@code option checkcache}, http-after-response rules. Not applied to 1xx responses other than 101. */
+/**
+ * Processing of a response before it is sent to the client, in HAProxy's order: captures, stick
+ * rules, http-response rules of the backend and then the frontend, persistence cookie, {@code
+ * option checkcache}, http-after-response rules. Not applied to 1xx responses other than 101.
+ */
 public final class ResponsePhases {
 
     /** The proxy's 502 response for {@code option checkcache}. */
@@ -25,7 +29,12 @@ public final class ResponsePhases {
 
     private ResponsePhases() {}
 
-    /** Runs all phases. A final verdict discards the response: termination state and counters are recorded, and the caller only has to send {@link io.aplomb.balancer.routing.reply.Replies#of}. After a verdict that waits for the body, call it again. */
+    /**
+     * Runs all phases. A final verdict discards the response: termination state and counters are
+     * recorded, and the caller only has to send {@link
+     * io.aplomb.balancer.routing.reply.Replies#of}. After a verdict that waits for the body, call
+     * it again.
+     */
     public static Verdict response(Stream stream) {
         HttpHead response = stream.responseHead();
         BackendRuntime backend = stream.backendRuntime();
@@ -48,7 +57,9 @@ public final class ResponsePhases {
         if (!verdict.continues()) {
             return verdict;
         }
-        return afterResponse(stream) ? Verdict.Plain.CONTINUE : recordVerdict(Verdict.Plain.FAILED, stream);
+        return afterResponse(stream)
+                ? Verdict.Plain.CONTINUE
+                : recordVerdict(Verdict.Plain.FAILED, stream);
     }
 
     private static Verdict cookies(HttpHead response, BackendRuntime backend, Stream stream) {
@@ -71,7 +82,10 @@ public final class ResponsePhases {
         return Verdict.Plain.CONTINUE;
     }
 
-    /** Runs the http-after-response rules, which apply to every response, including locally generated ones. @return false if a rewrite failed in strict mode */
+    /**
+     * Runs the http-after-response rules, which apply to every response, including locally
+     * generated ones. @return false if a rewrite failed in strict mode
+     */
     public static boolean afterResponse(Stream stream) {
         return (stream.isOwnBackend() || runAfterResponseRules(stream.backendConfig(), stream))
                 && runAfterResponseRules(stream.frontendConfig(), stream);

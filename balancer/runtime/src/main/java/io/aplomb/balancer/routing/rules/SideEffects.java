@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Actions that change the stream rather than its messages, shared by HTTP and TCP rules. An action whose sample is absent does nothing. */
+/**
+ * Actions that change the stream rather than its messages, shared by HTTP and TCP rules. An action
+ * whose sample is absent does nothing.
+ */
 final class SideEffects {
 
     private static final Logger LOG = LoggerFactory.getLogger(SideEffects.class);
@@ -121,7 +124,9 @@ final class SideEffects {
         }
     }
 
-    /** Updates a pattern set. An invalid pattern, such as text in a set of addresses, is ignored. */
+    /**
+     * Updates a pattern set. An invalid pattern, such as text in a set of addresses, is ignored.
+     */
     static void patterns(Stream stream, HttpAction.ChangePatterns action) {
         FormatRenderer renderer = new FormatRenderer(stream);
         String key = renderer.render(action.key());

@@ -9,12 +9,16 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import java.util.regex.Matcher;
 
-/** Actions that edit the request target (manual 4.2 "http-request set-path", replace-path and related actions). */
+/**
+ * Actions that edit the request target (manual 4.2 "http-request set-path", replace-path and
+ * related actions).
+ */
 final class TargetEdits {
 
     private TargetEdits() {}
 
-    static boolean replace(HttpHead head, HttpAction.ReplaceTarget action, FormatRenderer renderer) {
+    static boolean replace(
+            HttpHead head, HttpAction.ReplaceTarget action, FormatRenderer renderer) {
         String current =
                 switch (action.part()) {
                     case PATH -> head.path();
@@ -28,7 +32,8 @@ final class TargetEdits {
             return true;
         }
         String replacement = renderer.render(action.replacement());
-        return set(head, action.part(), Replacement.expand(matcher, replacement), renderer.stream());
+        return set(
+                head, action.part(), Replacement.expand(matcher, replacement), renderer.stream());
     }
 
     static boolean set(HttpHead head, TargetPart part, String value, Stream stream) {

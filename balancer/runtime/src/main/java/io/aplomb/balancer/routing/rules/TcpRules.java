@@ -15,7 +15,11 @@ import io.aplomb.balancer.state.Counter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Interpreter of {@code tcp-request} and {@code tcp-response} rules (manual 4.2). A rule set accepts unless a rule decides otherwise. This class counts rejections and records them in the termination state. */
+/**
+ * Interpreter of {@code tcp-request} and {@code tcp-response} rules (manual 4.2). A rule set
+ * accepts unless a rule decides otherwise. This class counts rejections and records them in the
+ * termination state.
+ */
 public final class TcpRules {
 
     private TcpRules() {}
@@ -28,7 +32,10 @@ public final class TcpRules {
         RESPONSE_CONTENT
     }
 
-    /** Runs the connection rules, after accept and before any handshake. Their tracking lasts for the connection. */
+    /**
+     * Runs the connection rules, after accept and before any handshake. Their tracking lasts for
+     * the connection.
+     */
     public static TcpVerdict connection(Stream stream) {
         Proxy proxy = stream.frontendConfig();
         TcpVerdict verdict =
@@ -53,7 +60,11 @@ public final class TcpRules {
         return verdict;
     }
 
-    /** Runs the request content rules of the frontend or, later, the backend. After {@link TcpVerdict#MORE_INPUT}, call it again when more data arrives, or with the input marked final when {@link io.aplomb.balancer.model.RuleSets#inspectDelayMs()} expires. */
+    /**
+     * Runs the request content rules of the frontend or, later, the backend. After {@link
+     * TcpVerdict#MORE_INPUT}, call it again when more data arrives, or with the input marked final
+     * when {@link io.aplomb.balancer.model.RuleSets#inspectDelayMs()} expires.
+     */
     public static TcpVerdict requestContent(Proxy proxy, Stream stream) {
         TcpVerdict verdict =
                 run(proxy.rules().tcpRequestContent(), proxy, stream, Layer.REQUEST_CONTENT);

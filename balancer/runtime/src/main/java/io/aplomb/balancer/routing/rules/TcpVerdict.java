@@ -20,9 +20,15 @@ public enum TcpVerdict {
     SILENT_DROP,
     /** {@code tcp-response content close}: close the server's side. */
     CLOSE,
-    /** A condition needs more data. Run the rules again when it arrives, or with the input marked final. */
+    /**
+     * A condition needs more data. Run the rules again when it arrives, or with the input marked
+     * final.
+     */
     MORE_INPUT,
-    /** A rule is waiting for {@link io.aplomb.balancer.routing.stream.RuleState#pause}. Run the rules again afterwards. */
+    /**
+     * A rule is waiting for {@link io.aplomb.balancer.routing.stream.RuleState#pause}. Run the
+     * rules again afterwards.
+     */
     PAUSE,
     /** A condition could not be evaluated. */
     FAILED

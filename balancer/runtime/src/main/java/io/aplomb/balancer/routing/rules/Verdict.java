@@ -18,7 +18,10 @@ public sealed interface Verdict {
         CLOSE,
         /** Drop the connection without notifying the client ({@code silent-drop}). */
         DROP,
-        /** A rule is waiting for {@link io.aplomb.balancer.routing.stream.RuleState#pause}. Run the phase again afterwards. */
+        /**
+         * A rule is waiting for {@link io.aplomb.balancer.routing.stream.RuleState#pause}. Run the
+         * phase again afterwards.
+         */
         PAUSE,
         /** A rule found the request malformed; respond with 400. */
         MALFORMED,
@@ -55,13 +58,20 @@ public sealed interface Verdict {
     /** Hand the request to the statistics page of this proxy. */
     record Statistics(Proxy proxy) implements Verdict {}
 
-    /** Hand the request to the metrics exporter. @param stub whether to return only the statistics of nginx's {@code stub_status} */
+    /**
+     * Hand the request to the metrics exporter. @param stub whether to return only the statistics
+     * of nginx's {@code stub_status}
+     */
     record Metrics(boolean stub) implements Verdict {}
 
     /** Serve the response that {@code cache-use} found. */
     record Cached() implements Verdict {}
 
-    /** Wait for the body, then run the same phase again. @param timeMs the maximum wait, after which a request gets 408 @param atLeastBytes the amount that suffices, or 0 for the whole body or a full buffer */
+    /**
+     * Wait for the body, then run the same phase again. @param timeMs the maximum wait, after which
+     * a request gets 408 @param atLeastBytes the amount that suffices, or 0 for the whole body or a
+     * full buffer
+     */
     record WaitForBody(long timeMs, long atLeastBytes) implements Verdict {}
 
     /** Returns whether the stream continues with the next phase. */

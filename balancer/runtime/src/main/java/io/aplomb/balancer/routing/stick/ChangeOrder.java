@@ -5,7 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Index of a table's entries in order of change, used for replication to peers. <p>Each entry has the number of its last change. Local changes count up from 1. Entries received from peers sort before all of them, because they need not be sent on. An entry that changes again before it was sent keeps its number, so tracking is nearly free while no peer is connected. <p>Guarded by the table's lock. */
+/**
+ * Index of a table's entries in order of change, used for replication to peers.
+ *
+ * <p>Each entry has the number of its last change. Local changes count up from 1. Entries received
+ * from peers sort before all of them, because they need not be sent on. An entry that changes again
+ * before it was sent keeps its number, so tracking is nearly free while no peer is connected.
+ *
+ * <p>Guarded by the table's lock.
+ */
 final class ChangeOrder {
 
     /** Sorts before every change number. */
@@ -43,7 +51,10 @@ final class ChangeOrder {
         entries.remove(entry.changeNumber());
     }
 
-    /** Returns, in order, the entries numbered above {@code after} and up to {@code upTo}, and marks them as sent. */
+    /**
+     * Returns, in order, the entries numbered above {@code after} and up to {@code upTo}, and marks
+     * them as sent.
+     */
     List<StickEntry> takeChanges(long after, long upTo, int limit) {
         List<StickEntry> found = new ArrayList<>();
         if (after >= upTo) {

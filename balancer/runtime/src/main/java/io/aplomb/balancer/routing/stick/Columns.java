@@ -14,7 +14,10 @@ public final class Columns {
     /** Maximum number of elements of an array type (HAProxy manual, {@code gpc(<nb>)}). */
     private static final int MAX_ELEMENTS = 100;
 
-    /** HAProxy's order of data types, which defines both the display order and their numbers in the peers protocol. */
+    /**
+     * HAProxy's order of data types, which defines both the display order and their numbers in the
+     * peers protocol.
+     */
     public static final List<TableDataType> ORDER =
             List.of(
                     TableDataType.SERVER_ID,
@@ -71,7 +74,10 @@ public final class Columns {
         return Objects.requireNonNull(columns.get(type));
     }
 
-    /** Returns the array type that substitutes for a scalar type which the table does not store (manual 4.2, "stick-table", gpc and gpt), or null if there is none. */
+    /**
+     * Returns the array type that substitutes for a scalar type which the table does not store
+     * (manual 4.2, "stick-table", gpc and gpt), or null if there is none.
+     */
     static @Nullable TableDataType arrayWith(TableDataType single) {
         return switch (single) {
             case GPC0, GPC1 -> TableDataType.GPC;
@@ -86,7 +92,10 @@ public final class Columns {
         return single == TableDataType.GPC1 || single == TableDataType.GPC1_RATE ? 1 : 0;
     }
 
-    /** Returns the rate that counts the same events as a counter, such as conn_rate for conn_cnt, or null. */
+    /**
+     * Returns the rate that counts the same events as a counter, such as conn_rate for conn_cnt, or
+     * null.
+     */
     static @Nullable TableDataType rateFor(TableDataType counter) {
         return switch (counter) {
             case GPC0 -> TableDataType.GPC0_RATE;

@@ -1,6 +1,12 @@
 package io.aplomb.balancer.routing.stick;
 
-/** Event rate over a sliding period, stored as the counts of the current and previous periods and the start of the current one. <p>As in HAProxy's frequency counters, the rate is the current count plus the part of the previous count that the window still covers. Times are monotonic milliseconds. Not thread-safe. */
+/**
+ * Event rate over a sliding period, stored as the counts of the current and previous periods and
+ * the start of the current one.
+ *
+ * <p>As in HAProxy's frequency counters, the rate is the current count plus the part of the
+ * previous count that the window still covers. Times are monotonic milliseconds. Not thread-safe.
+ */
 public final class RateWindow {
 
     private final long periodMs;
@@ -8,7 +14,10 @@ public final class RateWindow {
     private long current;
     private long previous;
 
-    /** Creates a window with a period of at least one millisecond; {@code rate-limit} uses one second. */
+    /**
+     * Creates a window with a period of at least one millisecond; {@code rate-limit} uses one
+     * second.
+     */
     public RateWindow(long periodMs, long nowMs) {
         if (periodMs < 1) {
             throw new IllegalArgumentException("period must be positive, got " + periodMs);

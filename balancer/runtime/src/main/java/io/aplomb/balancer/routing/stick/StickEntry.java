@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** One key of a stick table with its data. Thread-safe: all state is guarded by the table's lock. */
+/**
+ * One key of a stick table with its data. Thread-safe: all state is guarded by the table's lock.
+ */
 final class StickEntry implements TableEntry {
 
     private final StickTable table;
@@ -58,7 +60,10 @@ final class StickEntry implements TableEntry {
         touchedMs = nowMs;
     }
 
-    /** Returns the entry's number in the {@link ChangeOrder}, or {@link ChangeOrder#START} if it has none yet. */
+    /**
+     * Returns the entry's number in the {@link ChangeOrder}, or {@link ChangeOrder#START} if it has
+     * none yet.
+     */
     long changeNumber() {
         return changeNumber;
     }
@@ -67,7 +72,10 @@ final class StickEntry implements TableEntry {
         changeNumber = number;
     }
 
-    /** Returns the peer that last announced a change: an empty string for the local peer, or null for none. */
+    /**
+     * Returns the peer that last announced a change: an empty string for the local peer, or null
+     * for none.
+     */
     @Nullable String announcer() {
         return announcer;
     }
@@ -102,7 +110,9 @@ final class StickEntry implements TableEntry {
         return window == null ? 0L : window.rate(nowMs);
     }
 
-    /** Adds to a counter or a rate, unless the table does not store it. Counters do not go below 0. */
+    /**
+     * Adds to a counter or a rate, unless the table does not store it. Counters do not go below 0.
+     */
     void add(TableDataType type, int index, long amount, long nowMs) {
         Column column = table.columns().column(type);
         TableDataType array = column == null ? Columns.arrayWith(type) : null;

@@ -52,8 +52,7 @@ record StickKey(StickTableSpec.KeyType type, int lengthBytes) {
             case Value.IntValue(long number) -> Long.toString(number);
             case Value.IpValue ip -> ip.address().toString();
             case Value.TextValue(String text) -> printable(text);
-            case Value.BinaryValue(byte[] bytes) ->
-                    HexFormat.of().withUpperCase().formatHex(bytes);
+            case Value.BinaryValue(byte[] bytes) -> HexFormat.of().withUpperCase().formatHex(bytes);
             case Value.MethodValue(String method) -> printable(method);
         };
     }

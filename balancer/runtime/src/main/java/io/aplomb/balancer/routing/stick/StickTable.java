@@ -17,7 +17,17 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code stick-table}: keys with their data, bounded in size and lifetime. <p>An entry expires {@code expire} after it was last touched, unless a stream tracks it. A full table evicts the least recently touched untracked entry; with {@code nopurge}, or if all entries are tracked, it rejects the new key. Untracked entries are kept in order of last touch, so expiry and eviction take constant time. <p>Thread-safe. Each table has one lock, held for one operation on one entry; only dumps traverse all entries. */
+/**
+ * A {@code stick-table}: keys with their data, bounded in size and lifetime.
+ *
+ * <p>An entry expires {@code expire} after it was last touched, unless a stream tracks it. A full
+ * table evicts the least recently touched untracked entry; with {@code nopurge}, or if all entries
+ * are tracked, it rejects the new key. Untracked entries are kept in order of last touch, so expiry
+ * and eviction take constant time.
+ *
+ * <p>Thread-safe. Each table has one lock, held for one operation on one entry; only dumps traverse
+ * all entries.
+ */
 public final class StickTable implements TrackingTable {
 
     private final StickTableSpec spec;
@@ -253,18 +263,27 @@ public final class StickTable implements TrackingTable {
 
     // Replication
 
-    /** Sets the listener that is called, on the modifying thread, when changes are ready to send. */
+    /**
+     * Sets the listener that is called, on the modifying thread, when changes are ready to send.
+     */
     public void onChange(Runnable listener) {
         changeListener = listener;
     }
 
-    /** Returns the number of the last local change, or 0 if there is none or the table is not shared. */
+    /**
+     * Returns the number of the last local change, or 0 if there is none or the table is not
+     * shared.
+     */
     public long latestChange() {
         Long latest = locked(_ -> changes == null ? 0L : changes.latest());
         return latest == null ? 0 : latest;
     }
 
-    /** Returns entries in order of their last change. Entries received from peers have negative numbers, local changes positive ones. @param after exclusive lower bound; {@link Long#MIN_VALUE} to include all @param upTo inclusive upper bound */
+    /**
+     * Returns entries in order of their last change. Entries received from peers have negative
+     * numbers, local changes positive ones. @param after exclusive lower bound; {@link
+     * Long#MIN_VALUE} to include all @param upTo inclusive upper bound
+     */
     public List<EntryState> changes(long after, long upTo, int limit) {
         List<EntryState> states =
                 locked(
@@ -282,7 +301,11 @@ public final class StickTable implements TrackingTable {
                 entry.changeNumber(), entry.key(), expiresInMs(entry, nowMs), entry.state(nowMs));
     }
 
-    /** Source of a replicated entry. @param snapshot true if it is part of a full resync, which may lack changes in flight; false if it is the peer's own change, which that peer sends to all others too */
+    /**
+     * Source of a replicated entry. @param snapshot true if it is part of a full resync, which may
+     * lack changes in flight; false if it is the peer's own change, which that peer sends to all
+     * others too
+     */
     public record Origin(String peer, boolean snapshot) {
         private static final Origin PREVIOUS_TABLE = new Origin("", true);
 
@@ -291,7 +314,13 @@ public final class StickTable implements TrackingTable {
         }
     }
 
-    /** Applies an entry from a peer, unless the table is full. A snapshot does not overwrite a change that another peer announced, because that change would not be sent again. <p>A received entry may expire before those ahead of it in the idle order. Lookups then ignore it, and it is removed when it reaches the front. */
+    /**
+     * Applies an entry from a peer, unless the table is full. A snapshot does not overwrite a
+     * change that another peer announced, because that change would not be sent again.
+     *
+     * <p>A received entry may expire before those ahead of it in the idle order. Lookups then
+     * ignore it, and it is removed when it reaches the front.
+     */
     public void applyRemote(EntryState state, Origin origin) {
         locked(
                 nowMs -> {

@@ -3,7 +3,9 @@ package io.aplomb.balancer.routing.stick;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The complete stored state of one data type in an entry, from which another table can restore it. */
+/**
+ * The complete stored state of one data type in an entry, from which another table can restore it.
+ */
 public sealed interface StoredValue {
 
     /** A counter or tag, or an array of them. */

@@ -8,7 +8,13 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The runtime API commands {@code show table}, {@code clear table} and {@code set table}, with HAProxy's responses (management guide 9.3). <p>Each method takes the arguments after the command name and returns a response that is empty or ends with a newline. Thread-safe. */
+/**
+ * The runtime API commands {@code show table}, {@code clear table} and {@code set table}, with
+ * HAProxy's responses (management guide 9.3).
+ *
+ * <p>Each method takes the arguments after the command name and returns a response that is empty or
+ * ends with a newline. Thread-safe.
+ */
 public final class TableCommands {
 
     /** HAProxy's limit on data conditions. */
@@ -184,7 +190,9 @@ public final class TableCommands {
                 return new Parsed.Invalid(prefix + "Data type not stored in this table\n");
             }
             EntryFilter.Operator operator =
-                    at + 1 < arguments.size() ? EntryFilter.Operator.of(arguments.get(at + 1)) : null;
+                    at + 1 < arguments.size()
+                            ? EntryFilter.Operator.of(arguments.get(at + 1))
+                            : null;
             if (operator == null) {
                 return new Parsed.Invalid(
                         prefix

@@ -3,7 +3,10 @@ package io.aplomb.balancer.routing.stream;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Properties of a client's socket that rules can read or set. As in HAProxy, a value that the system rejects for lack of privileges is ignored. Confined to the connection's event loop. */
+/**
+ * Properties of a client's socket that rules can read or set. As in HAProxy, a value that the
+ * system rejects for lack of privileges is ignored. Confined to the connection's event loop.
+ */
 public interface AcceptedSocket {
 
     /** Sets the traffic class, 0..255. */

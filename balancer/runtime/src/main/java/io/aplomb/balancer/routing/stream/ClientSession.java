@@ -5,7 +5,11 @@ import io.aplomb.balancer.state.ServerRuntime;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Client state that persists between requests, which is all that an idle connection retains. Any {@link Stream} of the same loop and configuration can {@linkplain Stream#serve serve} it. Confined to that loop. */
+/**
+ * Client state that persists between requests, which is all that an idle connection retains. Any
+ * {@link Stream} of the same loop and configuration can {@linkplain Stream#serve serve} it.
+ * Confined to that loop.
+ */
 public final class ClientSession {
 
     private final StreamConnection client = new StreamConnection();
@@ -45,7 +49,9 @@ public final class ClientSession {
         return variables;
     }
 
-    /** Shares the connection details, variables and tracked counters of a multiplexed connection. */
+    /**
+     * Shares the connection details, variables and tracked counters of a multiplexed connection.
+     */
     void share(ClientSession parent) {
         client.copy(parent.client);
         variables = parent.variables;

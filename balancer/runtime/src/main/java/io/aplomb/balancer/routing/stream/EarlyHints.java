@@ -3,7 +3,10 @@ package io.aplomb.balancer.routing.stream;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Buffer of the unsent 103 responses that rules have produced (RFC 8297). Consecutive fields form one response. Not thread-safe. */
+/**
+ * Buffer of the unsent 103 responses that rules have produced (RFC 8297). Consecutive fields form
+ * one response. Not thread-safe.
+ */
 public final class EarlyHints {
 
     private static final String STATUS_LINE = "HTTP/1.1 103 Early Hints\r\n";

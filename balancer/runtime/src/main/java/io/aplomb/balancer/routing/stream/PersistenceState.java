@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Persistence results for one request, such as the preferred server and cookie dates. Confined to one event loop. */
+/**
+ * Persistence results for one request, such as the preferred server and cookie dates. Confined to
+ * one event loop.
+ */
 public final class PersistenceState {
 
     private @Nullable ServerRuntime preferred;
@@ -35,12 +38,17 @@ public final class PersistenceState {
         }
     }
 
-    /** Returns the preferred server for {@code ServerRequest.prefer}, or null to use load balancing. */
+    /**
+     * Returns the preferred server for {@code ServerRequest.prefer}, or null to use load balancing.
+     */
     public @Nullable ServerRuntime preferred() {
         return preferred;
     }
 
-    /** Returns whether to use the preferred server even if it is down ({@code option persist}, {@code force-persist}). */
+    /**
+     * Returns whether to use the preferred server even if it is down ({@code option persist},
+     * {@code force-persist}).
+     */
     public boolean evenIfDown() {
         return evenIfDown;
     }

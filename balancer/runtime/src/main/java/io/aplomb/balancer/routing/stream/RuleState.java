@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Decisions that rules have made for the current request, and the position at which a paused rule set resumes. Confined to one event loop. */
+/**
+ * Decisions that rules have made for the current request, and the position at which a paused rule
+ * set resumes. Confined to one event loop.
+ */
 @SuppressWarnings("ReferenceEquality") // two equal rule lists are still distinct positions
 public final class RuleState implements RuleFacts {
 
@@ -291,7 +294,10 @@ public final class RuleState implements RuleFacts {
         challenge = field;
     }
 
-    /** Returns whether http-after-response rules failed on a locally generated response. They do not run again on the resulting error response. */
+    /**
+     * Returns whether http-after-response rules failed on a locally generated response. They do not
+     * run again on the resulting error response.
+     */
     public boolean hasAfterResponseFailed() {
         return afterResponseFailed;
     }

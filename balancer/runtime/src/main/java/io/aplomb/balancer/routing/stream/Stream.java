@@ -25,7 +25,15 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import org.jspecify.annotations.Nullable;
 
-/** State of one client connection and its current request, as used by rules, load balancing, logs and statistics. Mutable and reused. Confined to the connection's event loop. <p>Life cycle: {@link #open} on accept; for each request, {@link #requestHead()} is filled, the rules run, the log is written and {@link #resetForNextRequest} is called; finally {@link #close}. State that outlives a request is in the {@link ClientSession}, so between requests a stream can {@link #serve} another client. */
+/**
+ * State of one client connection and its current request, as used by rules, load balancing, logs
+ * and statistics. Mutable and reused. Confined to the connection's event loop.
+ *
+ * <p>Life cycle: {@link #open} on accept; for each request, {@link #requestHead()} is filled, the
+ * rules run, the log is written and {@link #resetForNextRequest} is called; finally {@link #close}.
+ * State that outlives a request is in the {@link ClientSession}, so between requests a stream can
+ * {@link #serve} another client.
+ */
 public final class Stream implements SampleContext {
 
     /** {@code set-log-level silent}. */
@@ -63,7 +71,10 @@ public final class Stream implements SampleContext {
     private boolean notHttp;
     private @Nullable String section;
 
-    /** Creates a stream. @param request the head that the request parser fills @param response the head that the response parser fills */
+    /**
+     * Creates a stream. @param request the head that the request parser fills @param response the
+     * head that the response parser fills
+     */
     public Stream(StreamEnvironment environment, HttpHead request, HttpHead response) {
         this.environment = environment;
         this.request = request;
@@ -82,7 +93,10 @@ public final class Stream implements SampleContext {
         return session;
     }
 
-    /** Switches to another client between requests. @param next a session of the same environment that is new, or idle since some stream's {@link #resetForNextRequest} */
+    /**
+     * Switches to another client between requests. @param next a session of the same environment
+     * that is new, or idle since some stream's {@link #resetForNextRequest}
+     */
     public void serve(ClientSession next) {
         session = next;
         variables.session(next.variables());
@@ -92,7 +106,9 @@ public final class Stream implements SampleContext {
         }
     }
 
-    /** Opens the stream for an accepted client, whose addresses are already in {@link #client()}. */
+    /**
+     * Opens the stream for an accepted client, whose addresses are already in {@link #client()}.
+     */
     public void open(ListenerRuntime accepting) {
         session.listener = accepting;
         declareCaptures(accepting);
@@ -111,14 +127,20 @@ public final class Stream implements SampleContext {
         timers.accepted(session.idleSinceWallUs, session.idleSinceNs);
     }
 
-    /** Opens the stream on a multiplexed connection, sharing its details, session variables and tracked counters. @param parent the connection's own stream, which is closed after this one */
+    /**
+     * Opens the stream on a multiplexed connection, sharing its details, session variables and
+     * tracked counters. @param parent the connection's own stream, which is closed after this one
+     */
     public void openWithin(ListenerRuntime accepting, Stream parent) {
         open(accepting);
         session.share(parent.session);
         variables.session(session.variables());
     }
 
-    /** Opens the stream for a keep-alive connection that a reload has moved, keeping its session state. @param previous the previous session, between requests; this method closes it */
+    /**
+     * Opens the stream for a keep-alive connection that a reload has moved, keeping its session
+     * state. @param previous the previous session, between requests; this method closes it
+     */
     public void continueFrom(ListenerRuntime accepting, ClientSession previous) {
         open(accepting);
         session.takeOver(previous);
@@ -214,7 +236,10 @@ public final class Stream implements SampleContext {
         return clientMethod;
     }
 
-    /** Returns the server that this client last used in a backend if its connection is still open, otherwise null. */
+    /**
+     * Returns the server that this client last used in a backend if its connection is still open,
+     * otherwise null.
+     */
     public @Nullable ServerRuntime lastServer(BackendRuntime of) {
         return session.lastServers == null ? null : session.lastServers.get(of.name());
     }
@@ -272,7 +297,10 @@ public final class Stream implements SampleContext {
         return requestBody != null;
     }
 
-    /** Marks the response head as complete, so that rules can read and edit it. Request variables go out of scope. */
+    /**
+     * Marks the response head as complete, so that rules can read and edit it. Request variables go
+     * out of scope.
+     */
     public void responseArrived() {
         responseComplete = true;
         variables.beginResponse();
@@ -293,7 +321,9 @@ public final class Stream implements SampleContext {
         timers.forgetConnection();
     }
 
-    /** Starts a locally generated response and returns its head. Request variables go out of scope. */
+    /**
+     * Starts a locally generated response and returns its head. Request variables go out of scope.
+     */
     public HttpHead startLocalResponse() {
         response.reset();
         responseComplete = true;
@@ -312,7 +342,10 @@ public final class Stream implements SampleContext {
         server = chosen;
     }
 
-    /** Records a redispatch away from an unreachable server. A cookie that named it is logged as naming a server that is down. */
+    /**
+     * Records a redispatch away from an unreachable server. A cookie that named it is logged as
+     * naming a server that is down.
+     */
     public void redispatched() {
         server = null;
         persistence.forgetServer();
@@ -322,7 +355,9 @@ public final class Stream implements SampleContext {
         }
     }
 
-    /** Sets whether the server connection is established, with its details in {@link #serverSide()}. */
+    /**
+     * Sets whether the server connection is established, with its details in {@link #serverSide()}.
+     */
     public void serverConnected(boolean connected) {
         serverConnected = connected;
     }
@@ -404,12 +439,18 @@ public final class Stream implements SampleContext {
         return frontendRuntime().config();
     }
 
-    /** Returns the backend's configuration or, as in HAProxy, the frontend's until a backend is chosen. */
+    /**
+     * Returns the backend's configuration or, as in HAProxy, the frontend's until a backend is
+     * chosen.
+     */
     public Proxy backendConfig() {
         return backend == null ? frontendConfig() : backend.config();
     }
 
-    /** Returns whether no separate backend is in use: none is chosen, or it is a listen section's own. */
+    /**
+     * Returns whether no separate backend is in use: none is chosen, or it is a listen section's
+     * own.
+     */
     public boolean isOwnBackend() {
         return backend == null || backend.config().id() == frontendConfig().id();
     }
@@ -440,7 +481,10 @@ public final class Stream implements SampleContext {
         }
     }
 
-    /** Records the timings of an ended session in its backend and server. As in HAProxy, a session without a response, or without a connection in TCP mode, is not counted. */
+    /**
+     * Records the timings of an ended session in its backend and server. As in HAProxy, a session
+     * without a response, or without a connection in TCP mode, is not counted.
+     */
     public void recordTimes() {
         BackendRuntime used = backend;
         if (used == null) {
@@ -454,7 +498,8 @@ public final class Stream implements SampleContext {
         long totalMs = timers.totalMs(environment.monotonicNs());
         used.times().record(environment.loop(), timers.queueMs(), connectMs, responseMs, totalMs);
         if (server != null) {
-            server.times().record(environment.loop(), timers.queueMs(), connectMs, responseMs, totalMs);
+            server.times()
+                    .record(environment.loop(), timers.queueMs(), connectMs, responseMs, totalMs);
         }
     }
 

@@ -7,7 +7,10 @@ import io.aplomb.http.HttpHead;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Parts of a request and response captured for the log (manual 8.8), truncated to each slot's declared length. Confined to one event loop. */
+/**
+ * Parts of a request and response captured for the log (manual 8.8), truncated to each slot's
+ * declared length. Confined to one event loop.
+ */
 public final class StreamCaptures implements Captures {
 
     /** Length of {@code " HTTP/1.1"}. */
@@ -48,7 +51,10 @@ public final class StreamCaptures implements Captures {
         responseCookie = null;
     }
 
-    /** Records the location of the request line in a head. Edits never overwrite these bytes, so the string is built lazily. */
+    /**
+     * Records the location of the request line in a head. Edits never overwrite these bytes, so the
+     * string is built lazily.
+     */
     void requestLine(HttpHead head, int maxLength) {
         requestHead = head;
         lineOffset = head.targetOffset() - head.method().length() - 1;
@@ -74,7 +80,8 @@ public final class StreamCaptures implements Captures {
     /** Rebuilds the request line when it differs from the received bytes. */
     void normalized(HttpHead head, int maxLength) {
         requestLine =
-                truncate(head.method() + " " + head.target() + " HTTP/" + head.version(), maxLength);
+                truncate(
+                        head.method() + " " + head.target() + " HTTP/" + head.version(), maxLength);
     }
 
     public void requestCookie(String text) {

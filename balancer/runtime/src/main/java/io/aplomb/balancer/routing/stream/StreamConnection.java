@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Addresses and other details of one connection. The data path fills them in, and rules may override the addresses. Confined to the connection's event loop. */
+/**
+ * Addresses and other details of one connection. The data path fills them in, and rules may
+ * override the addresses. Confined to the connection's event loop.
+ */
 public final class StreamConnection implements ConnectionFacts {
 
     /** Destination port value meaning that address and port are read from the socket on demand. */
@@ -123,7 +126,10 @@ public final class StreamConnection implements ConnectionFacts {
         }
     }
 
-    /** Applies {@code set-src} to the current request or, before the first request, to the connection. */
+    /**
+     * Applies {@code set-src} to the current request or, before the first request, to the
+     * connection.
+     */
     public void replaceSource(IpAddress address) {
         keepTransport();
         sourceOverride = address;
@@ -213,7 +219,9 @@ public final class StreamConnection implements ConnectionFacts {
         if (destinationOverride != null) {
             return destinationOverride;
         }
-        return destinationPort == FROM_SOCKET && socket != null ? socket.destination() : destination;
+        return destinationPort == FROM_SOCKET && socket != null
+                ? socket.destination()
+                : destination;
     }
 
     @Override

@@ -7,10 +7,16 @@ import io.aplomb.balancer.state.RunningProxies;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/** Environment of the streams of one event loop, called only on that loop. Its proxies, tables and user lists belong to the configuration with which the stream started. */
+/**
+ * Environment of the streams of one event loop, called only on that loop. Its proxies, tables and
+ * user lists belong to the configuration with which the stream started.
+ */
 public interface StreamEnvironment {
 
-    /** Returns the index of the event loop, which is its row in {@link io.aplomb.balancer.state.Counters}. */
+    /**
+     * Returns the index of the event loop, which is its row in {@link
+     * io.aplomb.balancer.state.Counters}.
+     */
     int loop();
 
     /** Returns microseconds since the epoch. */

@@ -10,7 +10,13 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.HtxSizes;
 import org.jspecify.annotations.Nullable;
 
-/** Metrics of a stream for its log line (manual 8.2 to 8.5). Confined to one event loop. <p>A response has two sizes: the bytes {@linkplain #written written} to the client, and the bytes that HAProxy {@linkplain #count counts}, which are the {@link HtxSizes} of the message as received, before rules and compression. The dialect selects which one is reported. */
+/**
+ * Metrics of a stream for its log line (manual 8.2 to 8.5). Confined to one event loop.
+ *
+ * <p>A response has two sizes: the bytes {@linkplain #written written} to the client, and the bytes
+ * that HAProxy {@linkplain #count counts}, which are the {@link HtxSizes} of the message as
+ * received, before rules and compression. The dialect selects which one is reported.
+ */
 public final class StreamMetrics implements LogFacts {
 
     private static final String NO_SERVER = "<NOSRV>";
@@ -100,7 +106,10 @@ public final class StreamMetrics implements LogFacts {
         count(lastHeadBytes);
     }
 
-    /** Records the size of the last counted head after the rules, which the {@code logasap} line reports. */
+    /**
+     * Records the size of the last counted head after the rules, which the {@code logasap} line
+     * reports.
+     */
     public void headEdited(HttpHead head) {
         headGrowthBytes = HtxSizes.ofHead(head) - lastHeadBytes;
     }
@@ -128,7 +137,9 @@ public final class StreamMetrics implements LogFacts {
         bytesFromClient += bytes;
     }
 
-    /** Declares that the next bytes {@linkplain #written written} are the final head, of this size. */
+    /**
+     * Declares that the next bytes {@linkplain #written written} are the final head, of this size.
+     */
     public void headFollows(int headBytes) {
         bodyBytesToClient = -headBytes;
         unwrittenHeadBytes = headBytes;
@@ -160,7 +171,10 @@ public final class StreamMetrics implements LogFacts {
         early = isEarly;
     }
 
-    /** Sets the compression algorithm: empty if this response is not compressed, null if compression is not configured. */
+    /**
+     * Sets the compression algorithm: empty if this response is not compressed, null if compression
+     * is not configured.
+     */
     public void compression(@Nullable String algorithm) {
         compression = algorithm;
     }
@@ -179,7 +193,10 @@ public final class StreamMetrics implements LogFacts {
         service = METRICS;
     }
 
-    /** Records that the stream left a server or backend queue. @param position the number of requests dispatched from that queue while it waited, including itself */
+    /**
+     * Records that the stream left a server or backend queue. @param position the number of
+     * requests dispatched from that queue while it waited, including itself
+     */
     public void queued(boolean inServer, int position) {
         if (inServer) {
             serverQueue += position;
@@ -193,7 +210,10 @@ public final class StreamMetrics implements LogFacts {
         leftOnServer = -1;
     }
 
-    /** Records that the stream released its server slot, and how many other connections the server had then. */
+    /**
+     * Records that the stream released its server slot, and how many other connections the server
+     * had then.
+     */
     public void leftServer(int otherConnections) {
         leftOnServer = otherConnections;
     }

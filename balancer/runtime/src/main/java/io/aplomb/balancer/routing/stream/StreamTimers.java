@@ -1,6 +1,13 @@
 package io.aplomb.balancer.routing.stream;
 
-/** Timestamps of the steps of a stream (manual 8.4). The data path records them in monotonic nanoseconds; durations are read in milliseconds, with -1 for a step that did not happen. Confined to one event loop. <p>As in HAProxy, durations are differences of whole milliseconds since the accept, so that they add up in the log line. */
+/**
+ * Timestamps of the steps of a stream (manual 8.4). The data path records them in monotonic
+ * nanoseconds; durations are read in milliseconds, with -1 for a step that did not happen. Confined
+ * to one event loop.
+ *
+ * <p>As in HAProxy, durations are differences of whole milliseconds since the accept, so that they
+ * add up in the log line.
+ */
 public final class StreamTimers {
 
     private static final long NS_PER_MS = 1_000_000;
@@ -17,7 +24,10 @@ public final class StreamTimers {
     private long responseNs = UNSET;
     private long endNs = UNSET;
 
-    /** Records the accept or, on a keep-alive connection, the end of the previous exchange. @param wallUs microseconds since the epoch */
+    /**
+     * Records the accept or, on a keep-alive connection, the end of the previous exchange. @param
+     * wallUs microseconds since the epoch
+     */
     public void accepted(long wallUs, long nowNs) {
         clear();
         acceptWallUs = wallUs;
@@ -36,7 +46,9 @@ public final class StreamTimers {
         }
     }
 
-    /** Records that the request head is complete. Called again after rules have waited for the body. */
+    /**
+     * Records that the request head is complete. Called again after rules have waited for the body.
+     */
     public void requestDone(long nowNs) {
         requestNs = nowNs;
     }

@@ -7,7 +7,10 @@ import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.balancer.model.GlobalSettings;
 import org.jspecify.annotations.Nullable;
 
-/** Variables of a stream by scope. {@code proc} is shared by the process, {@code sess} lasts for the connection, and the others last for the request. Confined to one thread. */
+/**
+ * Variables of a stream by scope. {@code proc} is shared by the process, {@code sess} lasts for the
+ * connection, and the others last for the request. Confined to one thread.
+ */
 public final class StreamVariables implements Variables {
 
     private final ProcessVariables process;
@@ -26,7 +29,10 @@ public final class StreamVariables implements Variables {
         this.message = process.newStore();
     }
 
-    /** Creates the variables of a health check, which has the {@code check} scope instead of the message scopes. */
+    /**
+     * Creates the variables of a health check, which has the {@code check} scope instead of the
+     * message scopes.
+     */
     public static StreamVariables ofCheck(
             ProcessVariables process, GlobalSettings.VariableLimits limits) {
         StreamVariables variables = new StreamVariables(process, limits, process.newStore());

@@ -1,6 +1,11 @@
 package io.aplomb.balancer.routing.stream;
 
-/** Termination state of a stream as HAProxy logs it (manual 8.5): two characters for TCP, and two more about the persistence cookie for HTTP. Confined to one event loop. <p>Only the first cause and phase are kept, since the first failure explains the later ones. */
+/**
+ * Termination state of a stream as HAProxy logs it (manual 8.5): two characters for TCP, and two
+ * more about the persistence cookie for HTTP. Confined to one event loop.
+ *
+ * <p>Only the first cause and phase are kept, since the first failure explains the later ones.
+ */
 public final class Termination {
 
     private Cause cause = Cause.NORMAL;
@@ -153,7 +158,10 @@ public final class Termination {
         responseCookie = ResponseCookie.NONE;
     }
 
-    /** Returns the four characters. @param cookies whether the backend has cookie persistence; otherwise the last two are dashes */
+    /**
+     * Returns the four characters. @param cookies whether the backend has cookie persistence;
+     * otherwise the last two are dashes
+     */
     String text(boolean cookies) {
         char[] letters = {cause.letter, phase.letter, '-', '-'};
         if (cookies) {

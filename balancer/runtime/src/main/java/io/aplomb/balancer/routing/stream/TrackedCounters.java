@@ -9,7 +9,12 @@ import io.aplomb.balancer.expr.value.Value;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Stick counter slots {@code sc0}, {@code sc1}, ... of a stream (manual 4.2 "tcp-request connection", track-sc). A slot filled before the first request lasts for the connection; one filled by a request's rules lasts until that request ends. A filled slot is never overwritten. Confined to one event loop. */
+/**
+ * Stick counter slots {@code sc0}, {@code sc1}, ... of a stream (manual 4.2 "tcp-request
+ * connection", track-sc). A slot filled before the first request lasts for the connection; one
+ * filled by a request's rules lasts until that request ends. A filled slot is never overwritten.
+ * Confined to one event loop.
+ */
 public final class TrackedCounters implements StickTables {
 
     /** Default of {@code tune.stick-counters}. Further slots are allocated on use. */
@@ -28,7 +33,9 @@ public final class TrackedCounters implements StickTables {
 
     /** The kind of rule that starts the tracking. */
     public enum Origin {
-        /** {@code tcp-request connection} and {@code session}: tracking lasts for the connection. */
+        /**
+         * {@code tcp-request connection} and {@code session}: tracking lasts for the connection.
+         */
         SESSION,
         /** {@code tcp-request content}: a request is counted once these rules accept it. */
         CONTENT,
@@ -53,7 +60,9 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
-    /** Shares the slots of a multiplexed connection, so that they also count this stream's requests. */
+    /**
+     * Shares the slots of a multiplexed connection, so that they also count this stream's requests.
+     */
     void shareSession(TrackedCounters parent) {
         slots = new Slot[parent.slots.length];
         for (int i = 0; i < slots.length; i++) {
@@ -73,7 +82,10 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
-    /** Rebinds a slot after a reload. A changed table is recreated with all counters except {@code conn_cur}. */
+    /**
+     * Rebinds a slot after a reload. A changed table is recreated with all counters except {@code
+     * conn_cur}.
+     */
     private @Nullable Slot rebind(Slot slot) {
         TrackingTable table = environment.table(slot.table.name());
         if (table == slot.table) {
@@ -152,7 +164,10 @@ public final class TrackedCounters implements StickTables {
         count(TableDataType.SESS_CNT, 1);
     }
 
-    /** Counts the request in the entries tracked by the backend's content rules, once they have accepted it. */
+    /**
+     * Counts the request in the entries tracked by the backend's content rules, once they have
+     * accepted it.
+     */
     public void backendInspected() {
         for (Slot slot : slots) {
             if (slot != null && slot.owner == Owner.BACKEND) {
@@ -169,7 +184,10 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
-    /** Counts 4xx as a client error, and 5xx except 501 and 505 as a server failure (manual 4.2 "stick-table"). */
+    /**
+     * Counts 4xx as a client error, and 5xx except 501 and 505 as a server failure (manual 4.2
+     * "stick-table").
+     */
     void responseArrived(int status) {
         if (status >= 400 && status < 600 && status != 501 && status != 505) {
             outcome = status < 500 ? TableDataType.HTTP_ERR_CNT : TableDataType.HTTP_FAIL_CNT;

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** Stick table in which streams track keys and store servers. Thread-safe. */
 public interface TrackingTable extends TableView {
 
-    /** Returns the entry for a key, creating it if needed, and pins it until released. @return null if the key cannot be converted to the table's type, or the table is full */
+    /**
+     * Returns the entry for a key, creating it if needed, and pins it until released. @return null
+     * if the key cannot be converted to the table's type, or the table is full
+     */
     @Nullable TableEntry track(Value key);
 
     /** Releases an entry obtained from {@link #track}. */

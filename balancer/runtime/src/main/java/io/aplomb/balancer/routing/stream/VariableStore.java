@@ -16,7 +16,10 @@ final class VariableStore {
     private final AtomicLong total;
     private long bytes;
 
-    /** This store's share of the total. All threads contend for the total, so it is updated only if there is a limit. */
+    /**
+     * This store's share of the total. All threads contend for the total, so it is updated only if
+     * there is a limit.
+     */
     private long countedBytes;
 
     VariableStore(Map<String, Value> values, AtomicLong total) {

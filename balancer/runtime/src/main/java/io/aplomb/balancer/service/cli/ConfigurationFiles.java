@@ -20,7 +20,10 @@ public final class ConfigurationFiles {
         }
     }
 
-    /** Returns the files to read, in order. As in HAProxy (management.txt section 3), a directory expands to its non-hidden {@code *.cfg} files in byte order. */
+    /**
+     * Returns the files to read, in order. As in HAProxy (management.txt section 3), a directory
+     * expands to its non-hidden {@code *.cfg} files in byte order.
+     */
     public static List<Path> expand(List<String> names, Path directory) throws MissingException {
         List<Path> files = new ArrayList<>();
         for (String name : names) {

@@ -5,7 +5,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** The parsed HAProxy command line. @param files the arguments of {@code -f} and those after {@code --}, in order, with directories not yet expanded @param flags the options given without an argument @param debugFlags other options that start with {@code -d}; those that tune HAProxy's internals have no effect @param masterSockets the argument of each {@code -S}: an address and bind options, separated by commas @param formerSocket the argument of {@code -x}: the runtime socket of the process whose listening sockets are taken over @param formerPids the PIDs after {@code -sf} or {@code -st} */
+/**
+ * The parsed HAProxy command line. @param files the arguments of {@code -f} and those after {@code
+ * --}, in order, with directories not yet expanded @param flags the options given without an
+ * argument @param debugFlags other options that start with {@code -d}; those that tune HAProxy's
+ * internals have no effect @param masterSockets the argument of each {@code -S}: an address and
+ * bind options, separated by commas @param formerSocket the argument of {@code -x}: the runtime
+ * socket of the process whose listening sockets are taken over @param formerPids the PIDs after
+ * {@code -sf} or {@code -st}
+ */
 record HaproxyArguments(
         List<String> files,
         Set<HaproxyOption> flags,
@@ -32,7 +40,10 @@ record HaproxyArguments(
         return flags.contains(flag);
     }
 
-    /** Returns whether {@code -d}, {@code -db} or {@code -Ws} overrides {@code -D} and the configuration's {@code daemon}. */
+    /**
+     * Returns whether {@code -d}, {@code -db} or {@code -Ws} overrides {@code -D} and the
+     * configuration's {@code daemon}.
+     */
     boolean foreground() {
         return has(HaproxyOption.DEBUG)
                 || has(HaproxyOption.FOREGROUND)
@@ -44,7 +55,10 @@ record HaproxyArguments(
         return has(HaproxyOption.MASTER) || has(HaproxyOption.MASTER_SYSTEMD);
     }
 
-    /** Returns whether to be quiet; {@code -V} overrides {@code -q} and the configuration's {@code quiet}. */
+    /**
+     * Returns whether to be quiet; {@code -V} overrides {@code -q} and the configuration's {@code
+     * quiet}.
+     */
     boolean quiet(boolean configured) {
         return (configured || has(HaproxyOption.QUIET)) && !has(HaproxyOption.VERBOSE);
     }

@@ -7,7 +7,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Parser for HAProxy's command line (management.txt section 3). <p>The syntax differs from getopt: {@code -db}, {@code -vv} and {@code -sf} are single options rather than clusters, an option's argument must be separate from it, and any other option that starts with {@code -d} is a debug flag. No state outlives {@link #parse}. */
+/**
+ * Parser for HAProxy's command line (management.txt section 3).
+ *
+ * <p>The syntax differs from getopt: {@code -db}, {@code -vv} and {@code -sf} are single options
+ * rather than clusters, an option's argument must be separate from it, and any other option that
+ * starts with {@code -d} is a debug flag. No state outlives {@link #parse}.
+ */
 final class HaproxyCommandLine {
     private final List<String> tokens;
     private int next;
@@ -30,7 +36,10 @@ final class HaproxyCommandLine {
         this.tokens = tokens;
     }
 
-    /** Parses the arguments after {@code aplomb proxy}. @throws UsageException for an unknown option, or a missing or non-numeric argument */
+    /**
+     * Parses the arguments after {@code aplomb proxy}. @throws UsageException for an unknown
+     * option, or a missing or non-numeric argument
+     */
     static HaproxyArguments parse(List<String> tokens) throws UsageException {
         var line = new HaproxyCommandLine(List.copyOf(tokens));
         line.read();

@@ -1,12 +1,16 @@
 package io.aplomb.balancer.service.cli;
 
-/** The supported options of HAProxy's command line (management.txt section 3). <p>The parser, the usage text and shell completion all use this list. */
+/**
+ * The supported options of HAProxy's command line (management.txt section 3).
+ *
+ * <p>The parser, the usage text and shell completion all use this list.
+ */
 enum HaproxyOption {
     FILE(
             "-f",
             "FILE|DIR",
             "a configuration file, or a directory of *.cfg files read in lexical"
- + " order; repeatable"),
+                    + " order; repeatable"),
     CHECK("-c", "", "check the configuration and exit: 0 if it is valid, 1 if it is not"),
     VERSION("-v", "", "print the version and exit"),
     VERSION_FULL("-vv", "", "print the version, the JVM and the system, and exit"),

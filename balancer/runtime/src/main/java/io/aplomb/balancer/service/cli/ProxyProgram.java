@@ -8,12 +8,32 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
-/** The command line's interface to the proxy engine: loads a configuration, then starts and controls the proxy. <p>{@link #load} only reads files. It opens no socket, so {@code -c} can call it while a proxy is running. */
+/**
+ * The command line's interface to the proxy engine: loads a configuration, then starts and controls
+ * the proxy.
+ *
+ * <p>{@link #load} only reads files. It opens no socket, so {@code -c} can call it while a proxy is
+ * running.
+ */
 public interface ProxyProgram {
-    /** Reads and validates a configuration. Errors are reported through {@link Loaded#notices}, not thrown. */
+    /**
+     * Reads and validates a configuration. Errors are reported through {@link Loaded#notices}, not
+     * thrown.
+     */
     Loaded load(Setup setup);
 
-    /** The command-line settings of one run. @param files the arguments of {@code -f} in reading order; a directory is expanded on each load ({@link ConfigurationFiles#current}) @param directory the absolute base for relative paths ({@code -C}) @param environment the variables for {@code ${NAME}} in the configuration @param maxConnections {@code -n}; overrides {@code global maxconn} @param defaultProxyMaxConnections {@code -N}; the maxconn of proxies that set none @param memoryLimitMb {@code -m} @param localPeer {@code -L}; defaults to the host name @param debug {@code -d}: print the traffic on standard output @param debugFlags the other options that start with {@code -d} @param master {@code -W} or {@code -Ws} @param masterSockets each {@code -S} @param formerSocket {@code -x}: the runtime socket of the process that holds the listening sockets */
+    /**
+     * The command-line settings of one run. @param files the arguments of {@code -f} in reading
+     * order; a directory is expanded on each load ({@link ConfigurationFiles#current}) @param
+     * directory the absolute base for relative paths ({@code -C}) @param environment the variables
+     * for {@code ${NAME}} in the configuration @param maxConnections {@code -n}; overrides {@code
+     * global maxconn} @param defaultProxyMaxConnections {@code -N}; the maxconn of proxies that set
+     * none @param memoryLimitMb {@code -m} @param localPeer {@code -L}; defaults to the host
+     * name @param debug {@code -d}: print the traffic on standard output @param debugFlags the
+     * other options that start with {@code -d} @param master {@code -W} or {@code -Ws} @param
+     * masterSockets each {@code -S} @param formerSocket {@code -x}: the runtime socket of the
+     * process that holds the listening sockets
+     */
     record Setup(
             List<Path> files,
             Path directory,
@@ -48,7 +68,10 @@ public interface ProxyProgram {
         /** Returns whether it is valid and has a bind line or a runtime socket. */
         boolean listens();
 
-        /** Loads certificates, keys and certificate lists as startup would, and returns the first error. */
+        /**
+         * Loads certificates, keys and certificate lists as startup would, and returns the first
+         * error.
+         */
         Optional<String> unusableCertificate();
 
         /** {@code global daemon}. */
@@ -63,19 +86,33 @@ public interface ProxyProgram {
         /** Returns {@code global pidfile}, resolved against {@link Setup#directory}. */
         Optional<Path> pidFile();
 
-        /** Opens the listeners and starts serving. Call at most once, and only on a valid configuration. @throws StartException if a listener or another resource is unavailable */
+        /**
+         * Opens the listeners and starts serving. Call at most once, and only on a valid
+         * configuration. @throws StartException if a listener or another resource is unavailable
+         */
         Running start() throws StartException;
     }
 
     /** A running proxy. Thread-safe. */
     interface Running {
-        /** Reloads the files and swaps in the new configuration, or keeps the current one on failure. */
+        /**
+         * Reloads the files and swaps in the new configuration, or keeps the current one on
+         * failure.
+         */
         Reload reload();
 
-        /** Drops the privileges that only startup needed ({@code user}, {@code group}), then starts the programs. Call once, after the pid file is written. @return warnings for the operator @throws StartException if the user or group cannot be changed */
+        /**
+         * Drops the privileges that only startup needed ({@code user}, {@code group}), then starts
+         * the programs. Call once, after the pid file is written. @return warnings for the
+         * operator @throws StartException if the user or group cannot be changed
+         */
         List<Notice> finishStartup() throws StartException;
 
-        /** Opens the master socket, which reloads do not affect. Call before {@link #finishStartup}. @param bind an address and bind options, separated by commas @throws StartException if it is invalid or cannot be opened */
+        /**
+         * Opens the master socket, which reloads do not affect. Call before {@link
+         * #finishStartup}. @param bind an address and bind options, separated by commas @throws
+         * StartException if it is invalid or cannot be opened
+         */
         void listenForMaster(String bind, MasterControl control) throws StartException;
 
         /** Returns the processes of the {@code program} sections. */
@@ -128,7 +165,9 @@ public interface ProxyProgram {
         }
     }
 
-    /** Signals that a valid configuration could not be started. The message is shown to the user. */
+    /**
+     * Signals that a valid configuration could not be started. The message is shown to the user.
+     */
     final class StartException extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -21,7 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** One invocation of {@code aplomb proxy}. The exit code is 0 for a successful check and for a clean stop, and 1 for most failures. <p>{@link #run} blocks until the proxy has stopped. */
+/**
+ * One invocation of {@code aplomb proxy}. The exit code is 0 for a successful check and for a clean
+ * stop, and 1 for most failures.
+ *
+ * <p>{@link #run} blocks until the proxy has stopped.
+ */
 public final class ProxyRun {
     private static final int OK = 0;
     private static final int FAILED = 1;
@@ -43,7 +48,11 @@ public final class ProxyRun {
     private final PrintStream err;
     private final String version;
 
-    /** @param engine the proxy implementation; empty in a build without one @param signals installs the signal handlers; called once, before anything is opened @param version the Aplomb version, for {@code -v} */
+    /**
+     * @param engine the proxy implementation; empty in a build without one @param signals installs
+     *     the signal handlers; called once, before anything is opened @param version the Aplomb
+     *     version, for {@code -v}
+     */
     public ProxyRun(
             Optional<ProxyProgram> engine,
             Map<String, String> environment,
@@ -234,7 +243,8 @@ public final class ProxyRun {
                 arguments.has(HaproxyOption.MASTER_SYSTEMD)
                         ? Optional.of(new SystemdNotifier(environment))
                         : Optional.empty();
-        ReloadCoordinator reloads = new ReloadCoordinator(running, terminal, systemd, loaded.notices());
+        ReloadCoordinator reloads =
+                new ReloadCoordinator(running, terminal, systemd, loaded.notices());
         try {
             if (pidFile.isPresent()) {
                 PidFile.write(pidFile.get());

@@ -5,7 +5,12 @@ import io.aplomb.balancer.service.cli.ProxyProgram.Severity;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Prints the messages of {@code aplomb proxy} in HAProxy's format, {@code [ALERT] (1234) : config : text}, on standard error. <p>As in HAProxy, the first warning or alert is preceded by a notice that identifies the program. */
+/**
+ * Prints the messages of {@code aplomb proxy} in HAProxy's format, {@code [ALERT] (1234) : config :
+ * text}, on standard error.
+ *
+ * <p>As in HAProxy, the first warning or alert is preceded by a notice that identifies the program.
+ */
 final class ProxyTerminal {
     private final PrintStream out;
     private final PrintStream err;

@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serializes the reloads of a running proxy and reports each to the terminal, the log, systemd and the master socket. Thread-safe. */
+/**
+ * Serializes the reloads of a running proxy and reports each to the terminal, the log, systemd and
+ * the master socket. Thread-safe.
+ */
 final class ReloadCoordinator implements MasterControl {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.proxy");
     private static final long NS_PER_S = 1_000_000_000;
@@ -24,7 +27,10 @@ final class ReloadCoordinator implements MasterControl {
     private final AtomicInteger refused = new AtomicInteger();
     private volatile Outcome last;
 
-    /** @param systemd present if the proxy was started with {@code -Ws} @param start the notices from startup */
+    /**
+     * @param systemd present if the proxy was started with {@code -Ws} @param start the notices
+     *     from startup
+     */
     ReloadCoordinator(
             Running running,
             ProxyTerminal terminal,

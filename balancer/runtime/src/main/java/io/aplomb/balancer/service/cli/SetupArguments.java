@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Converts a {@link Setup} to and from command-line arguments for another process. Covers only the settings that affect loading. */
+/**
+ * Converts a {@link Setup} to and from command-line arguments for another process. Covers only the
+ * settings that affect loading.
+ */
 public final class SetupArguments {
 
     private SetupArguments() {}

@@ -30,17 +30,28 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The proxy's client for its privileged process, a shell that remains root. For each request line, the shell runs a worker command that was fixed while the proxy was still root; see {@link PrivilegedRequestHandler}. The shell exits when its input closes, and thus with the proxy. Thread-safe, but must not be called on an event loop. */
+/**
+ * The proxy's client for its privileged process, a shell that remains root. For each request line,
+ * the shell runs a worker command that was fixed while the proxy was still root; see {@link
+ * PrivilegedRequestHandler}. The shell exits when its input closes, and thus with the proxy.
+ * Thread-safe, but must not be called on an event loop.
+ */
 public final class PrivilegedClient implements PrivilegedFileRefresh.Source {
 
-    /** The request line is always passed as a single argument. The shell detaches from the proxy's terminal and ignores signals sent to the whole service. */
+    /**
+     * The request line is always passed as a single argument. The shell detaches from the proxy's
+     * terminal and ignores signals sent to the whole service.
+     */
     private static final String SCRIPT =
             """
             exec 2>&1; trap '' HUP INT USR1 USR2; unset errand; \
             while read -r errand; do "$@" "$errand" </dev/null; printf '\\003%s' $?; done\
             """;
 
-    /** The launcher's options that the AOT cache depends on, plus options for a short-lived JVM. The proxy's own options are excluded, since they may open ports or write files. */
+    /**
+     * The launcher's options that the AOT cache depends on, plus options for a short-lived JVM. The
+     * proxy's own options are excluded, since they may open ports or write files.
+     */
     private static final List<String> JAVA_OPTIONS =
             List.of(
                     "--enable-native-access=ALL-UNNAMED",
@@ -56,15 +67,23 @@ public final class PrivilegedClient implements PrivilegedFileRefresh.Source {
                     "-XX:+SuppressFatalErrorMessage",
                     "-XX:-CreateCoredumpOnCrash");
 
-    /** The directory into which the worker unpacks Netty's native libraries, which it loads by path. */
+    /**
+     * The directory into which the worker unpacks Netty's native libraries, which it loads by path.
+     */
     private static final Path SCRATCH = Path.of("/tmp");
 
-    /** Variables that are removed because they add JVM options or load unverified code. The others are kept, since the configuration may refer to them. */
+    /**
+     * Variables that are removed because they add JVM options or load unverified code. The others
+     * are kept, since the configuration may refer to them.
+     */
     private static final Pattern UNSAFE_VARIABLES =
             Pattern.compile(
                     "(JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|LD_(PRELOAD|LIBRARY_PATH|AUDIT))=");
 
-    /** Covers all privileged ports, and keeps the names within the size limits of a pipe and an argument. */
+    /**
+     * Covers all privileged ports, and keeps the names within the size limits of a pipe and an
+     * argument.
+     */
     private static final int MAX_ADDRESSES = 1024;
 
     /** Longer than the worker's own timeout. */
@@ -81,8 +100,15 @@ public final class PrivilegedClient implements PrivilegedFileRefresh.Source {
         this.responses = responses;
     }
 
-    /** Starts the privileged process without waiting for it. Must be called while this process is root. @param user the user that this process is about to switch to @param main the class whose {@code main} calls {@link PrivilegedRequestHandler} @param arguments its arguments, which precede the request @throws IOException also if that user could modify what root would run */
-    public static PrivilegedClient start(int user, Class<?> main, List<String> arguments) throws IOException {
+    /**
+     * Starts the privileged process without waiting for it. Must be called while this process is
+     * root. @param user the user that this process is about to switch to @param main the class
+     * whose {@code main} calls {@link PrivilegedRequestHandler} @param arguments its arguments,
+     * which precede the request @throws IOException also if that user could modify what root would
+     * run
+     */
+    public static PrivilegedClient start(int user, Class<?> main, List<String> arguments)
+            throws IOException {
         if (!Processes.canSpawnIsolated()) {
             // Otherwise the child would inherit listening sockets that a reload closes, and their
             // clients would hang.
@@ -149,7 +175,10 @@ public final class PrivilegedClient implements PrivilegedFileRefresh.Source {
                 new DataInputStream(new ByteArrayInputStream(response.data.toByteArray())));
     }
 
-    /** Returns sockets for those bind lines that the privileged process finds in the configuration and can bind. @param warnings receives the reasons for the others */
+    /**
+     * Returns sockets for those bind lines that the privileged process finds in the configuration
+     * and can bind. @param warnings receives the reasons for the others
+     */
     public InheritedSockets sockets(List<Bind> binds, Consumer<String> warnings) {
         List<String> names =
                 binds.stream()
@@ -170,10 +199,14 @@ public final class PrivilegedClient implements PrivilegedFileRefresh.Source {
         return InheritedSockets.bound(response.sockets);
     }
 
-    /** Runs the request on a platform thread; a virtual thread would pin its carrier, which the health checks need. */
+    /**
+     * Runs the request on a platform thread; a virtual thread would pin its carrier, which the
+     * health checks need.
+     */
     private Response ask(String request) {
         return CompletableFuture.supplyAsync(
-                        () -> exchange(request), Thread.ofPlatform().daemon().name("privileged-call")::start)
+                        () -> exchange(request),
+                        Thread.ofPlatform().daemon().name("privileged-call")::start)
                 .join();
     }
 
@@ -204,7 +237,8 @@ public final class PrivilegedClient implements PrivilegedFileRefresh.Source {
         while (unfinished) {
             long leftNs = deadlineNs - System.nanoTime();
             if (leftNs <= 0) {
-                throw new IOException("the privileged process does not answer in " + TIMEOUT_S + " s");
+                throw new IOException(
+                        "the privileged process does not answer in " + TIMEOUT_S + " s");
             }
             if (!poller.await(List.of(responses), leftNs).isEmpty()) {
                 unfinished = response.receive(responses);
@@ -227,7 +261,8 @@ public final class PrivilegedClient implements PrivilegedFileRefresh.Source {
         /** Reads one packet. Returns whether more will follow. */
         boolean receive(int socket) throws IOException {
             List<Integer> descriptors = new ArrayList<>();
-            byte[] packet = DescriptorPassing.receive(socket, PrivilegedProtocol.PACKET_BYTES, descriptors);
+            byte[] packet =
+                    DescriptorPassing.receive(socket, PrivilegedProtocol.PACKET_BYTES, descriptors);
             if (packet.length == 0) {
                 throw processExited();
             }
@@ -245,7 +280,8 @@ public final class PrivilegedClient implements PrivilegedFileRefresh.Source {
         private void end(String status) {
             String message = errorOutput.toString().strip();
             if (!status.equals("0")) {
-                failure = message.isEmpty() ? "the privileged worker exited with " + status : message;
+                failure =
+                        message.isEmpty() ? "the privileged worker exited with " + status : message;
             }
         }
 

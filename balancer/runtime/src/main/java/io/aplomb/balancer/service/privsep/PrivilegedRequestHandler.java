@@ -26,7 +26,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Handles one request of the {@link PrivilegedClient}, as root, in a short-lived process. The configuration determines what may be returned; the request, which a compromised proxy may have written, only selects from that. @param trustCheck checks that the proxy's user cannot alter a path @param loops the number of the proxy's event loops @param names the configuration's files and directories @param configuration loads them; empty if they have errors */
+/**
+ * Handles one request of the {@link PrivilegedClient}, as root, in a short-lived process. The
+ * configuration determines what may be returned; the request, which a compromised proxy may have
+ * written, only selects from that. @param trustCheck checks that the proxy's user cannot alter a
+ * path @param loops the number of the proxy's event loops @param names the configuration's files
+ * and directories @param configuration loads them; empty if they have errors
+ */
 public record PrivilegedRequestHandler(
         PathTrustCheck trustCheck,
         int loops,
@@ -38,9 +44,13 @@ public record PrivilegedRequestHandler(
     /** The exit status that timeout(1) uses. */
     private static final int TIMED_OUT = 124;
 
-    /** Writes the response to standard output. @throws IOException with the reason, if the request is refused */
+    /**
+     * Writes the response to standard output. @throws IOException with the reason, if the request
+     * is refused
+     */
     public void run(String request) throws IOException {
-        CompletableFuture.delayedExecutor(PrivilegedProtocol.WORKER_TIMEOUT_S, TimeUnit.SECONDS, Runnable::run)
+        CompletableFuture.delayedExecutor(
+                        PrivilegedProtocol.WORKER_TIMEOUT_S, TimeUnit.SECONDS, Runnable::run)
                 .execute(() -> Runtime.getRuntime().halt(TIMED_OUT));
         checkConfiguration();
         List<String> arguments = List.of(request.split(" ", -1));
@@ -51,10 +61,15 @@ public record PrivilegedRequestHandler(
         }
     }
 
-    /** Verifies that every configuration file is trusted. Omitting one could change the meaning of the rest. */
+    /**
+     * Verifies that every configuration file is trusted. Omitting one could change the meaning of
+     * the rest.
+     */
     private void checkConfiguration() throws IOException {
         List<Path> files = new ArrayList<>();
-        var _ = PrivilegedFileCollector.of(trustCheck, () -> names.forEach(name -> files.addAll(filesOf(name))));
+        var _ =
+                PrivilegedFileCollector.of(
+                        trustCheck, () -> names.forEach(name -> files.addAll(filesOf(name))));
         for (Path file : files) {
             var _ = trustCheck.resolve(file);
         }
@@ -82,7 +97,11 @@ public record PrivilegedRequestHandler(
         var _ =
                 PrivilegedFileCollector.of(
                         trustCheck,
-                        () -> configuration.get().map(PrivilegedRequestHandler::binds).ifPresent(binds::addAll));
+                        () ->
+                                configuration
+                                        .get()
+                                        .map(PrivilegedRequestHandler::binds)
+                                        .ifPresent(binds::addAll));
         if (binds.isEmpty()) {
             throw new IOException("the configuration does not load without the withheld files");
         }
@@ -97,7 +116,10 @@ public record PrivilegedRequestHandler(
         try {
             List<Integer> bound = BoundSockets.bind(bind, loops);
             for (int socket : bound) {
-                send(PrivilegedProtocol.SOCKET, BoundSockets.name(bind).getBytes(UTF_8), List.of(socket));
+                send(
+                        PrivilegedProtocol.SOCKET,
+                        BoundSockets.name(bind).getBytes(UTF_8),
+                        List.of(socket));
             }
             SocketTransfer.closeAll(bound);
         } catch (BindFailure refused) {

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Cache of the parsed field and variable names of a configuration. Field names are lower-cased, as HAProxy sends them. Only configured names may be passed in, which bounds the cache. Thread-safe. */
+/**
+ * Cache of the parsed field and variable names of a configuration. Field names are lower-cased, as
+ * HAProxy sends them. Only configured names may be passed in, which bounds the cache. Thread-safe.
+ */
 public final class ConfiguredNames {
 
     private static final Map<String, FieldName> FIELDS = new ConcurrentHashMap<>();
@@ -15,7 +18,10 @@ public final class ConfiguredNames {
 
     private ConfiguredNames() {}
 
-    /** Returns the field name in lower case. @throws IllegalArgumentException if the name is not a token */
+    /**
+     * Returns the field name in lower case. @throws IllegalArgumentException if the name is not a
+     * token
+     */
     public static FieldName field(String name) {
         FieldName known = FIELDS.get(name);
         return known != null

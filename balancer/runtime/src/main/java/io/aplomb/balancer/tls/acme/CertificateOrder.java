@@ -30,13 +30,19 @@ import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.challenge.TlsAlpn01Challenge;
 import org.shredzone.acme4j.exception.AcmeException;
 
-/** One ACME order (RFC 8555), from looking up the account to downloading the certificate. Blocks the calling thread. */
+/**
+ * One ACME order (RFC 8555), from looking up the account to downloading the certificate. Blocks the
+ * calling thread.
+ */
 final class CertificateOrder {
 
     /** Maximum wait for each step that the certificate authority performs. */
     private static final Duration STEP_TIMEOUT = Duration.ofMinutes(3);
 
-    /** Longest {@code Retry-After} that is honoured, because a waiting order delays the orders of other certificates. */
+    /**
+     * Longest {@code Retry-After} that is honoured, because a waiting order delays the orders of
+     * other certificates.
+     */
     private static final Duration LONGEST_RETRY_AFTER = Duration.ofHours(1);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
@@ -55,7 +61,10 @@ final class CertificateOrder {
         this.authority = wanted.authority();
     }
 
-    /** Places the order and returns the certificate, its chain and a new private key as PEM text. @throws AcmeException if the authority rejects the order or is unreachable */
+    /**
+     * Places the order and returns the certificate, its chain and a new private key as PEM
+     * text. @throws AcmeException if the authority rejects the order or is unreachable
+     */
     String place()
             throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
         HttpClientSettings client = authority.client();
@@ -87,7 +96,10 @@ final class CertificateOrder {
         return PemText.of(order.getCertificate().getCertificateChain(), keys.getPrivate());
     }
 
-    /** Polls a resource with exponential backoff, or at the {@code Retry-After} time if the authority sends one. @return the expected status, or the current status on failure or timeout */
+    /**
+     * Polls a resource with exponential backoff, or at the {@code Retry-After} time if the
+     * authority sends one. @return the expected status, or the current status on failure or timeout
+     */
     private static Status await(PollableResource step, Status wanted)
             throws AcmeException, InterruptedException {
         Instant end = Instant.now().plus(STEP_TIMEOUT);
@@ -159,8 +171,12 @@ final class CertificateOrder {
         return generator.generateKeyPair();
     }
 
-    /** Completes an HTTP-01 challenge, in which the authority fetches a token from the domain (RFC 8555 section 8.3). */
-    private void completeHttpChallenge(Authorization name) throws AcmeException, InterruptedException {
+    /**
+     * Completes an HTTP-01 challenge, in which the authority fetches a token from the domain (RFC
+     * 8555 section 8.3).
+     */
+    private void completeHttpChallenge(Authorization name)
+            throws AcmeException, InterruptedException {
         String domain = name.getIdentifier().getDomain();
         Http01Challenge challenge =
                 name.findChallenge(Http01Challenge.class)
@@ -171,12 +187,16 @@ final class CertificateOrder {
         try {
             responses.publish(token, thumbprint);
         } catch (BadPatternException impossible) {
-            throw new AcmeException("cannot add the token to the map: " + impossible.reason(), impossible);
+            throw new AcmeException(
+                    "cannot add the token to the map: " + impossible.reason(), impossible);
         }
         validate(name, challenge);
     }
 
-    /** Completes a TLS-ALPN-01 challenge by serving a validation certificate on every TLS listener (RFC 8737 section 3). */
+    /**
+     * Completes a TLS-ALPN-01 challenge by serving a validation certificate on every TLS listener
+     * (RFC 8737 section 3).
+     */
     private void completeTlsChallenge(Authorization name)
             throws AcmeException, InterruptedException, IOException, GeneralSecurityException {
         String domain = name.getIdentifier().getDomain();

@@ -32,7 +32,10 @@ final class CertificateRenewal {
     private RenewalPlan plan;
     private boolean running;
 
-    /** Creates a renewal that has not started yet. @param orderPermits limits the number of concurrent orders */
+    /**
+     * Creates a renewal that has not started yet. @param orderPermits limits the number of
+     * concurrent orders
+     */
     CertificateRenewal(
             AcmeCertificate certificate,
             LoadedTlsContexts contexts,
@@ -42,7 +45,8 @@ final class CertificateRenewal {
         this.contexts = contexts;
         this.clock = clock;
         this.orderPermits = orderPermits;
-        this.responses = new ChallengeResponses(certificate.authority().tokens(), contexts.challenges());
+        this.responses =
+                new ChallengeResponses(certificate.authority().tokens(), contexts.challenges());
         this.plan = firstPlan(contexts);
         this.thread = Thread.ofVirtual().name("acme " + certificate.file()).unstarted(this::run);
     }
@@ -51,7 +55,11 @@ final class CertificateRenewal {
     record State(
             AcmeCertificate certificate, boolean running, @Nullable Instant expires, Instant due) {}
 
-    /** Moves this renewal to a new configuration if that requests the same certificate and has loaded the same one. The current backoff or order continues. Returns whether the renewal was moved. */
+    /**
+     * Moves this renewal to a new configuration if that requests the same certificate and has
+     * loaded the same one. The current backoff or order continues. Returns whether the renewal was
+     * moved.
+     */
     synchronized boolean tryReconfigure(AcmeCertificate wanted, LoadedTlsContexts newer) {
         boolean compatible =
                 wanted.file().equals(certificate.file())

@@ -30,7 +30,11 @@ public final class CertificateRenewals implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Starts ordering the certificates that are missing or about to expire. Renewals that the previous configuration also required continue uninterrupted. @param contexts the TLS contexts in which new certificates are installed */
+    /**
+     * Starts ordering the certificates that are missing or about to expire. Renewals that the
+     * previous configuration also required continue uninterrupted. @param contexts the TLS contexts
+     * in which new certificates are installed
+     */
     public synchronized void use(List<AcmeCertificate> certificates, LoadedTlsContexts contexts) {
         List<CertificateRenewal> previous = new ArrayList<>(renewals);
         List<CertificateRenewal> next = new ArrayList<>();
@@ -98,7 +102,9 @@ public final class CertificateRenewals implements AutoCloseable {
                 return "";
             }
         }
-        return "Can't find the certificate '" + arguments.getFirst() + "' among those with 'acme'!\n";
+        return "Can't find the certificate '"
+                + arguments.getFirst()
+                + "' among those with 'acme'!\n";
     }
 
     @Override

@@ -12,7 +12,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Challenge responses that the listeners serve to the authority for one order. They survive configuration reloads. Thread-safe. */
+/**
+ * Challenge responses that the listeners serve to the authority for one order. They survive
+ * configuration reloads. Thread-safe.
+ */
 final class ChallengeResponses {
 
     private final Map<String, String> thumbprintsByToken = new HashMap<>();
@@ -46,7 +49,10 @@ final class ChallengeResponses {
         domains.clear();
     }
 
-    /** Publishes the responses in a new configuration as well. Returns false if its map rejects the tokens. */
+    /**
+     * Publishes the responses in a new configuration as well. Returns false if its map rejects the
+     * tokens.
+     */
     synchronized boolean moveTo(PatternSet newTokens, AlpnChallenges newChallenges) {
         try {
             for (Map.Entry<String, String> each : thumbprintsByToken.entrySet()) {

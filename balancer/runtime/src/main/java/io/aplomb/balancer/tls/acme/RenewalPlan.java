@@ -4,7 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Immutable schedule for the next order of a certificate. @param from start of the current certificate's validity; null if there is none yet @param until end of its validity @param failures number of consecutive failed attempts @param notBefore earliest time of the next attempt, set by backoff or by the authority */
+/**
+ * Immutable schedule for the next order of a certificate. @param from start of the current
+ * certificate's validity; null if there is none yet @param until end of its validity @param
+ * failures number of consecutive failed attempts @param notBefore earliest time of the next
+ * attempt, set by backoff or by the authority
+ */
 record RenewalPlan(
         @Nullable Instant from, Instant until, int failures, @Nullable Instant notBefore) {
 
@@ -13,7 +18,10 @@ record RenewalPlan(
 
     private static final Duration FIRST_PAUSE = Duration.ofMinutes(5);
 
-    /** Some authorities limit failures per hour and per week; one attempt per day stays below these limits. */
+    /**
+     * Some authorities limit failures per hour and per week; one attempt per day stays below these
+     * limits.
+     */
     private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
 
     private static final Duration MIN_INTERVAL = Duration.ofHours(1);
@@ -34,11 +42,16 @@ record RenewalPlan(
         Instant wanted =
                 from == null
                         ? Instant.EPOCH
-                        : until.minus(Duration.between(from, until).dividedBy(REMAINING_LIFETIME_DIVISOR));
+                        : until.minus(
+                                Duration.between(from, until)
+                                        .dividedBy(REMAINING_LIFETIME_DIVISOR));
         return notBefore != null && notBefore.isAfter(wanted) ? notBefore : wanted;
     }
 
-    /** Returns the schedule after a failed attempt. The backoff doubles from 5 minutes up to one day. @param retryAfter the retry time that the authority requested, or null */
+    /**
+     * Returns the schedule after a failed attempt. The backoff doubles from 5 minutes up to one
+     * day. @param retryAfter the retry time that the authority requested, or null
+     */
     RenewalPlan failed(Instant now, @Nullable Instant retryAfter) {
         Duration doubled = FIRST_PAUSE.multipliedBy(1L << Math.min(failures, DOUBLINGS));
         Instant next = now.plus(doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE);
@@ -49,11 +62,12 @@ record RenewalPlan(
                 retryAfter != null && retryAfter.isAfter(next) ? retryAfter : next);
     }
 
-    /** Returns the schedule for a newly issued certificate. If the local clock is far ahead, the certificate is due immediately; a minimum interval then prevents a flood of orders. */
+    /**
+     * Returns the schedule for a newly issued certificate. If the local clock is far ahead, the
+     * certificate is due immediately; a minimum interval then prevents a flood of orders.
+     */
     RenewalPlan issuedAt(Instant now) {
-        return due().isAfter(now)
-                ? this
-                : new RenewalPlan(from, until, 0, now.plus(MIN_INTERVAL));
+        return due().isAfter(now) ? this : new RenewalPlan(from, until, 0, now.plus(MIN_INTERVAL));
     }
 
     /** Returns a schedule that is due immediately, for a manual renewal. */

@@ -23,7 +23,11 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies {@code httpclient.resolvers.*} to the JDK's HTTP client, which does not accept a custom resolver. For each host, the client is directed to a loopback CONNECT proxy that connects only to that host. TLS remains end to end. An instance serves one order. */
+/**
+ * Applies {@code httpclient.resolvers.*} to the JDK's HTTP client, which does not accept a custom
+ * resolver. For each host, the client is directed to a loopback CONNECT proxy that connects only to
+ * that host. TLS remains end to end. An instance serves one order.
+ */
 final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResolvingTunnel.class);
@@ -32,7 +36,10 @@ final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
     private static final int MAX_HEAD_BYTES = 4_096;
     private static final int END_OF_HEAD = 0x0d0a0d0a;
 
-    /** Tunnel limit. acme4j leaves one connection open per request; an order for a hundred names stays below it. */
+    /**
+     * Tunnel limit. acme4j leaves one connection open per request; an order for a hundred names
+     * stays below it.
+     */
     private static final int MAX_TUNNELS = 1_024;
 
     private final HttpClientSettings settings;
@@ -54,7 +61,9 @@ final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
         LOG.debug("no tunnel to {}", uri, failure);
     }
 
-    /** Closes all sockets: an interrupted virtual thread closes the socket on which it is blocked. */
+    /**
+     * Closes all sockets: an interrupted virtual thread closes the socket on which it is blocked.
+     */
     @Override
     public void close() {
         threads.shutdownNow();

@@ -10,7 +10,10 @@ import org.shredzone.acme4j.connector.HttpConnector;
 import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 
-/** Provider for acme4j that connects to an ACME directory using the TLS trust settings of the configuration. */
+/**
+ * Provider for acme4j that connects to an ACME directory using the TLS trust settings of the
+ * configuration.
+ */
 final class TrustingProvider extends GenericAcmeProvider {
 
     private final SSLContext tls;

@@ -3,7 +3,12 @@ package io.aplomb.balancer.upstream.balance;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Extracts from a request the key that the hash algorithms use (HAProxy manual, keyword {@code balance}). <p>All methods are pure functions on ASCII bytes. */
+/**
+ * Extracts from a request the key that the hash algorithms use (HAProxy manual, keyword {@code
+ * balance}).
+ *
+ * <p>All methods are pure functions on ASCII bytes.
+ */
 public final class BalanceKeys {
 
     /** Bytes of TPKT and X.224 headers before the cookie (MS-RDPBCGR 2.2.1.1). */
@@ -13,14 +18,20 @@ public final class BalanceKeys {
 
     private BalanceKeys() {}
 
-    /** The part of a URI that {@code balance uri} hashes. @param whole whether to include the query string @param maxLength {@code len}, in bytes; 0 for no limit @param maxDepth {@code depth}, in slashes; 0 for no limit @param pathOnly whether to skip the scheme and authority */
+    /**
+     * The part of a URI that {@code balance uri} hashes. @param whole whether to include the query
+     * string @param maxLength {@code len}, in bytes; 0 for no limit @param maxDepth {@code depth},
+     * in slashes; 0 for no limit @param pathOnly whether to skip the scheme and authority
+     */
     public record UriPart(boolean whole, int maxLength, int maxDepth, boolean pathOnly) {
 
         /** {@code balance uri} without parameters. */
         public static final UriPart DEFAULT = new UriPart(false, 0, 0, false);
     }
 
-    /** Returns the key for {@code balance uri}, which is empty if {@code path-only} finds no path. */
+    /**
+     * Returns the key for {@code balance uri}, which is empty if {@code path-only} finds no path.
+     */
     public static KeyRange uri(byte[] bytes, int offset, int length, UriPart part) {
         int limit = offset + length;
         int start = part.pathOnly() ? pathStart(bytes, offset, limit) : offset;
@@ -43,7 +54,10 @@ public final class BalanceKeys {
         return new KeyRange(start, end - start);
     }
 
-    /** Returns the value of a parameter for {@code balance url_param}. @param bytes the query string without its question mark, or a posted form ({@code check_post}) */
+    /**
+     * Returns the value of a parameter for {@code balance url_param}. @param bytes the query string
+     * without its question mark, or a posted form ({@code check_post})
+     */
     public static KeyRange parameter(byte[] bytes, int offset, int length, byte[] name) {
         int limit = offset + length;
         int start = offset;
@@ -60,7 +74,10 @@ public final class BalanceKeys {
         return KeyRange.ABSENT;
     }
 
-    /** Returns the main domain of a host for {@code balance hdr(host) use_domain_only}: the label before the last dot ("1wt" in "haproxy.1wt.eu"), or the whole host if it has no dot. */
+    /**
+     * Returns the main domain of a host for {@code balance hdr(host) use_domain_only}: the label
+     * before the last dot ("1wt" in "haproxy.1wt.eu"), or the whole host if it has no dot.
+     */
     public static KeyRange mainDomain(byte[] bytes, int offset, int length) {
         int end = offset + length;
         int dot = end - 1;
@@ -81,7 +98,10 @@ public final class BalanceKeys {
         return new KeyRange(start, dot - start);
     }
 
-    /** Returns the value of a cookie in an RDP client's first bytes, for {@code balance rdp-cookie}. @param name the case-insensitive cookie name, for example mstshash */
+    /**
+     * Returns the value of a cookie in an RDP client's first bytes, for {@code balance
+     * rdp-cookie}. @param name the case-insensitive cookie name, for example mstshash
+     */
     public static KeyRange rdpCookie(byte[] bytes, int offset, int length, byte[] name) {
         int limit = offset + length;
         int at = offset + RDP_HEADER_SIZE_BYTES;

@@ -2,13 +2,18 @@ package io.aplomb.balancer.upstream.balance;
 
 import java.util.function.Function;
 
-/** Factory for the algorithms, with one method per {@code balance} keyword. Each call returns a new instance. */
+/**
+ * Factory for the algorithms, with one method per {@code balance} keyword. Each call returns a new
+ * instance.
+ */
 public final class Balancers {
 
     /** {@code random} without an argument draws two servers. */
     public static final int DEFAULT_DRAWS = 2;
 
-    /** Time after which {@code lblc} and {@code lblcr} expire an unused key: one day, as in IPVS. */
+    /**
+     * Time after which {@code lblc} and {@code lblcr} expire an unused key: one day, as in IPVS.
+     */
     public static final long DEFAULT_LOCALITY_EXPIRE_MS = 24L * 60 * 60 * 1000;
 
     private Balancers() {}
@@ -48,7 +53,10 @@ public final class Balancers {
         return new LeastTimeBalancer<>(times);
     }
 
-    /** Creates {@code load-header}, based on the load percentages that the owner reads from responses. */
+    /**
+     * Creates {@code load-header}, based on the load percentages that the owner reads from
+     * responses.
+     */
     public static <C extends Candidate> Balancer<C> reportedLoad(Function<C, MovingAverage> loads) {
         return new ReportedLoadBalancer<>(loads);
     }
@@ -58,12 +66,19 @@ public final class Balancers {
         return new FirstBalancer<>();
     }
 
-    /** Creates the {@code hash-type map-based} algorithm for {@code source}, {@code destination}, {@code uri}, {@code url_param}, {@code hdr}, {@code rdp-cookie} and {@code hash}. The caller sets the key of each selection (see {@link BalanceKeys}). */
+    /**
+     * Creates the {@code hash-type map-based} algorithm for {@code source}, {@code destination},
+     * {@code uri}, {@code url_param}, {@code hdr}, {@code rdp-cookie} and {@code hash}. The caller
+     * sets the key of each selection (see {@link BalanceKeys}).
+     */
     public static <C extends Candidate> Balancer<C> mapHash(KeyHash keyHash) {
         return new MapHashBalancer<>(keyHash);
     }
 
-    /** Creates the {@code hash-type consistent} algorithm. @param balanceFactorPercent {@code hash-balance-factor}: above 100, or 0 for no bound */
+    /**
+     * Creates the {@code hash-type consistent} algorithm. @param balanceFactorPercent {@code
+     * hash-balance-factor}: above 100, or 0 for no bound
+     */
     public static <C extends Candidate> Balancer<C> consistentHash(
             KeyHash keyHash, int balanceFactorPercent) {
         return new ConsistentHashBalancer<>(keyHash, checkedFactor(balanceFactorPercent));
@@ -84,7 +99,10 @@ public final class Balancers {
         return new ProbingHashBalancer<>(new KetamaProbeSequence());
     }
 
-    /** Creates the {@code random(draws)} algorithm. @param balanceFactorPercent {@code hash-balance-factor}: above 100, or 0 for no bound */
+    /**
+     * Creates the {@code random(draws)} algorithm. @param balanceFactorPercent {@code
+     * hash-balance-factor}: above 100, or 0 for no bound
+     */
     public static <C extends Candidate> Balancer<C> random(int draws, int balanceFactorPercent) {
         if (draws < 1) {
             throw new IllegalArgumentException("random needs at least one draw, got " + draws);
@@ -92,7 +110,10 @@ public final class Balancers {
         return new RandomBalancer<>(draws, checkedFactor(balanceFactorPercent));
     }
 
-    /** Creates {@code lblc}, locality-based least connection. It uses the same keys as the hash algorithms. */
+    /**
+     * Creates {@code lblc}, locality-based least connection. It uses the same keys as the hash
+     * algorithms.
+     */
     public static <C extends Candidate> Balancer<C> locality(long expireAfterMs) {
         return new LocalityBalancer<>(false, expireAfterMs);
     }

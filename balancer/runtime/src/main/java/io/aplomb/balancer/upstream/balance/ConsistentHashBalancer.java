@@ -3,7 +3,10 @@ package io.aplomb.balancer.upstream.balance;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Balancer for {@code hash-type consistent}. Removing a server remaps only its own keys; an added server takes over roughly its share of all keys. */
+/**
+ * Balancer for {@code hash-type consistent}. Removing a server remaps only its own keys; an added
+ * server takes over roughly its share of all keys.
+ */
 final class ConsistentHashBalancer<C extends Candidate> implements Balancer<C> {
 
     private final KeyHash keyHash;

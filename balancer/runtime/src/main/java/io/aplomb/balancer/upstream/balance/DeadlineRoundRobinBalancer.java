@@ -8,7 +8,14 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Balancer for {@code roundrobin} in HAProxy's order: earliest deadline first, in rounds whose length is the sum of the weights. A server is due every sum / weight selections. If none is due, the heaviest server without a turn in this round goes next (weights 3/1 give a a a b). <p>A saturated or avoided server loses its turn. A change moves only the affected server's deadline, because restarting the round would starve light servers. */
+/**
+ * Balancer for {@code roundrobin} in HAProxy's order: earliest deadline first, in rounds whose
+ * length is the sum of the weights. A server is due every sum / weight selections. If none is due,
+ * the heaviest server without a turn in this round goes next (weights 3/1 give a a a b).
+ *
+ * <p>A saturated or avoided server loses its turn. A change moves only the affected server's
+ * deadline, because restarting the round would starve light servers.
+ */
 final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<C> {
 
     /** Servers with a deadline in this round. */
@@ -164,7 +171,10 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
         position = 0;
     }
 
-    /** Returns the next server that is neither saturated nor avoided, or null if the round ends first. */
+    /**
+     * Returns the next server that is neither saturated nor avoided, or null if the round ends
+     * first.
+     */
     private @Nullable Turn nextAvailable(Selection selection) {
         for (Turn turn = next(); turn != null; turn = next()) {
             turn.advance();

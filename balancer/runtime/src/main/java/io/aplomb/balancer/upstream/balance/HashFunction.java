@@ -2,7 +2,13 @@ package io.aplomb.balancer.upstream.balance;
 
 import java.nio.ByteBuffer;
 
-/** The 32-bit hash functions of {@code hash-type}. They match HAProxy bit for bit, so both send a key to the same server. <p>Sources: sdbm (public domain ndbm), djb2 (D. J. Bernstein), CRC-32 of IEEE 802.3, and for the avalanche step B. Jenkins's integer hash (burtleburtle.net/bob/hash/integer.html). */
+/**
+ * The 32-bit hash functions of {@code hash-type}. They match HAProxy bit for bit, so both send a
+ * key to the same server.
+ *
+ * <p>Sources: sdbm (public domain ndbm), djb2 (D. J. Bernstein), CRC-32 of IEEE 802.3, and for the
+ * avalanche step B. Jenkins's integer hash (burtleburtle.net/bob/hash/integer.html).
+ */
 public enum HashFunction {
     SDBM {
         @Override
@@ -65,7 +71,10 @@ public enum HashFunction {
     private static final int SDBM_FACTOR = (1 << 6) + (1 << 16) - 1;
     private static final int DJB2_START = 5381;
 
-    /** Multiplier of about three quarters of the ring, which HAProxy uses to separate adjacent values. */
+    /**
+     * Multiplier of about three quarters of the ring, which HAProxy uses to separate adjacent
+     * values.
+     */
     private static final int RING_SPREAD = 0xc0000001;
 
     abstract int hash(byte[] bytes, int offset, int length);
@@ -81,7 +90,10 @@ public enum HashFunction {
         return mixed * RING_SPREAD;
     }
 
-    /** Folds an IPv4 or IPv6 address into 32 bits, since {@code source} does not use the hash function. */
+    /**
+     * Folds an IPv4 or IPv6 address into 32 bits, since {@code source} does not use the hash
+     * function.
+     */
     static int foldAddress(byte[] bytes, int offset, int length) {
         int hash = 0;
         for (int i = 0; i + Integer.BYTES <= length; i += Integer.BYTES) {

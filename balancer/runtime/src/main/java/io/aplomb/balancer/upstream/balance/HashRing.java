@@ -5,7 +5,19 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Consistent hash ring. Each server has as many points as its effective weight, and a key maps to the point nearest to its hash in either direction. <p>As in HAProxy, point n of a server is the avalanche of its {@link Candidate#hashKey} plus n, so both send a key to the same server. A weight change adds or removes only the last points. <p><b>Bounded load</b> ({@code hash-balance-factor} f): f percent of the requests in progress, including the new one, is divided among the servers by weight. A server that has reached its share is skipped in favour of the next on the ring (V. Mirrokni, M. Thorup, M. Zadimoghaddam, "Consistent hashing with bounded loads", 2016). Shares are computed from cumulative weights so that they add up exactly. */
+/**
+ * Consistent hash ring. Each server has as many points as its effective weight, and a key maps to
+ * the point nearest to its hash in either direction.
+ *
+ * <p>As in HAProxy, point n of a server is the avalanche of its {@link Candidate#hashKey} plus n,
+ * so both send a key to the same server. A weight change adds or removes only the last points.
+ *
+ * <p><b>Bounded load</b> ({@code hash-balance-factor} f): f percent of the requests in progress,
+ * including the new one, is divided among the servers by weight. A server that has reached its
+ * share is skipped in favour of the next on the ring (V. Mirrokni, M. Thorup, M. Zadimoghaddam,
+ * "Consistent hashing with bounded loads", 2016). Shares are computed from cumulative weights so
+ * that they add up exactly.
+ */
 final class HashRing<C extends Candidate> {
 
     private final int balanceFactorPercent;
@@ -47,7 +59,10 @@ final class HashRing<C extends Candidate> {
         loaded = List.copyOf(all);
     }
 
-    /** Returns the new index of a point of the previous ring, or of the next point that still exists, or -1. */
+    /**
+     * Returns the new index of a point of the previous ring, or of the next point that still
+     * exists, or -1.
+     */
     private int survivor(long[] oldPoints, int from) {
         for (int step = 0; step < oldPoints.length && points.length > 0; step++) {
             int position = position(oldPoints[(from + step) % oldPoints.length]);
@@ -72,7 +87,10 @@ final class HashRing<C extends Candidate> {
         return servers.get((int) points[at]);
     }
 
-    /** Returns the server for a hash, or the next on the ring if that one is avoided or over its share. */
+    /**
+     * Returns the server for a hash, or the next on the ring if that one is avoided or over its
+     * share.
+     */
     @Nullable C byHash(int hash, Selection selection) {
         int size = points.length;
         if (size == 0) {

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
 
-/** Probe sequence for {@code hash KEY consistent}. Positions are points on a ring; each server has 160 per unit of weight, placed as in the Perl library Cache::Memcached::Fast. */
+/**
+ * Probe sequence for {@code hash KEY consistent}. Positions are points on a ring; each server has
+ * 160 per unit of weight, placed as in the Perl library Cache::Memcached::Fast.
+ */
 final class KetamaProbeSequence implements ProbeSequence {
 
     private static final int POINTS = 160;

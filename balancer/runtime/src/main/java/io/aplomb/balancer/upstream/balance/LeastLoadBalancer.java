@@ -6,7 +6,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Balancer that selects the server with the least load relative to its weight. Ties go to the server whose load or weight changed least recently. <p>With C connections in progress and weight W: {@code leastconn} selects an idle server, otherwise the lowest (C+1)/W, counting the new connection as HAProxy does; {@code sed} (shortest expected delay) selects the lowest (C+1)/W; {@code nq} (never queue) selects the heaviest idle server, otherwise it acts like {@code sed}. The last two are the Linux IPVS schedulers of the same names. */
+/**
+ * Balancer that selects the server with the least load relative to its weight. Ties go to the
+ * server whose load or weight changed least recently.
+ *
+ * <p>With C connections in progress and weight W: {@code leastconn} selects an idle server,
+ * otherwise the lowest (C+1)/W, counting the new connection as HAProxy does; {@code sed} (shortest
+ * expected delay) selects the lowest (C+1)/W; {@code nq} (never queue) selects the heaviest idle
+ * server, otherwise it acts like {@code sed}. The last two are the Linux IPVS schedulers of the
+ * same names.
+ */
 final class LeastLoadBalancer<C extends Candidate> implements Balancer<C> {
 
     /** The rule for comparing loads. */
@@ -28,7 +37,10 @@ final class LeastLoadBalancer<C extends Candidate> implements Balancer<C> {
             this.lastChange = lastChange;
         }
 
-        /** Reports a full queue only, because a server's own queue fills before the backend's (manual 5.2, "maxqueue"). */
+        /**
+         * Reports a full queue only, because a server's own queue fills before the backend's
+         * (manual 5.2, "maxqueue").
+         */
         @Override
         boolean isFull() {
             return candidate.queueFull();

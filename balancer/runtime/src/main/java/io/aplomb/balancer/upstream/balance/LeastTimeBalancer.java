@@ -4,7 +4,14 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Balancer for {@code least-time}, which minimizes response time x (requests in progress + 1) / weight. <p>An idle server's time decays, so that a formerly slow server is measured again. A busy server's time does not, because it may be hanging. An unmeasured server gets one request immediately and counts as the slowest until it responds. */
+/**
+ * Balancer for {@code least-time}, which minimizes response time x (requests in progress + 1) /
+ * weight.
+ *
+ * <p>An idle server's time decays, so that a formerly slow server is measured again. A busy
+ * server's time does not, because it may be hanging. An unmeasured server gets one request
+ * immediately and counts as the slowest until it responds.
+ */
 final class LeastTimeBalancer<C extends Candidate> implements Balancer<C> {
     private final Function<C, MovingAverage> times;
     private List<Timed<C>> servers = List.of();
@@ -35,7 +42,8 @@ final class LeastTimeBalancer<C extends Candidate> implements Balancer<C> {
         for (Timed<C> server : servers) {
             server.cost = delay(server.candidate, slowest, selection.nowMs()) / server.weight;
         }
-        Timed<C> chosen = UsableCandidates.best(servers, selection, (one, best) -> one.cost < best.cost);
+        Timed<C> chosen =
+                UsableCandidates.best(servers, selection, (one, best) -> one.cost < best.cost);
         return chosen == null ? null : chosen.candidate;
     }
 

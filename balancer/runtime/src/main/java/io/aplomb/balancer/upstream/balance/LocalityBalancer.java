@@ -9,7 +9,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Balancer for {@code lblc} and {@code lblcr}, the Linux IPVS schedulers of the same names. A key stays with its assigned server, or set of servers, until that is overloaded. <p><b>lblc.</b> A new key is assigned to the server with the least load relative to its weight. The key moves to the least loaded server if its own is gone, or has more connections than its weight while another has fewer than half its weight. <p><b>lblcr.</b> A key has a set of servers and goes to the least loaded member. If that one is overloaded in the same sense, the least loaded server overall joins the set. A set of several servers that has not grown for {@link #SHRINK_AFTER_MS} loses its most loaded member. <p>A key is removed when it has been unused for the expiry time, or when it is the least recently used of more than {@link #MAX_KEYS}. A request without a key goes to the least loaded server. */
+/**
+ * Balancer for {@code lblc} and {@code lblcr}, the Linux IPVS schedulers of the same names. A key
+ * stays with its assigned server, or set of servers, until that is overloaded.
+ *
+ * <p><b>lblc.</b> A new key is assigned to the server with the least load relative to its weight.
+ * The key moves to the least loaded server if its own is gone, or has more connections than its
+ * weight while another has fewer than half its weight.
+ *
+ * <p><b>lblcr.</b> A key has a set of servers and goes to the least loaded member. If that one is
+ * overloaded in the same sense, the least loaded server overall joins the set. A set of several
+ * servers that has not grown for {@link #SHRINK_AFTER_MS} loses its most loaded member.
+ *
+ * <p>A key is removed when it has been unused for the expiry time, or when it is the least recently
+ * used of more than {@link #MAX_KEYS}. A request without a key goes to the least loaded server.
+ */
 final class LocalityBalancer<C extends Candidate> implements Balancer<C> {
 
     /** Maximum number of keys; at about 200 bytes each, a full table takes about 13 MB. */
@@ -22,7 +36,8 @@ final class LocalityBalancer<C extends Candidate> implements Balancer<C> {
     private final long expireAfterMs;
     private final LeastLoadBalancer<C> leastLoad =
             new LeastLoadBalancer<>(LeastLoadBalancer.Rule.LEAST_CONNECTIONS);
-    private final LinkedHashMap<ByteBuffer, Assignment> assignments = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<ByteBuffer, Assignment> assignments =
+            new LinkedHashMap<>(16, 0.75f, true);
     private Map<Integer, C> servers = Map.of();
 
     /** The ids of the servers assigned to one key. */
@@ -55,7 +70,8 @@ final class LocalityBalancer<C extends Candidate> implements Balancer<C> {
         }
         int from = selection.keyOffset();
         byte[] bytes = Arrays.copyOfRange(selection.keyBytes(), from, from + selection.keyLength());
-        Assignment assignment = assignments.computeIfAbsent(ByteBuffer.wrap(bytes), key -> new Assignment());
+        Assignment assignment =
+                assignments.computeIfAbsent(ByteBuffer.wrap(bytes), key -> new Assignment());
         assignment.lastUseMs = selection.nowMs();
         C assigned = bestAssigned(assignment, selection);
         return assigned != null && !overloaded(assigned)
@@ -112,7 +128,8 @@ final class LocalityBalancer<C extends Candidate> implements Balancer<C> {
     }
 
     private C shrinkIfDue(Assignment assignment, C assigned, Selection selection) {
-        if (assignment.serverIds.size() > 1 && selection.nowMs() - assignment.lastGrowthMs >= SHRINK_AFTER_MS) {
+        if (assignment.serverIds.size() > 1
+                && selection.nowMs() - assignment.lastGrowthMs >= SHRINK_AFTER_MS) {
             Integer mostLoaded = mostLoaded(assignment);
             assignment.serverIds.removeIf(mostLoaded::equals);
             assignment.lastGrowthMs = selection.nowMs();

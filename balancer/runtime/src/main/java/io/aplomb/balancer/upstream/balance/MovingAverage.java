@@ -1,6 +1,8 @@
 package io.aplomb.balancer.upstream.balance;
 
-/** Exponentially weighted moving average of a server's response time or reported load. Thread-safe. */
+/**
+ * Exponentially weighted moving average of a server's response time or reported load. Thread-safe.
+ */
 public final class MovingAverage {
     /** The value before the first sample. */
     public static final double UNKNOWN = -1;
@@ -8,7 +10,9 @@ public final class MovingAverage {
     /** Short enough that a formerly slow server is tried again within seconds. */
     private static final double HALF_LIFE_MS = 2_000;
 
-    /** Maximum weight of the previous average against a new sample; about ten samples replace it. */
+    /**
+     * Maximum weight of the previous average against a new sample; about ten samples replace it.
+     */
     private static final double INERTIA = 0.75;
 
     private volatile double value = UNKNOWN;

@@ -3,7 +3,14 @@ package io.aplomb.balancer.upstream.balance;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Balancer for nginx's {@code ip_hash} and {@code hash}. Each key has a probe sequence over all servers of the group and goes to the first available one. A server that is down keeps its positions, so other keys do not move. <p>The constants are nginx's (ngx_http_upstream_ip_hash_module, ngx_http_upstream_hash_module), so that keys map to the same servers after a migration. */
+/**
+ * Balancer for nginx's {@code ip_hash} and {@code hash}. Each key has a probe sequence over all
+ * servers of the group and goes to the first available one. A server that is down keeps its
+ * positions, so other keys do not move.
+ *
+ * <p>The constants are nginx's (ngx_http_upstream_ip_hash_module, ngx_http_upstream_hash_module),
+ * so that keys map to the same servers after a migration.
+ */
 final class ProbingHashBalancer<C extends Candidate> implements Balancer<C> {
 
     /** Number of steps after which nginx falls back to round robin. */

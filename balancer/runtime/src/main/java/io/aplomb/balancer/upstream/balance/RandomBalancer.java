@@ -3,7 +3,10 @@ package io.aplomb.balancer.upstream.balance;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Balancer for {@code random(N)}, which draws N servers from the hash ring and selects the least loaded relative to its weight. */
+/**
+ * Balancer for {@code random(N)}, which draws N servers from the hash ring and selects the least
+ * loaded relative to its weight.
+ */
 final class RandomBalancer<C extends Candidate> implements Balancer<C> {
 
     private final int draws;

@@ -6,7 +6,14 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Balancer for {@code load-header}: smooth round robin by weight x spare capacity, where spare capacity is 100 % minus the load that the server reports. <p>Always selecting the least loaded server would send it all traffic until its next report (Mitzenmacher, "How useful is old information?"). A fully loaded server keeps 1 % so that it can report again. A server that has not reported counts as half loaded. */
+/**
+ * Balancer for {@code load-header}: smooth round robin by weight x spare capacity, where spare
+ * capacity is 100 % minus the load that the server reports.
+ *
+ * <p>Always selecting the least loaded server would send it all traffic until its next report
+ * (Mitzenmacher, "How useful is old information?"). A fully loaded server keeps 1 % so that it can
+ * report again. A server that has not reported counts as half loaded.
+ */
 final class ReportedLoadBalancer<C extends Candidate> implements Balancer<C> {
     private static final double FULL_PERCENT = 100;
 
@@ -46,7 +53,8 @@ final class ReportedLoadBalancer<C extends Candidate> implements Balancer<C> {
                 total += share;
             }
         }
-        Turn<C> chosen = UsableCandidates.best(turns, selection, (one, best) -> one.credit > best.credit);
+        Turn<C> chosen =
+                UsableCandidates.best(turns, selection, (one, best) -> one.credit > best.credit);
         if (chosen == null) {
             return null;
         }

@@ -7,7 +7,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Balancer for {@code smooth-rr}, the smooth weighted round robin that is nginx's default. <p>On each selection, every candidate's credit grows by its weight. The one with the highest credit is selected, and the sum of all weights is subtracted from its credit. Over a cycle, each server is selected in proportion to its weight, at evenly spread turns (weights 3/1 give a a b a, not a a a b). Credits survive weight changes, which avoids bursts. <p>If all weights are equal, the servers form a ring as in HAProxy, and a returning server goes last. */
+/**
+ * Balancer for {@code smooth-rr}, the smooth weighted round robin that is nginx's default.
+ *
+ * <p>On each selection, every candidate's credit grows by its weight. The one with the highest
+ * credit is selected, and the sum of all weights is subtracted from its credit. Over a cycle, each
+ * server is selected in proportion to its weight, at evenly spread turns (weights 3/1 give a a b a,
+ * not a a a b). Credits survive weight changes, which avoids bursts.
+ *
+ * <p>If all weights are equal, the servers form a ring as in HAProxy, and a returning server goes
+ * last.
+ */
 final class RoundRobinBalancer<C extends Candidate> implements Balancer<C> {
 
     private List<Turn<C>> turns = List.of();
@@ -69,7 +79,8 @@ final class RoundRobinBalancer<C extends Candidate> implements Balancer<C> {
         if (total == 0) {
             return onlyAvoided(selection);
         }
-        Turn<C> chosen = UsableCandidates.best(turns, selection, (turn, best) -> turn.credit > best.credit);
+        Turn<C> chosen =
+                UsableCandidates.best(turns, selection, (turn, best) -> turn.credit > best.credit);
         if (chosen == null) {
             return null;
         }

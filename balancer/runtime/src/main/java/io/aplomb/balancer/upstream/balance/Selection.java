@@ -3,7 +3,14 @@ package io.aplomb.balancer.upstream.balance;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
 
-/** Input of one server selection: the key to hash, the server to avoid, the time and a random generator. <p>Mutable and confined to one event loop, which reuses it through {@link #reset} so that a selection allocates nothing. The key is not copied and must remain unchanged until {@link Balancer#pick} returns. */
+/**
+ * Input of one server selection: the key to hash, the server to avoid, the time and a random
+ * generator.
+ *
+ * <p>Mutable and confined to one event loop, which reuses it through {@link #reset} so that a
+ * selection allocates nothing. The key is not copied and must remain unchanged until {@link
+ * Balancer#pick} returns.
+ */
 public final class Selection {
 
     private static final byte[] EMPTY = {};
@@ -17,7 +24,9 @@ public final class Selection {
     private int avoidedId = NO_SERVER;
     private long nowMs;
 
-    /** Creates a selection with the generator for {@code balance random}. Tests pass a seeded one. */
+    /**
+     * Creates a selection with the generator for {@code balance random}. Tests pass a seeded one.
+     */
     public Selection(RandomGenerator random) {
         this.random = random;
     }

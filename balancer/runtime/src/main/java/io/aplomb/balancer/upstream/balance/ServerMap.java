@@ -5,7 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Static table for {@code static-rr} and {@code hash-type map-based}, in which the servers appear interleaved and in proportion to their weights. <p>The order is HAProxy's, so that keys map to the same servers. For each slot, every server's score grows by its weight. The first server with the most whole multiples of the total weight takes the slot, and the total is subtracted from its score. */
+/**
+ * Static table for {@code static-rr} and {@code hash-type map-based}, in which the servers appear
+ * interleaved and in proportion to their weights.
+ *
+ * <p>The order is HAProxy's, so that keys map to the same servers. For each slot, every server's
+ * score grows by its weight. The first server with the most whole multiples of the total weight
+ * takes the slot, and the total is subtracted from its score.
+ */
 final class ServerMap<C extends Candidate> {
 
     private List<C> slots = List.of();

@@ -25,7 +25,10 @@ final class UsableCandidates {
         boolean than(E candidate, E best);
     }
 
-    /** Returns the best entry that is neither saturated nor avoided, or the avoided one if only that has capacity. */
+    /**
+     * Returns the best entry that is neither saturated nor avoided, or the avoided one if only that
+     * has capacity.
+     */
     static <C extends Candidate, E extends Entry<C>> @Nullable E best(
             List<E> entries, Selection selection, Better<E> better) {
         E best = null;

@@ -4,7 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.zip.CRC32;
 
-/** Probe sequence that takes a position modulo the total weight; each server owns a range as large as its weight. */
+/**
+ * Probe sequence that takes a position modulo the total weight; each server owns a range as large
+ * as its weight.
+ */
 abstract sealed class WeightedProbeSequence implements ProbeSequence {
 
     private int[] weights = {};
@@ -30,7 +33,10 @@ abstract sealed class WeightedProbeSequence implements ProbeSequence {
         return server;
     }
 
-    /** Sequence for {@code ip_hash}, which hashes the first three bytes of an IPv4 address or a whole IPv6 address. */
+    /**
+     * Sequence for {@code ip_hash}, which hashes the first three bytes of an IPv4 address or a
+     * whole IPv6 address.
+     */
     static final class OfAddress extends WeightedProbeSequence {
 
         private static final int SEED = 89;

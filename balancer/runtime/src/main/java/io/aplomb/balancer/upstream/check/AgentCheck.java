@@ -17,7 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One agent check, which connects, sends the {@code agent-send} string and reads one line (manual 5.2, "agent-check"). Never uses TLS. Blocks, so it is meant for a virtual thread. @param connectTimeoutMs timeout for connecting @param answerTimeoutMs timeout for the exchange after connecting */
+/**
+ * One agent check, which connects, sends the {@code agent-send} string and reads one line (manual
+ * 5.2, "agent-check"). Never uses TLS. Blocks, so it is meant for a virtual thread. @param
+ * connectTimeoutMs timeout for connecting @param answerTimeoutMs timeout for the exchange after
+ * connecting
+ */
 record AgentCheck(
         EndpointSpec target,
         ConnectOptions route,
@@ -30,7 +35,10 @@ record AgentCheck(
 
     private static final String EMPTY = "TCPCHK got an empty response at step 2";
 
-    /** Creates a check from the server's current agent settings, with the same timeouts as a health check. */
+    /**
+     * Creates a check from the server's current agent settings, with the same timeouts as a health
+     * check.
+     */
     static AgentCheck of(ServerRuntime server, long interMs) {
         AgentTarget agent = server.agentTarget();
         CheckTimeouts times = CheckTimeouts.of(server, interMs, ServerHealth::agent);
@@ -42,7 +50,10 @@ record AgentCheck(
                 times.answerMs());
     }
 
-    /** Runs the check. @param onResult receives the result before the connection closes, so that the reply is in effect when the agent sees the close */
+    /**
+     * Runs the check. @param onResult receives the result before the connection closes, so that the
+     * reply is in effect when the agent sees the close
+     */
     void run(BlockingDialer dialer, Consumer<AgentReply> onResult) {
         long startNs = System.nanoTime();
         try (CheckConnection connection =

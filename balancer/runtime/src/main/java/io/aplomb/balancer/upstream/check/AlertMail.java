@@ -15,13 +15,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** One email alert as an SMTP dialogue (RFC 5321). The text matches HAProxy's, because mail filters depend on it. */
+/**
+ * One email alert as an SMTP dialogue (RFC 5321). The text matches HAProxy's, because mail filters
+ * depend on it.
+ */
 record AlertMail(MailAlerts alerts, String line, ZonedDateTime at) {
 
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss Z '('zzz')'", Locale.ENGLISH);
 
-    /** Matches the last line of a reply; earlier lines have a hyphen after the code (RFC 5321 section 4.2.1). */
+    /**
+     * Matches the last line of a reply; earlier lines have a hyphen after the code (RFC 5321
+     * section 4.2.1).
+     */
     private static final Pattern LAST_LINE = Pattern.compile("(?m)^\\d{3}(?!-)[^\\n]*\\n");
 
     /** SMTP replies are short. */

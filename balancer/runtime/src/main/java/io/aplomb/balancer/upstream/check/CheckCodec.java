@@ -11,7 +11,9 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Codec that presents one check request and its response as HTTP/1.1, whatever the wire protocol. */
+/**
+ * Codec that presents one check request and its response as HTTP/1.1, whatever the wire protocol.
+ */
 interface CheckCodec extends AutoCloseable {
     /** Returns the encoded request. */
     byte[] request(HttpHead head, byte[] body);

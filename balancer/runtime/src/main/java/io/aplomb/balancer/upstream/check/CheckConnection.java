@@ -32,7 +32,10 @@ import javax.net.ssl.SSLSocket;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
-/** The connection of one check. All waits share the most recently set timeout, and failures are reported by protocol layer. Confined to the check's thread. */
+/**
+ * The connection of one check. All waits share the most recently set timeout, and failures are
+ * reported by protocol layer. Confined to the check's thread.
+ */
 final class CheckConnection implements AutoCloseable {
 
     private final EndpointSpec target;
@@ -43,7 +46,10 @@ final class CheckConnection implements AutoCloseable {
     private @Nullable InputStream in;
     private @Nullable OutputStream out;
 
-    /** Remaining timeout. Only waiting for the server consumes it, so slow local code after startup does not fail a check. */
+    /**
+     * Remaining timeout. Only waiting for the server consumes it, so slow local code after startup
+     * does not fail a check.
+     */
     private long remainingNs;
 
     /** Ways to close the connection. */
@@ -52,7 +58,10 @@ final class CheckConnection implements AutoCloseable {
         CLOSE,
         /** A reset, which leaves no socket in TIME_WAIT. */
         RESET,
-        /** A reset instead of the handshake's final ACK, so the server application never sees the connection. */
+        /**
+         * A reset instead of the handshake's final ACK, so the server application never sees the
+         * connection.
+         */
         EARLY_RESET
     }
 
@@ -63,7 +72,10 @@ final class CheckConnection implements AutoCloseable {
         this.target = target;
     }
 
-    /** Connects to the target. @param dialer handles connections that the JDK's sockets do not support @throws CheckFailure with status L4CON, L4TOUT or SOCKERR */
+    /**
+     * Connects to the target. @param dialer handles connections that the JDK's sockets do not
+     * support @throws CheckFailure with status L4CON, L4TOUT or SOCKERR
+     */
     void open(long timeoutMs, BlockingDialer dialer) throws CheckFailure {
         try {
             connect(timeoutMs, dialer);
@@ -74,7 +86,10 @@ final class CheckConnection implements AutoCloseable {
         }
     }
 
-    /** Classifies a connect error as HAProxy does, distinguishing a refusal from local failures and SOCKS errors. */
+    /**
+     * Classifies a connect error as HAProxy does, distinguishing a refusal from local failures and
+     * SOCKS errors.
+     */
     private static CheckFailure notConnected(EndpointSpec target, IOException failure) {
         String reason =
                 failure.getCause() instanceof FileNotFoundException
@@ -168,9 +183,11 @@ final class CheckConnection implements AutoCloseable {
         void run() throws CheckFailure;
     }
 
-    /** Performs the TLS handshake, running the setup action only once the ClientHello is ready. @throws CheckFailure if the setup fails, or with status L6RSP or L6TOUT */
-    void startTls(
-            Setup setup, CheckTls settings, @Nullable String serverName, List<String> alpn)
+    /**
+     * Performs the TLS handshake, running the setup action only once the ClientHello is
+     * ready. @throws CheckFailure if the setup fails, or with status L6RSP or L6TOUT
+     */
+    void startTls(Setup setup, CheckTls settings, @Nullable String serverName, List<String> alpn)
             throws CheckFailure {
         LazySocket late = new LazySocket(CheckPlan.ownPort(target), () -> runSetup(setup));
         try {
@@ -216,7 +233,10 @@ final class CheckConnection implements AutoCloseable {
         }
     }
 
-    /** Reads the available data, waiting for at least one byte. @return the number of bytes read, or -1 at end of stream @throws SocketTimeoutException if the timeout expires first */
+    /**
+     * Reads the available data, waiting for at least one byte. @return the number of bytes read, or
+     * -1 at end of stream @throws SocketTimeoutException if the timeout expires first
+     */
     int read(byte[] into, int offset) throws IOException {
 
         Check.present(socket, "open connection").setSoTimeout(remainingMs());

@@ -24,7 +24,10 @@ import java.time.ZoneId;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluation context for the expressions of one check. It provides the server, the process and the check's variables; samples that need a client or a request are absent. */
+/**
+ * Evaluation context for the expressions of one check. It provides the server, the process and the
+ * check's variables; samples that need a client or a request are absent.
+ */
 final class CheckContext implements SampleContext {
 
     private static final long US_PER_MS = 1_000;

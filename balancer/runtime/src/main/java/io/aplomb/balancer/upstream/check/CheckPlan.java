@@ -13,7 +13,15 @@ import io.aplomb.balancer.tls.CheckTls;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Target, script and timeouts for checking one server. @param application the backend's FastCGI application, or null @param defaultConnect the connection settings from the server line @param proxyVersion version of the PROXY header, if one is sent @param connectTimeoutMs timeout for connecting @param answerTimeoutMs timeout for the exchange after connecting @param bufferBytes maximum number of response bytes to inspect @param stateHeader value of {@code X-Haproxy-Server-State}, or null if it is not sent @param stopsOn404 whether a 404 passes and marks the server as stopping; a server that is down must meet the expectations first */
+/**
+ * Target, script and timeouts for checking one server. @param application the backend's FastCGI
+ * application, or null @param defaultConnect the connection settings from the server line @param
+ * proxyVersion version of the PROXY header, if one is sent @param connectTimeoutMs timeout for
+ * connecting @param answerTimeoutMs timeout for the exchange after connecting @param bufferBytes
+ * maximum number of response bytes to inspect @param stateHeader value of {@code
+ * X-Haproxy-Server-State}, or null if it is not sent @param stopsOn404 whether a 404 passes and
+ * marks the server as stopping; a server that is down must meet the expectations first
+ */
 record CheckPlan(
         EndpointSpec target,
         ConnectOptions route,
@@ -64,8 +72,12 @@ record CheckPlan(
                 check.disableOn404() && server.isUp());
     }
 
-    /** Returns the endpoint to connect to. @param address null for the server's address @param port 0 for the port of that address, or else the server's port */
-    static EndpointSpec endpointFor(ServerRuntime server, @Nullable EndpointSpec address, int port) {
+    /**
+     * Returns the endpoint to connect to. @param address null for the server's address @param port
+     * 0 for the port of that address, or else the server's port
+     */
+    static EndpointSpec endpointFor(
+            ServerRuntime server, @Nullable EndpointSpec address, int port) {
         EndpointSpec endpoint = address == null ? server.endpoint() : address;
         return withPort(endpoint, port > 0 ? port : portOf(endpoint, server));
     }

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One execution of a check script, from connecting to the result. Blocks, so it is meant for its own virtual thread. */
+/**
+ * One execution of a check script, from connecting to the result. Blocks, so it is meant for its
+ * own virtual thread.
+ */
 final class CheckRun {
     private static final int MAX_PORT = 65_535;
 
@@ -107,7 +110,9 @@ final class CheckRun {
                             ", step %d after %dms".formatted(number, elapsedMs()),
                             received == null
                                     ? ""
-                                    : ", received: " + ByteStrings.text(received.slice(0, received.length()))));
+                                    : ", received: "
+                                            + ByteStrings.text(
+                                                    received.slice(0, received.length()))));
         }
     }
 
@@ -117,10 +122,12 @@ final class CheckRun {
             found = conversation().expect(step, text);
         } catch (SocketTimeoutException timeout) {
             throw new CheckFailure(
-                    Statuses.named(step.timeoutStatus(), CheckStatus.L7_TIMEOUT), text.location(step));
+                    Statuses.named(step.timeoutStatus(), CheckStatus.L7_TIMEOUT),
+                    text.location(step));
         } catch (IOException broken) {
             throw new CheckFailure(
-                    CheckStatus.SOCKET_ERROR, CheckConnection.errorText(broken) + text.location(step));
+                    CheckStatus.SOCKET_ERROR,
+                    CheckConnection.errorText(broken) + text.location(step));
         }
         if (found.status().isFailure()) {
             int code = context.integer(step.statusCode(), found.code());
@@ -132,7 +139,10 @@ final class CheckRun {
         lastMatched = found.status() == CheckStatus.L7_OK_CONDITIONAL ? null : step;
     }
 
-    /** Builds the success result from the last expect step, whose formats may read variables set after it. */
+    /**
+     * Builds the success result from the last expect step, whose formats may read variables set
+     * after it.
+     */
     private MatchResult successResult(CheckStep.Expect step) {
         return new MatchResult(
                 Statuses.named(step.okStatus(), last.status()),
@@ -140,7 +150,10 @@ final class CheckRun {
                 step.onSuccess() == null ? last.info() : step.onSuccess().render(context));
     }
 
-    /** Returns the current conversation. A script without a connect step connects with the server's settings. */
+    /**
+     * Returns the current conversation. A script without a connect step connects with the server's
+     * settings.
+     */
     private Conversation conversation() throws CheckFailure {
         if (conversation == null) {
             connect(plan.defaultConnect(), new StepText(0, null, scripted));
@@ -191,7 +204,8 @@ final class CheckRun {
                 plan.targetFor(step.address(), port > MAX_PORT ? 0 : port),
                 plan.route()
                         .forProbe(
-                                step.viaSocks4() || (step.defaults() && plan.defaultConnect().viaSocks4())),
+                                step.viaSocks4()
+                                        || (step.defaults() && plan.defaultConnect().viaSocks4())),
                 step.linger() ? CloseMode.CLOSE : reset);
     }
 

@@ -6,10 +6,17 @@ import io.aplomb.balancer.upstream.health.CheckMetrics;
 import io.aplomb.balancer.upstream.health.ServerHealth;
 import java.util.function.Function;
 
-/** Timeouts of a check (manual, "timeout check"). If {@code timeout check} is set, connecting is limited to the smaller of {@code timeout connect} and the interval, and the rest to {@code timeout check}. Otherwise the interval is used for both. */
+/**
+ * Timeouts of a check (manual, "timeout check"). If {@code timeout check} is set, connecting is
+ * limited to the smaller of {@code timeout connect} and the interval, and the rest to {@code
+ * timeout check}. Otherwise the interval is used for both.
+ */
 record CheckTimeouts(long connectMs, long answerMs) {
 
-    /** Minimum timeout of the first check, which runs while classes are still loading and marks the server down if it fails. */
+    /**
+     * Minimum timeout of the first check, which runs while classes are still loading and marks the
+     * server down if it fails.
+     */
     private static final long FIRST_CHECK_MS = 1_000;
 
     /** Returns the timeouts of the health check. */
@@ -17,7 +24,10 @@ record CheckTimeouts(long connectMs, long answerMs) {
         return of(server, server.config().check().interMs(), ServerHealth::check);
     }
 
-    /** Returns the timeouts for the given interval. @param metrics selects the metrics of the health check or of the agent check */
+    /**
+     * Returns the timeouts for the given interval. @param metrics selects the metrics of the health
+     * check or of the agent check
+     */
     static CheckTimeouts of(
             ServerRuntime server, long interMs, Function<ServerHealth, CheckMetrics> metrics) {
         boolean first = !server.backendRuntime().read(server, metrics).last().status().isResult();

@@ -17,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends server state changes by email ({@code email-alert}). Each mailer receives its messages one at a time, in order. Thread-safe; callers never wait for a mailer. */
+/**
+ * Sends server state changes by email ({@code email-alert}). Each mailer receives its messages one
+ * at a time, in order. Thread-safe; callers never wait for a mailer.
+ */
 final class EmailAlertSender {
 
     private static final Logger LOG = LoggerFactory.getLogger(EmailAlertSender.class);
@@ -49,7 +52,10 @@ final class EmailAlertSender {
                 mailers.computeIfAbsent(mailer, EmailAlertSender::queue)
                         .execute(() -> send(mail, mailer, server));
             } catch (RejectedExecutionException full) {
-                LOG.warn("the queue of mailer {} is full, alert dropped: {}", mailer.name(), line.text());
+                LOG.warn(
+                        "the queue of mailer {} is full, alert dropped: {}",
+                        mailer.name(),
+                        line.text());
             }
         }
     }

@@ -22,7 +22,8 @@ final class ExpectMatcher {
     static boolean text(Expectation expectation, String text, SampleContext context)
             throws CheckFailure {
         return switch (expectation) {
-            case Expectation.Text(Bytes wanted) -> text.contains(ByteStrings.text(wanted.toArray()));
+            case Expectation.Text(Bytes wanted) ->
+                    text.contains(ByteStrings.text(wanted.toArray()));
             case Expectation.TextPattern(Pattern wanted) -> wanted.matcher(text).find();
             case Expectation.TextFormat(LogFormat wanted) ->
                     text.contains(nonEmpty(wanted.render(context)));

@@ -6,7 +6,10 @@ import io.aplomb.balancer.protocol.fastcgi.BufferedExchange;
 import io.aplomb.http.HttpHead;
 import java.io.IOException;
 
-/** Codec that sends one check request to a FastCGI application and presents the response as HTTP/1.1. */
+/**
+ * Codec that sends one check request to a FastCGI application and presents the response as
+ * HTTP/1.1.
+ */
 final class FastCgiCheckCodec implements CheckCodec {
     private final FastCgiApp app;
     private final SampleContext context;

@@ -30,7 +30,11 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the checks of all servers in one configuration until closed. Propagates each health change to the balancer, the logs, the servers that {@code track} the changed one, and the sessions to be closed. Thread-safe. */
+/**
+ * Runs the checks of all servers in one configuration until closed. Propagates each health change
+ * to the balancer, the logs, the servers that {@code track} the changed one, and the sessions to be
+ * closed. Thread-safe.
+ */
 public final class HealthChecks implements AutoCloseable {
 
     private final RunningProxies proxies;
@@ -45,7 +49,10 @@ public final class HealthChecks implements AutoCloseable {
     private final Set<ServerRuntime> warming = ConcurrentHashMap.newKeySet();
     private final Map<ServerRuntime, List<ServerRuntime>> followers = new ConcurrentHashMap<>();
 
-    /** Held while a server and its trackers change, so that an older state cannot overwrite a newer one. */
+    /**
+     * Held while a server and its trackers change, so that an older state cannot overwrite a newer
+     * one.
+     */
     private final Object changeLock = new Object();
 
     private boolean closed;
@@ -63,7 +70,10 @@ public final class HealthChecks implements AutoCloseable {
         this.events = events;
     }
 
-    /** Starts the checks. As in HAProxy, the first checks are spread over their intervals. @param tls supplies the TLS settings for a server's checks */
+    /**
+     * Starts the checks. As in HAProxy, the first checks are spread over their intervals. @param
+     * tls supplies the TLS settings for a server's checks
+     */
     public static HealthChecks start(
             RunningProxies proxies,
             ProcessFacts process,
@@ -78,13 +88,19 @@ public final class HealthChecks implements AutoCloseable {
         return checks;
     }
 
-    /** Applies an event, such as an operator command or an agent reply, to a server. @return whether anything changed */
+    /**
+     * Applies an event, such as an operator command or an agent reply, to a server. @return whether
+     * anything changed
+     */
     public boolean change(ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
         HealthOutcome outcome = changeWithFollowers(server, () -> applyAndLog(server, event));
         return outcome.changed() || !outcome.lines().isEmpty();
     }
 
-    /** Applies an event from an event loop. The state changes immediately; effects that may block run on another thread. */
+    /**
+     * Applies an event from an event loop. The state changes immediately; effects that may block
+     * run on another thread.
+     */
     void observed(ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
         HealthOutcome outcome = applyAndLog(server, event);
         if (outcome.changed()) {
@@ -205,9 +221,12 @@ public final class HealthChecks implements AutoCloseable {
         return proxies;
     }
 
-    /** Copies the tracked server's state. The two backend locks are taken in sequence, never nested. */
+    /**
+     * Copies the tracked server's state. The two backend locks are taken in sequence, never nested.
+     */
     private HealthOutcome follow(ServerRuntime follower, ServerRuntime leader) {
-        TrackedState trackedState = leader.backendRuntime().read(leader, ServerHealth::trackedState);
+        TrackedState trackedState =
+                leader.backendRuntime().read(leader, ServerHealth::trackedState);
         return applyAndLog(follower, health -> health.follow(trackedState, nowMs()));
     }
 
@@ -258,7 +277,10 @@ public final class HealthChecks implements AutoCloseable {
                 : proxies.server(track.substring(0, slash), track.substring(slash + 1));
     }
 
-    /** Initializes tracking servers with the state of the servers they track, without reporting a change. */
+    /**
+     * Initializes tracking servers with the state of the servers they track, without reporting a
+     * change.
+     */
     private void alignFollowers() {
         for (ServerRuntime leader : List.copyOf(followers.keySet())) {
             if (leader.config().track() == null) {
@@ -269,8 +291,11 @@ public final class HealthChecks implements AutoCloseable {
 
     private void alignFollowersOf(ServerRuntime leader) {
         for (ServerRuntime follower : followers.getOrDefault(leader, List.of())) {
-            TrackedState trackedState = leader.backendRuntime().read(leader, ServerHealth::trackedState);
-            var _ = follower.backendRuntime().change(follower, health -> health.initializeFrom(trackedState));
+            TrackedState trackedState =
+                    leader.backendRuntime().read(leader, ServerHealth::trackedState);
+            var _ =
+                    follower.backendRuntime()
+                            .change(follower, health -> health.initializeFrom(trackedState));
             alignFollowersOf(follower);
         }
     }

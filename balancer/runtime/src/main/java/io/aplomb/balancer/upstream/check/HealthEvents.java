@@ -6,10 +6,15 @@ import io.aplomb.balancer.state.HealthOutcome;
 import io.aplomb.balancer.state.ServerRuntime;
 import org.jspecify.annotations.Nullable;
 
-/** Callbacks through which health checks notify and query the rest of the proxy. Not called on event loops unless noted. */
+/**
+ * Callbacks through which health checks notify and query the rest of the proxy. Not called on event
+ * loops unless noted.
+ */
 public interface HealthEvents {
 
-    /** Reports that a server was checked or received another event that may have changed its state. */
+    /**
+     * Reports that a server was checked or received another event that may have changed its state.
+     */
     void serverUpdated(ServerRuntime server);
 
     /** Writes a line to the logs of the server's backend. Also called on event loops. */

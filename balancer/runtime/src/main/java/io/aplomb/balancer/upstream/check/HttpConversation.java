@@ -56,7 +56,10 @@ final class HttpConversation implements Conversation {
     private boolean headReceived;
     private boolean ended;
 
-    /** Creates the conversation. @param protocol null for the protocol negotiated by ALPN, or else HTTP/1 */
+    /**
+     * Creates the conversation. @param protocol null for the protocol negotiated by ALPN, or else
+     * HTTP/1
+     */
     HttpConversation(
             CheckConnection connection,
             Server.@Nullable Protocol protocol,
@@ -124,7 +127,8 @@ final class HttpConversation implements Conversation {
     }
 
     @Override
-    public MatchResult expect(CheckStep.Expect step, StepText text) throws IOException, CheckFailure {
+    public MatchResult expect(CheckStep.Expect step, StepText text)
+            throws IOException, CheckFailure {
         if (!headReceived) {
             in.clear();
             readHead();
@@ -144,7 +148,8 @@ final class HttpConversation implements Conversation {
                                                             && status <= range.last()));
             case Expectation.StatusPattern(Pattern wanted) ->
                     matchHead(step, wanted.matcher(Integer.toString(status)).find());
-            case Expectation.Header wanted -> matchHead(step, ExpectMatcher.field(wanted, head, context));
+            case Expectation.Header wanted ->
+                    matchHead(step, ExpectMatcher.field(wanted, head, context));
             default -> matchBody(step);
         };
     }
@@ -231,6 +236,7 @@ final class HttpConversation implements Conversation {
         }
         ended |= count == BodyReader.ERROR;
         context.responseReceived(
-                head, new CopiedPayload(ByteStrings.of(body.toString()), true, head.contentLength()));
+                head,
+                new CopiedPayload(ByteStrings.of(body.toString()), true, head.contentLength()));
     }
 }

@@ -8,7 +8,10 @@ import java.net.Socket;
 import java.net.SocketException;
 import org.jspecify.annotations.Nullable;
 
-/** Socket that connects on first use. Generating the keys for a TLS ClientHello is slow in a freshly started JVM, and a server that inspects the ClientHello does not wait that long after accepting. */
+/**
+ * Socket that connects on first use. Generating the keys for a TLS ClientHello is slow in a freshly
+ * started JVM, and a server that inspects the ClientHello does not wait that long after accepting.
+ */
 final class LazySocket extends Socket {
 
     /** Opens the underlying connection. */
@@ -107,7 +110,10 @@ final class LazySocket extends Socket {
         return opened == null ? 0 : opened.getSoTimeout();
     }
 
-    /** Overridden because the JDK calls this before closing, and the default would open a descriptor. */
+    /**
+     * Overridden because the JDK calls this before closing, and the default would open a
+     * descriptor.
+     */
     @Override
     public int getSoLinger() {
         return -1;

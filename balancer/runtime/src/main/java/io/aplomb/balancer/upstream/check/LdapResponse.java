@@ -39,7 +39,10 @@ final class LdapResponse {
         }
     }
 
-    /** Skips the expected tag and its short or long length (X.690 section 8.1.3). Returns false for another tag. */
+    /**
+     * Skips the expected tag and its short or long length (X.690 section 8.1.3). Returns false for
+     * another tag.
+     */
     private static boolean skipHeader(ByteBuffer in, int tag) {
         if (in.get() != tag) {
             return false;

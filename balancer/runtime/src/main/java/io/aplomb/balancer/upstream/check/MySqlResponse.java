@@ -3,13 +3,18 @@ package io.aplomb.balancer.upstream.check;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import java.nio.charset.StandardCharsets;
 
-/** The bytes received so far from a MySQL server. Each packet has a 24-bit length, a sequence number and a payload (client/server protocol, "Protocol::Packet"). */
+/**
+ * The bytes received so far from a MySQL server. Each packet has a 24-bit length, a sequence number
+ * and a payload (client/server protocol, "Protocol::Packet").
+ */
 record MySqlResponse(byte[] bytes, int length) {
 
     private static final int HEADER_BYTES = 4;
     private static final int ERROR = 0xFF;
 
-    /** Offset of the code in an error packet, where it follows the marker and precedes the message. */
+    /**
+     * Offset of the code in an error packet, where it follows the marker and precedes the message.
+     */
     private static final int CODE_AT = HEADER_BYTES + 1;
 
     private static final int TEXT_AT = CODE_AT + 2;
@@ -17,7 +22,10 @@ record MySqlResponse(byte[] bytes, int length) {
     /** Offset of the server version in the greeting, after the protocol version. */
     private static final int VERSION_AT = HEADER_BYTES + 1;
 
-    /** Returns whether the given number of packets has arrived completely. @throws CheckFailure with status L7STS and the server's message if the last of them is an error */
+    /**
+     * Returns whether the given number of packets has arrived completely. @throws CheckFailure with
+     * status L7STS and the server's message if the last of them is an error
+     */
     boolean has(int packets) throws CheckFailure {
         int start = 0;
         for (int packet = 1; packet < packets; packet++) {
@@ -44,7 +52,10 @@ record MySqlResponse(byte[] bytes, int length) {
         return end > VERSION_AT ? text(VERSION_AT, end) : "";
     }
 
-    /** Returns the end offset of the packet at {@code start}, or an offset beyond the data if its header is incomplete. */
+    /**
+     * Returns the end offset of the packet at {@code start}, or an offset beyond the data if its
+     * header is incomplete.
+     */
     private int endOf(int start) {
         if (start + HEADER_BYTES > length) {
             return Integer.MAX_VALUE - HEADER_BYTES;

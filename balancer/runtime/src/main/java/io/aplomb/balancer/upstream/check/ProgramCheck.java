@@ -18,7 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** Check for {@code option external-check}, in which a program's exit code determines the server's health. Manual 4.2, "external-check command", lists its arguments and environment variables. */
+/**
+ * Check for {@code option external-check}, in which a program's exit code determines the server's
+ * health. Manual 4.2, "external-check command", lists its arguments and environment variables.
+ */
 final class ProgramCheck {
 
     private static final String NOT_USED = "NOT_USED";
@@ -77,7 +80,11 @@ final class ProgramCheck {
         HostPort target = HostPort.of(server.endpoint(), "");
         ProcessBuilder builder =
                 new ProcessBuilder(
-                        resolveCommand(), listener.address, listener.port, target.address, target.port);
+                        resolveCommand(),
+                        listener.address,
+                        listener.port,
+                        target.address,
+                        target.port);
         builder.redirectInput(new File("/dev/null"));
         builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.redirectError(ProcessBuilder.Redirect.DISCARD);
@@ -86,7 +93,10 @@ final class ProgramCheck {
         return allowsSetuid ? builder.start() : startUnprivileged(builder);
     }
 
-    /** Starts the program from a new platform thread, because no_new_privs is irreversible and carrier threads are shared. */
+    /**
+     * Starts the program from a new platform thread, because no_new_privs is irreversible and
+     * carrier threads are shared.
+     */
     private static Process startUnprivileged(ProcessBuilder builder) throws IOException {
         CompletableFuture<Process> started = new CompletableFuture<>();
         Runnable start =

@@ -19,7 +19,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks one server periodically. With {@code observe}, it also counts errors in live traffic; at the error limit, the next check runs after {@code fastinter}. */
+/**
+ * Checks one server periodically. With {@code observe}, it also counts errors in live traffic; at
+ * the error limit, the next check runs after {@code fastinter}.
+ */
 final class ServerMonitor implements TrafficObserver, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerMonitor.class);

@@ -6,7 +6,10 @@ import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.upstream.health.ServerHealth;
 import io.aplomb.base.net.IpAddress;
 
-/** The header field that reports the proxy's view of a server to that server (manual 4.2, "http-check send-state"). */
+/**
+ * The header field that reports the proxy's view of a server to that server (manual 4.2,
+ * "http-check send-state").
+ */
 final class ServerStateHeader {
 
     static final String NAME = "x-haproxy-server-state";

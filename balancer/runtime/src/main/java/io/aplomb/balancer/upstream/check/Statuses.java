@@ -8,7 +8,10 @@ final class Statuses {
 
     private Statuses() {}
 
-    /** Returns the status with the given code (such as L7OK or L7RSP), or the fallback if there is none. */
+    /**
+     * Returns the status with the given code (such as L7OK or L7RSP), or the fallback if there is
+     * none.
+     */
     static CheckStatus named(@Nullable String code, CheckStatus fallback) {
         if (code != null) {
             for (CheckStatus status : CheckStatus.values()) {

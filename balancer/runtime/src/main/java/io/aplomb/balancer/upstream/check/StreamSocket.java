@@ -9,7 +9,10 @@ import java.net.Socket;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Adapter from a {@code BlockingDialer} connection to a {@link Socket}, on which the JDK's TLS can be layered. */
+/**
+ * Adapter from a {@code BlockingDialer} connection to a {@link Socket}, on which the JDK's TLS can
+ * be layered.
+ */
 final class StreamSocket extends Socket {
     private final BlockingStream stream;
     private int timeoutMs;

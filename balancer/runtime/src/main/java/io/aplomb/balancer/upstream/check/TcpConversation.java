@@ -42,13 +42,16 @@ final class TcpConversation implements Conversation {
                             send.binary()
                                     ? binary(send.data())
                                     : ByteStrings.of(send.data().render(context));
-                    default -> throw new IllegalArgumentException("not a tcp-check send step: " + step);
+                    default ->
+                            throw new IllegalArgumentException(
+                                    "not a tcp-check send step: " + step);
                 });
         length = 0;
     }
 
     @Override
-    public MatchResult expect(CheckStep.Expect step, StepText text) throws IOException, CheckFailure {
+    public MatchResult expect(CheckStep.Expect step, StepText text)
+            throws IOException, CheckFailure {
         while (!ended && length < received.length) {
             boolean enough = length >= Math.max(1, step.minBytes());
             MatchResult found = enough ? decide(step, text, step.minBytes() > 0) : null;
@@ -58,7 +61,8 @@ final class TcpConversation implements Conversation {
             int read = connection.read(received, length);
             ended = read < 0;
             length += Math.max(0, read);
-            context.responseReceived(null, new CopiedPayload(Arrays.copyOf(received, length), true, -1));
+            context.responseReceived(
+                    null, new CopiedPayload(Arrays.copyOf(received, length), true, -1));
         }
         if (length == 0) {
             throw new CheckFailure(
@@ -73,7 +77,9 @@ final class TcpConversation implements Conversation {
             throws CheckFailure {
         if (step.expectation() instanceof Expectation.MySqlPackets(int packets)) {
             MySqlResponse response = new MySqlResponse(received, length);
-            return response.has(packets) ? new MatchResult(CheckStatus.L7_OK, 0, response.version()) : null;
+            return response.has(packets)
+                    ? new MatchResult(CheckStatus.L7_OK, 0, response.version())
+                    : null;
         }
         if (step.expectation() instanceof Expectation.AgentHello) {
             return SpopResponse.evaluate(ByteBuffer.wrap(received, 0, length));
@@ -93,7 +99,8 @@ final class TcpConversation implements Conversation {
     private boolean matches(Expectation expectation) throws CheckFailure {
         String text = new String(received, 0, length, StandardCharsets.ISO_8859_1);
         return switch (expectation) {
-            case Expectation.Binary(Bytes wanted) -> text.contains(ByteStrings.text(wanted.toArray()));
+            case Expectation.Binary(Bytes wanted) ->
+                    text.contains(ByteStrings.text(wanted.toArray()));
             case Expectation.BinaryFormat(LogFormat wanted) ->
                     text.contains(ExpectMatcher.nonEmpty(ByteStrings.text(binary(wanted))));
             case Expectation.BinaryPattern(Pattern wanted) ->

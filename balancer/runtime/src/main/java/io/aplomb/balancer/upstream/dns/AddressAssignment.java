@@ -7,7 +7,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Assigns addresses to the servers that share a host name. A server keeps its address unless a better one is available. Two servers share an address only if that is allowed (manual 5.2, "resolve-opts"). */
+/**
+ * Assigns addresses to the servers that share a host name. A server keeps its address unless a
+ * better one is available. Two servers share an address only if that is allowed (manual 5.2,
+ * "resolve-opts").
+ */
 final class AddressAssignment {
 
     /** Smaller than the step between two values of {@link AddressPreference#score}. */
@@ -15,8 +19,12 @@ final class AddressAssignment {
 
     private static final int OWN = 1;
 
-    /** A server that needs an address. @param current its current address, or null @param shares whether it accepts an address that another server has */
-    record Request(@Nullable ResolvedEndpoint current, AddressPreference preference, boolean shares) {}
+    /**
+     * A server that needs an address. @param current its current address, or null @param shares
+     * whether it accepts an address that another server has
+     */
+    record Request(
+            @Nullable ResolvedEndpoint current, AddressPreference preference, boolean shares) {}
 
     private final Collection<ResolvedEndpoint> endpoints;
     private final Map<ResolvedEndpoint, Integer> taken = new HashMap<>();
@@ -26,7 +34,8 @@ final class AddressAssignment {
     }
 
     /** Returns the address of each server, or null for a server that gets none. */
-    static List<@Nullable ResolvedEndpoint> assign(List<Request> requests, Collection<ResolvedEndpoint> endpoints) {
+    static List<@Nullable ResolvedEndpoint> assign(
+            List<Request> requests, Collection<ResolvedEndpoint> endpoints) {
         AddressAssignment assignment = new AddressAssignment(endpoints);
         List<@Nullable ResolvedEndpoint> assigned = new ArrayList<>();
         for (Request request : requests) {

@@ -5,7 +5,9 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import java.util.List;
 
-/** A server's preference among several addresses (manual 5.2, "resolve-prefer" and "resolve-net"). */
+/**
+ * A server's preference among several addresses (manual 5.2, "resolve-prefer" and "resolve-net").
+ */
 record AddressPreference(boolean v4, List<IpNetwork> networks) {
 
     /** Outweighs the network score plus everything that {@link AddressAssignment} adds. */
@@ -20,7 +22,8 @@ record AddressPreference(boolean v4, List<IpNetwork> networks) {
     /** Returns a multiple of four; higher is better. */
     int score(IpAddress address) {
         int family = address.v6() == v4 ? 0 : FAMILY;
-        boolean inPreferredNetwork = networks.stream().anyMatch(network -> network.contains(address));
+        boolean inPreferredNetwork =
+                networks.stream().anyMatch(network -> network.contains(address));
         return family + (inPreferredNetwork ? NETWORK : 0);
     }
 }

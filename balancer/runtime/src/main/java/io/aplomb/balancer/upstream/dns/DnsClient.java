@@ -20,7 +20,10 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** DNS client that queries all name servers of a section in parallel. The first good response wins, otherwise the last bad one (manual 5.3.1). Confined to its event loop. */
+/**
+ * DNS client that queries all name servers of a section in parallel. The first good response wins,
+ * otherwise the last bad one (manual 5.3.1). Confined to its event loop.
+ */
 final class DnsClient implements AutoCloseable {
 
     private final Resolvers section;
@@ -45,7 +48,10 @@ final class DnsClient implements AutoCloseable {
         return servers;
     }
 
-    /** Sends a query. The callback later receives the result and the responding server on the event loop. It is never called if the section has no name servers. */
+    /**
+     * Sends a query. The callback later receives the result and the responding server on the event
+     * loop. It is never called if the section has no name servers.
+     */
     void resolve(Question question, BiConsumer<DnsResult, NameServerMetrics> callback) {
         if (servers.isEmpty()) {
             return;
@@ -54,7 +60,10 @@ final class DnsClient implements AutoCloseable {
             new PendingQuery(question, callback).send();
         } catch (IllegalArgumentException noHostName) {
             // Names from clients and SRV records may be invalid.
-            loop.execute(() -> callback.accept(new DnsResult.Failure(Problem.OTHER), servers.getFirst()));
+            loop.execute(
+                    () ->
+                            callback.accept(
+                                    new DnsResult.Failure(Problem.OTHER), servers.getFirst()));
         }
     }
 

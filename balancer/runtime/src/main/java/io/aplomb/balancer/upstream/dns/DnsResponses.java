@@ -83,7 +83,10 @@ final class DnsResponses {
         }
     }
 
-    /** Returns the target's addresses from the additional section, which RFC 2782 recommends sending. */
+    /**
+     * Returns the target's addresses from the additional section, which RFC 2782 recommends
+     * sending.
+     */
     private static List<IpAddress> additional(DnsResponse response, String target) {
         List<RecordData> found = new ArrayList<>();
         for (int i = 0; i < response.count(DnsSection.ADDITIONAL); i++) {

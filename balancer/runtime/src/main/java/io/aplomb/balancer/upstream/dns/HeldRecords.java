@@ -7,7 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The currently valid records for one question. Records that disappear from responses, and the last good response after an error, stay valid for their {@code hold} periods. Times are monotonic milliseconds. */
+/**
+ * The currently valid records for one question. Records that disappear from responses, and the last
+ * good response after an error, stay valid for their {@code hold} periods. Times are monotonic
+ * milliseconds.
+ */
 final class HeldRecords {
 
     private record Seen(RecordData found, long atMs) {}
@@ -17,10 +21,15 @@ final class HeldRecords {
     private long lastGoodMs;
     private DnsResult.@Nullable Problem problem;
 
-    /** Stays set until a good response arrives; an error with a longer hold period does not revive the records. */
+    /**
+     * Stays set until a good response arrives; an error with a longer hold period does not revive
+     * the records.
+     */
     private boolean lost;
 
-    /** Creates an empty set. Hold periods count from now, as if a good response had just arrived. */
+    /**
+     * Creates an empty set. Hold periods count from now, as if a good response had just arrived.
+     */
     HeldRecords(Hold hold, long nowMs) {
         this.hold = hold;
         this.lastGoodMs = nowMs;

@@ -11,7 +11,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Address lookups for {@code do-resolve} rules. Successful results are cached while valid, and concurrent lookups of the same name share one query. Confined to the section's event loop. */
+/**
+ * Address lookups for {@code do-resolve} rules. Successful results are cached while valid, and
+ * concurrent lookups of the same name share one query. Confined to the section's event loop.
+ */
 final class HostLookups {
 
     /** Bounds the cache, because clients may control the names. */

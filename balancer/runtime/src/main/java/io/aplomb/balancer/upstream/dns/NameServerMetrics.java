@@ -38,7 +38,9 @@ public final class NameServerMetrics {
         failed.incrementAndGet();
     }
 
-    /** Returns the number of queries that failed on all name servers, with this one responding last. */
+    /**
+     * Returns the number of queries that failed on all name servers, with this one responding last.
+     */
     public long failed() {
         return failed.get();
     }

@@ -23,7 +23,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves server names on a dedicated thread while a configuration is active, and updates the servers' addresses. Thread-safe. */
+/**
+ * Resolves server names on a dedicated thread while a configuration is active, and updates the
+ * servers' addresses. Thread-safe.
+ */
 public final class NameWatch implements AutoCloseable {
 
     private final @Nullable EventLoopGroup group;
@@ -69,7 +72,10 @@ public final class NameWatch implements AutoCloseable {
         sections.values().forEach(SectionWatch::start);
     }
 
-    /** Starts resolving if any server or rule uses {@code resolvers}. @param previous the previous instance, whose counters carry over for unchanged sections */
+    /**
+     * Starts resolving if any server or rule uses {@code resolvers}. @param previous the previous
+     * instance, whose counters carry over for unchanged sections
+     */
     public static NameWatch start(
             RunningProxies proxies, ServerControl control, @Nullable NameWatch previous) {
         return new NameWatch(proxies, control, previous == null ? Map.of() : previous.metrics);
@@ -97,9 +103,16 @@ public final class NameWatch implements AutoCloseable {
         return bySection;
     }
 
-    /** Resolves a host name asynchronously. @param section the section that a rule of this configuration names @param callback receives the address, or null if there is none, normally on another thread */
+    /**
+     * Resolves a host name asynchronously. @param section the section that a rule of this
+     * configuration names @param callback receives the address, or null if there is none, normally
+     * on another thread
+     */
     public void lookUp(
-            Resolvers section, String host, boolean v4First, Consumer<@Nullable IpAddress> callback) {
+            Resolvers section,
+            String host,
+            boolean v4First,
+            Consumer<@Nullable IpAddress> callback) {
         SectionWatch watch = sections.get(section);
         if (watch == null) {
             // A request that started before a reload refers to a section that no longer exists.

@@ -6,7 +6,9 @@ import java.util.List;
 /** Data of one DNS record. */
 sealed interface RecordData {
 
-    /** Returns the key that identifies the record across responses in which its other data changes. */
+    /**
+     * Returns the key that identifies the record across responses in which its other data changes.
+     */
     Object identity();
 
     /** An A or AAAA record. */
@@ -17,7 +19,10 @@ sealed interface RecordData {
         }
     }
 
-    /** An SRV record. @param weight 0 to 65535 @param additional the target's addresses from the additional section */
+    /**
+     * An SRV record. @param weight 0 to 65535 @param additional the target's addresses from the
+     * additional section
+     */
     record Service(String target, int port, int weight, List<IpAddress> additional)
             implements RecordData {
         public Service {

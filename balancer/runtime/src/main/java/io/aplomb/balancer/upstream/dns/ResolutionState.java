@@ -14,7 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Resolution state of the server names of a section, which derives server addresses from responses and the time. It also determines what to query: a host's preferred address family, and the other while that fails (manual 5.3.1). SRV targets are queried in the same way unless the response included their addresses. */
+/**
+ * Resolution state of the server names of a section, which derives server addresses from responses
+ * and the time. It also determines what to query: a host's preferred address family, and the other
+ * while that fails (manual 5.3.1). SRV targets are queried in the same way unless the response
+ * included their addresses.
+ */
 final class ResolutionState {
     private final Hold hold;
     private final Set<WatchedName> watched = new LinkedHashSet<>();
@@ -67,22 +72,32 @@ final class ResolutionState {
         }
     }
 
-    /** Returns the addresses available to the servers of a name, each with the record that it came from. @return an empty optional while the result is unknown; an empty map once the name is lost */
-    Optional<Map<ResolvedEndpoint, RecordData>> endpoints(String name, AddressPreference preference, long nowMs) {
+    /**
+     * Returns the addresses available to the servers of a name, each with the record that it came
+     * from. @return an empty optional while the result is unknown; an empty map once the name is
+     * lost
+     */
+    Optional<Map<ResolvedEndpoint, RecordData>> endpoints(
+            String name, AddressPreference preference, long nowMs) {
         Map<ResolvedEndpoint, RecordData> endpoints = new LinkedHashMap<>();
         for (RecordData found : validRecords(questions(name, preference), nowMs)) {
             switch (found) {
-                case RecordData.Address(IpAddress address) -> endpoints.put(new ResolvedEndpoint(address, 0), found);
+                case RecordData.Address(IpAddress address) ->
+                        endpoints.put(new ResolvedEndpoint(address, 0), found);
                 case RecordData.Service service ->
                         best(service, preference, nowMs)
                                 .ifPresent(
                                         address ->
                                                 endpoints.put(
-                                                        new ResolvedEndpoint(address, service.port()), found));
+                                                        new ResolvedEndpoint(
+                                                                address, service.port()),
+                                                        found));
             }
         }
         boolean unknown =
-                endpoints.isEmpty() ? !isLost(name, preference, nowMs) : awaitsTarget(name, preference, nowMs);
+                endpoints.isEmpty()
+                        ? !isLost(name, preference, nowMs)
+                        : awaitsTarget(name, preference, nowMs);
         return unknown ? Optional.empty() : Optional.of(endpoints);
     }
 
@@ -96,7 +111,10 @@ final class ResolutionState {
         return Optional.ofNullable(held.get(question)).flatMap(HeldRecords::problem);
     }
 
-    /** Returns whether an SRV target is still unresolved. If responses stop including a target's addresses, its server stays until they have been queried. */
+    /**
+     * Returns whether an SRV target is still unresolved. If responses stop including a target's
+     * addresses, its server stays until they have been queried.
+     */
     private boolean awaitsTarget(String name, AddressPreference preference, long nowMs) {
         return services(name, nowMs).stream()
                 .anyMatch(
@@ -106,7 +124,8 @@ final class ResolutionState {
                                                 .isEmpty());
     }
 
-    private Optional<IpAddress> best(RecordData.Service service, AddressPreference preference, long nowMs) {
+    private Optional<IpAddress> best(
+            RecordData.Service service, AddressPreference preference, long nowMs) {
         Stream<IpAddress> addresses =
                 service.additional().isEmpty()
                         ? validRecords(ofHost(service.target(), preference), nowMs).stream()
@@ -120,7 +139,8 @@ final class ResolutionState {
         List<RecordData.Service> services = services(name, nowMs);
         return services.isEmpty()
                 ? areLost(questions(name, preference), nowMs)
-                : services.stream().allMatch(each -> areLost(ofHost(each.target(), preference), nowMs));
+                : services.stream()
+                        .allMatch(each -> areLost(ofHost(each.target(), preference), nowMs));
     }
 
     private boolean areLost(List<Question> questions, long nowMs) {

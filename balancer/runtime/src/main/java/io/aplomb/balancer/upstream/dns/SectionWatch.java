@@ -52,7 +52,9 @@ final class SectionWatch implements AutoCloseable {
                         this::queryAll, 0, section.resolveMs(), TimeUnit.MILLISECONDS);
     }
 
-    /** Resolves a host and passes the address, or null, to the callback. Callable from any thread. */
+    /**
+     * Resolves a host and passes the address, or null, to the callback. Callable from any thread.
+     */
     void lookUp(String host, boolean v4First, Consumer<@Nullable IpAddress> callback) {
         try {
             loop.execute(

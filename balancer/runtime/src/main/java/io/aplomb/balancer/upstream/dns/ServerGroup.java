@@ -37,28 +37,40 @@ final class ServerGroup {
         return name;
     }
 
-    /** Returns the first server's preference, which selects the address family to query and the address of an SRV target. */
+    /**
+     * Returns the first server's preference, which selects the address family to query and the
+     * address of an SRV target.
+     */
     AddressPreference preference() {
         return AddressPreference.of(naming(servers.getFirst()));
     }
 
-    /** Moves the servers to the name's current addresses. Servers left without an address enter maintenance. @param from the name server that just responded */
+    /**
+     * Moves the servers to the name's current addresses. Servers left without an address enter
+     * maintenance. @param from the name server that just responded
+     */
     void update(ResolutionState names, NameServerMetrics from, long nowMs) {
         String missing =
                 ServerName.isService(name) ? "entry removed from SRV record" : "No IP for server ";
-        String reason = names.problem(name, preference(), nowMs).map(ServerGroup::text).orElse(missing);
-        names.endpoints(name, preference(), nowMs).ifPresent(endpoints -> assign(endpoints, reason, from));
+        String reason =
+                names.problem(name, preference(), nowMs).map(ServerGroup::text).orElse(missing);
+        names.endpoints(name, preference(), nowMs)
+                .ifPresent(endpoints -> assign(endpoints, reason, from));
     }
 
-    private void assign(Map<ResolvedEndpoint, RecordData> endpoints, String reason, NameServerMetrics from) {
+    private void assign(
+            Map<ResolvedEndpoint, RecordData> endpoints, String reason, NameServerMetrics from) {
         List<AddressAssignment.Request> requests = new ArrayList<>();
         for (ServerRuntime server : servers) {
             ServerName naming = naming(server);
             requests.add(
                     new AddressAssignment.Request(
-                            currentEndpoint(server), AddressPreference.of(naming), naming.sharesAddresses()));
+                            currentEndpoint(server),
+                            AddressPreference.of(naming),
+                            naming.sharesAddresses()));
         }
-        List<@Nullable ResolvedEndpoint> assigned = AddressAssignment.assign(requests, endpoints.keySet());
+        List<@Nullable ResolvedEndpoint> assigned =
+                AddressAssignment.assign(requests, endpoints.keySet());
         for (int i = 0; i < assigned.size(); i++) {
             ServerRuntime server = servers.get(i);
             ResolvedEndpoint endpoint = assigned.get(i);
@@ -69,7 +81,9 @@ final class ServerGroup {
                 applyEndpoint(
                         server,
                         endpoint,
-                        endpoints.get(endpoint) instanceof RecordData.Service service ? service : null,
+                        endpoints.get(endpoint) instanceof RecordData.Service service
+                                ? service
+                                : null,
                         from);
             }
         }
@@ -160,7 +174,8 @@ final class ServerGroup {
         if (!naming(server).keepsWeight() && !server.backendRuntime().part().hasFixedWeights()) {
             // Scale 0..65535 to 0..256 as HAProxy does, so that only 0 maps to 0.
             control.change(
-                    server, health -> health.changeWeight(Math.ceilDiv(service.weight(), WEIGHT_STEP)));
+                    server,
+                    health -> health.changeWeight(Math.ceilDiv(service.weight(), WEIGHT_STEP)));
         }
     }
 

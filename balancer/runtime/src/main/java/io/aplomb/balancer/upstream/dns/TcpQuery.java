@@ -33,7 +33,9 @@ final class TcpQuery extends ChannelInboundHandlerAdapter {
         this.answer = loop.newPromise();
     }
 
-    /** Sends the query. As with {@code DnsNameResolver.query}, the caller must release the response. */
+    /**
+     * Sends the query. As with {@code DnsNameResolver.query}, the caller must release the response.
+     */
     static Future<AddressedEnvelope<DnsResponse, InetSocketAddress>> send(
             EventLoop loop, InetSocketAddress server, DnsQuestion question, long timeoutMs) {
         TcpQuery query = new TcpQuery(loop, server, question);

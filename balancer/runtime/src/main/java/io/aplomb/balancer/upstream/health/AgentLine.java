@@ -3,7 +3,13 @@ package io.aplomb.balancer.upstream.health;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Parsed agent reply: tokens separated by spaces, tabs or commas, in any order. The last token of each kind wins (manual 5.2, "agent-check"). @param health "up", "down", "stopped" or "fail", in its original case @param admin "ready", "drain" or "maint", in lower case @param weight a percentage @param maxConn the value after "maxconn:" @param error the first unrecognized token @param description the text after '#', or empty */
+/**
+ * Parsed agent reply: tokens separated by spaces, tabs or commas, in any order. The last token of
+ * each kind wins (manual 5.2, "agent-check"). @param health "up", "down", "stopped" or "fail", in
+ * its original case @param admin "ready", "drain" or "maint", in lower case @param weight a
+ * percentage @param maxConn the value after "maxconn:" @param error the first unrecognized
+ * token @param description the text after '#', or empty
+ */
 record AgentLine(
         @Nullable String health,
         @Nullable String admin,
@@ -77,13 +83,17 @@ record AgentLine(
         return "up".equalsIgnoreCase(health);
     }
 
-    /** Returns the check result shown in the statistics. @param warning the reason why a weight or limit was rejected, or null */
+    /**
+     * Returns the check result shown in the statistics. @param warning the reason why a weight or
+     * limit was rejected, or null
+     */
     CheckResult result(@Nullable String warning, long durationMs) {
         String problem = error == null ? warning : error;
         if (health == null) {
             String message = "";
             if (problem != null) {
-                message = (error == null ? "agent warns : " : "agent reports an error : ") + problem;
+                message =
+                        (error == null ? "agent warns : " : "agent reports an error : ") + problem;
             }
             return new CheckResult(CheckStatus.CHECKED, 0, durationMs, message);
         }

@@ -2,7 +2,10 @@ package io.aplomb.balancer.upstream.health;
 
 import io.aplomb.balancer.model.ServerCheck;
 
-/** Rise/fall counter of one check of a server. A failure decrements it, and it drops to 0 once below rise. A success increments it, and it jumps to the maximum at rise. Guarded by the owner's lock. */
+/**
+ * Rise/fall counter of one check of a server. A failure decrements it, and it drops to 0 once below
+ * rise. A success increments it, and it jumps to the maximum at rise. Guarded by the owner's lock.
+ */
 final class CheckMeter {
 
     private final boolean agent;
@@ -37,7 +40,10 @@ final class CheckMeter {
         }
     }
 
-    /** Enables or disables the check according to a state file. @return false, without any change, if the check has since been added to or removed from the configuration */
+    /**
+     * Enables or disables the check according to a state file. @return false, without any change,
+     * if the check has since been added to or removed from the configuration
+     */
     boolean restore(int stateBits) {
         if (configured != ((stateBits & CheckMetrics.CONFIGURED) != 0)) {
             return false;

@@ -1,6 +1,12 @@
 package io.aplomb.balancer.upstream.health;
 
-/** Immutable snapshot of a server's health check or agent check. @param configured whether the configuration defines the check @param enabled whether it is administratively enabled @param paused whether maintenance has paused it @param health counter from 0 to rise + fall - 1; the server is up at rise and above @param last the last result, without its info text while the next check is in progress */
+/**
+ * Immutable snapshot of a server's health check or agent check. @param configured whether the
+ * configuration defines the check @param enabled whether it is administratively enabled @param
+ * paused whether maintenance has paused it @param health counter from 0 to rise + fall - 1; the
+ * server is up at rise and above @param last the last result, without its info text while the next
+ * check is in progress
+ */
 public record CheckMetrics(
         boolean agent,
         boolean configured,
@@ -23,12 +29,18 @@ public record CheckMetrics(
         return enabled && !paused;
     }
 
-    /** Returns the {@code check_status} column, such as "L7OK", with an asterisk while a check is running. */
+    /**
+     * Returns the {@code check_status} column, such as "L7OK", with an asterisk while a check is
+     * running.
+     */
     public String statusText() {
         return (inProgress ? "* " : "") + last.status().code();
     }
 
-    /** Returns {@code srv_check_result}: 0 unknown, 1 neutral, 2 failed, 3 passed, 4 conditionally passed. */
+    /**
+     * Returns {@code srv_check_result}: 0 unknown, 1 neutral, 2 failed, 3 passed, 4 conditionally
+     * passed.
+     */
     public int resultNumber() {
         return inProgress ? 0 : last.status().verdict().ordinal();
     }

@@ -1,6 +1,10 @@
 package io.aplomb.balancer.upstream.health;
 
-/** Result of one check. @param code the HTTP status, or 0 @param durationMs duration of the check, or -1 if unknown @param info message from the peer or the system ("Connection refused", "Not Found"), or empty */
+/**
+ * Result of one check. @param code the HTTP status, or 0 @param durationMs duration of the check,
+ * or -1 if unknown @param info message from the peer or the system ("Connection refused", "Not
+ * Found"), or empty
+ */
 public record CheckResult(CheckStatus status, int code, long durationMs, String info) {
 
     /** Placeholder until the first check has finished. */
@@ -19,7 +23,10 @@ public record CheckResult(CheckStatus status, int code, long durationMs, String 
         return info.isEmpty() ? this : new CheckResult(status, code, durationMs, "");
     }
 
-    /** Returns the log line fragment {@code , reason: ..., code: ..., info: "...", check duration: ...ms}. */
+    /**
+     * Returns the log line fragment {@code , reason: ..., code: ..., info: "...", check duration:
+     * ...ms}.
+     */
     public String logText() {
         var text = new StringBuilder(", reason: ").append(status.description());
         if (status.hasCode()) {

@@ -1,6 +1,9 @@
 package io.aplomb.balancer.upstream.health;
 
-/** Status of a check, with HAProxy's codes, descriptions and numbers (management guide 9.1, "check_status", and 9.3, "show servers state"). */
+/**
+ * Status of a check, with HAProxy's codes, descriptions and numbers (management guide 9.1,
+ * "check_status", and 9.3, "show servers state").
+ */
 public enum CheckStatus {
     UNKNOWN(0, "UNK", "Unknown", Verdict.UNKNOWN),
     INITIALIZING(1, "INI", "Initializing", Verdict.UNKNOWN),

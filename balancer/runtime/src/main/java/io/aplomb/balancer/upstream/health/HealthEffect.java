@@ -1,6 +1,8 @@
 package io.aplomb.balancer.upstream.health;
 
-/** An action that the owner must perform after a server state change. Effects are applied in order. */
+/**
+ * An action that the owner must perform after a server state change. Effects are applied in order.
+ */
 public sealed interface HealthEffect {
 
     /** Syslog severity of a log line. */

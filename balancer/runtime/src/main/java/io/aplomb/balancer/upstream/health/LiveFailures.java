@@ -2,7 +2,13 @@ package io.aplomb.balancer.upstream.health;
 
 import io.aplomb.balancer.model.ServerCheck.FailureLimit;
 
-/** Passive health check as in nginx ({@code max_fails}, {@code fail_timeout}). After the configured number of failed requests, the server is suspended for a while. It then gets one trial request and returns to service if that succeeds. <p>Times are monotonic milliseconds. Not thread-safe: the owner calls all methods under one lock. */
+/**
+ * Passive health check as in nginx ({@code max_fails}, {@code fail_timeout}). After the configured
+ * number of failed requests, the server is suspended for a while. It then gets one trial request
+ * and returns to service if that succeeds.
+ *
+ * <p>Times are monotonic milliseconds. Not thread-safe: the owner calls all methods under one lock.
+ */
 public final class LiveFailures {
 
     private final FailureLimit limit;

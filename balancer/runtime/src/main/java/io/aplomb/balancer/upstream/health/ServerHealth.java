@@ -9,10 +9,21 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Health state machine of one server, with HAProxy's states, messages and counters. <p>It has one {@link CheckMeter} for the health check and one for the agent check, whose rise and fall are 1. The server is up when every enabled check reports it up. <p>Times are monotonic milliseconds supplied by the caller. Methods that change state return the effects to apply, in order. Not thread-safe: the owner calls all methods under one lock. */
+/**
+ * Health state machine of one server, with HAProxy's states, messages and counters.
+ *
+ * <p>It has one {@link CheckMeter} for the health check and one for the agent check, whose rise and
+ * fall are 1. The server is up when every enabled check reports it up.
+ *
+ * <p>Times are monotonic milliseconds supplied by the caller. Methods that change state return the
+ * effects to apply, in order. Not thread-safe: the owner calls all methods under one lock.
+ */
 public final class ServerHealth {
 
-    /** Number of steps in which {@code slowstart} raises the weight, equal to HAProxy's weight scale. */
+    /**
+     * Number of steps in which {@code slowstart} raises the weight, equal to HAProxy's weight
+     * scale.
+     */
     static final int RAMP_STEPS = 16;
 
     private final HealthSettings settings;
@@ -34,7 +45,10 @@ public final class ServerHealth {
         this.userWeight = settings.weight();
     }
 
-    /** Takes over the state, results and counters of the same server from before a reload. The new configuration determines {@code disabled} and the weight. */
+    /**
+     * Takes over the state, results and counters of the same server from before a reload. The new
+     * configuration determines {@code disabled} and the weight.
+     */
     public void continueFrom(ServerHealth previous) {
         check.continueFrom(previous.check);
         agent.continueFrom(previous.agent);
@@ -43,7 +57,10 @@ public final class ServerHealth {
         errorLimitsReached = previous.errorLimitsReached;
     }
 
-    /** Restores the state from a state file (manual 4.2, "load-server-state-from-file"). Configuration changes made since then take precedence. */
+    /**
+     * Restores the state from a state file (manual 4.2, "load-server-state-from-file").
+     * Configuration changes made since then take precedence.
+     */
     public List<HealthEffect> restore(SavedHealth saved, long nowMs) {
         if (saved.initialWeight() == settings.weight()) {
             userWeight = saved.weight();
@@ -117,17 +134,24 @@ public final class ServerHealth {
         return machine.sinceLastChangeSeconds(nowMs);
     }
 
-    /** Returns the total downtime in whole seconds, including the current outage (column Dwntme). */
+    /**
+     * Returns the total downtime in whole seconds, including the current outage (column Dwntme).
+     */
     public long downTimeSeconds(long nowMs) {
         return machine.downTimeSeconds(nowMs);
     }
 
-    /** Returns the Status column, such as "UP", "UP 2/3", "DOWN 1/2", "MAINT (via be/s)" or "no check". */
+    /**
+     * Returns the Status column, such as "UP", "UP 2/3", "DOWN 1/2", "MAINT (via be/s)" or "no
+     * check".
+     */
     public String statusText() {
         return machine.statusText();
     }
 
-    /** Returns the state reported to the server in its checks (manual 4.2, "http-check send-state"). */
+    /**
+     * Returns the state reported to the server in its checks (manual 4.2, "http-check send-state").
+     */
     public String stateForServer() {
         return machine.stateForServer();
     }
@@ -147,7 +171,11 @@ public final class ServerHealth {
         return machine.rampTickDelayMs();
     }
 
-    /** Returns the delay until the next check: {@code inter}, {@code fastinter} during a transition, or {@code downinter} while down. @param spreadPercent {@code spread-checks}, 0 to 50 @param random a value from 0 to 1 that determines the jitter */
+    /**
+     * Returns the delay until the next check: {@code inter}, {@code fastinter} during a transition,
+     * or {@code downinter} while down. @param spreadPercent {@code spread-checks}, 0 to 50 @param
+     * random a value from 0 to 1 that determines the jitter
+     */
     public long nextCheckDelayMs(int spreadPercent, double random) {
         ServerCheck checks = settings.check();
         int health = check.health();
@@ -178,7 +206,10 @@ public final class ServerHealth {
         return check.isEnabled() && !machine.checksPaused();
     }
 
-    /** Returns whether an agent check should run now. It also runs in maintenance, so that the agent can end a maintenance that it requested. */
+    /**
+     * Returns whether an agent check should run now. It also runs in maintenance, so that the agent
+     * can end a maintenance that it requested.
+     */
     public boolean isAgentCheckDue() {
         return agent.isEnabled();
     }
@@ -254,7 +285,9 @@ public final class ServerHealth {
         return new HealthEffect.Log(Severity.NOTICE, text, Suffix.PLAIN, MailLevel.INFO);
     }
 
-    /** Changes the server state according to a result. The server is up only if both checks agree. */
+    /**
+     * Changes the server state according to a result. The server is up only if both checks agree.
+     */
     private void applyVerdict(
             CheckMeter meter, CheckResult result, List<HealthEffect> effects, long nowMs) {
         if (machine.inMaintenance()) {
@@ -288,7 +321,9 @@ public final class ServerHealth {
 
     // Agent (manual 5.2, "agent-check")
 
-    /** Applies an agent reply: first the administrative state, then weight and limit, then health. */
+    /**
+     * Applies an agent reply: first the administrative state, then weight and limit, then health.
+     */
     public List<HealthEffect> agentEnded(AgentReply answer, long nowMs) {
         return switch (answer) {
             case AgentReply.Line(String text, long durationMs) ->
@@ -383,7 +418,10 @@ public final class ServerHealth {
         consecutiveErrors = 0;
     }
 
-    /** Records a failed connection or response in live traffic ({@code observe}, {@code error-limit}, {@code on-error}). @param cause text for the log, such as "connection refused" */
+    /**
+     * Records a failed connection or response in live traffic ({@code observe}, {@code
+     * error-limit}, {@code on-error}). @param cause text for the log, such as "connection refused"
+     */
     public List<HealthEffect> trafficFailed(String cause, long nowMs) {
         ServerCheck checks = settings.check();
         if (checks.observe() == ServerCheck.Observe.NONE
@@ -409,7 +447,10 @@ public final class ServerHealth {
 
     // Commands
 
-    /** Implements {@code set server ... health up|stopping|down}. Has no effect on a tracking server. */
+    /**
+     * Implements {@code set server ... health up|stopping|down}. Has no effect on a tracking
+     * server.
+     */
     public List<HealthEffect> forceHealth(ServerState wanted, long nowMs) {
         if (machine.isTracking()) {
             return List.of();
@@ -441,7 +482,10 @@ public final class ServerHealth {
         return effects;
     }
 
-    /** Implements {@code enable health} and {@code disable health}, without changing the state. @return an effect that updates tracking servers, if the check is configured */
+    /**
+     * Implements {@code enable health} and {@code disable health}, without changing the
+     * state. @return an effect that updates tracking servers, if the check is configured
+     */
     public List<HealthEffect> enableCheck(boolean on) {
         check.enable(on);
         return check.isConfigured() ? List.of(new HealthEffect.Republish()) : List.of();
@@ -460,7 +504,10 @@ public final class ServerHealth {
         return effects;
     }
 
-    /** Implements {@code set server ... state drain}. Drain is set first, so no clients arrive when maintenance ends. */
+    /**
+     * Implements {@code set server ... state drain}. Drain is set first, so no clients arrive when
+     * maintenance ends.
+     */
     public List<HealthEffect> drain(long nowMs) {
         var effects = new ArrayList<>(machine.administer(AdminMode.FORCED_DRAIN, true, nowMs));
         effects.addAll(machine.administer(AdminMode.FORCED_MAINT, false, nowMs));
@@ -479,7 +526,10 @@ public final class ServerHealth {
         return machine.administer(mode, set, nowMs);
     }
 
-    /** Records that the server's name no longer resolves. @param reason text for the log, such as "DNS NX status" */
+    /**
+     * Records that the server's name no longer resolves. @param reason text for the log, such as
+     * "DNS NX status"
+     */
     public List<HealthEffect> nameLost(String reason, long nowMs) {
         return machine.nameLost(reason, nowMs);
     }
@@ -489,12 +539,19 @@ public final class ServerHealth {
         return machine.nameFound(name, nowMs);
     }
 
-    /** Returns a snapshot for the servers that {@code track} this one. Each has a higher number than the previous. */
+    /**
+     * Returns a snapshot for the servers that {@code track} this one. Each has a higher number than
+     * the previous.
+     */
     public TrackedState trackedState() {
         return machine.trackedState();
     }
 
-    /** Adopts the state of the server named by {@code track}. Must be called after each change of that server. @param leader its snapshot; one older than the last applied is ignored, so threads may deliver them in any order */
+    /**
+     * Adopts the state of the server named by {@code track}. Must be called after each change of
+     * that server. @param leader its snapshot; one older than the last applied is ignored, so
+     * threads may deliver them in any order
+     */
     public List<HealthEffect> follow(TrackedState leader, long nowMs) {
         return machine.follow(leader, nowMs);
     }
@@ -504,7 +561,10 @@ public final class ServerHealth {
         return machine.initializeFrom(leader);
     }
 
-    /** Initializes a server created by {@code add server}. Its checks start disabled; once enabled, they can run before the server itself is enabled. */
+    /**
+     * Initializes a server created by {@code add server}. Its checks start disabled; once enabled,
+     * they can run before the server itself is enabled.
+     */
     public List<HealthEffect> initializeAsAdded() {
         check.enable(false);
         agent.enable(false);

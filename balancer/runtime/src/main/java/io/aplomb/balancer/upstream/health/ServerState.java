@@ -1,7 +1,8 @@
 package io.aplomb.balancer.upstream.health;
 
 /**
- * Operational state of a server as determined by its checks, independent of its administrative modes.
+ * Operational state of a server as determined by its checks, independent of its administrative
+ * modes.
  *
  * <pre>
  *   STOPPED --rise checks pass, slowstart--> STARTING --slowstart over--> RUNNING

@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Operational state and administrative modes of one server, and the transitions between them. Each transition appends its log line and actions to an effect list. {@link ServerHealth} triggers the transitions under its owner's lock. */
+/**
+ * Operational state and administrative modes of one server, and the transitions between them. Each
+ * transition appends its log line and actions to an effect list. {@link ServerHealth} triggers the
+ * transitions under its owner's lock.
+ */
 final class ServerStateMachine {
 
     private static final int SHORTEST_RAMP_TICK_MS = 1_000;
@@ -106,7 +110,10 @@ final class ServerStateMachine {
                 || admin.contains(AdminMode.RESOLUTION_MAINT);
     }
 
-    /** Returns whether maintenance pauses the checks. The initial maintenance of an added server does not. */
+    /**
+     * Returns whether maintenance pauses the checks. The initial maintenance of an added server
+     * does not.
+     */
     boolean checksPaused() {
         return inMaintenance() && !justAdded;
     }
@@ -147,18 +154,25 @@ final class ServerStateMachine {
         return Math.max(0, nowMs - lastChangeMs) / 1_000;
     }
 
-    /** Returns the total downtime in whole seconds, including the current outage (column Dwntme). */
+    /**
+     * Returns the total downtime in whole seconds, including the current outage (column Dwntme).
+     */
     long downTimeSeconds(long nowMs) {
         long present = up() ? 0 : Math.max(0, nowMs - lastChangeMs);
         return (downTimeMs + present) / 1_000;
     }
 
-    /** Returns the Status column, such as "UP", "UP 2/3", "DOWN 1/2", "MAINT (via be/s)" or "no check". */
+    /**
+     * Returns the Status column, such as "UP", "UP 2/3", "DOWN 1/2", "MAINT (via be/s)" or "no
+     * check".
+     */
     String statusText() {
         return status().toString();
     }
 
-    /** Returns the state reported to the server in its checks (manual 4.2, "http-check send-state"). */
+    /**
+     * Returns the state reported to the server in its checks (manual 4.2, "http-check send-state").
+     */
     String stateForServer() {
         return status().forServer();
     }
@@ -275,7 +289,10 @@ final class ServerStateMachine {
         return admin.contains(AdminMode.FORCED_DRAIN) || admin.contains(AdminMode.INHERITED_DRAIN);
     }
 
-    /** Returns the log severity for going down. HAProxy raises no alert if the server already accepted no new clients. */
+    /**
+     * Returns the log severity for going down. HAProxy raises no alert if the server already
+     * accepted no new clients.
+     */
     private Severity downSeverity(boolean wasDraining) {
         return wasDraining || state == ServerState.STOPPING ? Severity.NOTICE : Severity.ALERT;
     }
@@ -316,7 +333,9 @@ final class ServerStateMachine {
         String text =
                 "%s is %s/%s (%s)."
                         .formatted(
-                                mode == AdminMode.RESOLUTION_MAINT ? " ('" + resolvedName + "')" : "",
+                                mode == AdminMode.RESOLUTION_MAINT
+                                        ? " ('" + resolvedName + "')"
+                                        : "",
                                 state == ServerState.STOPPED ? "DOWN" : "UP",
                                 drained() ? "DRAIN" : "READY",
                                 switch (mode) {
@@ -360,7 +379,8 @@ final class ServerStateMachine {
             effects.add(
                     new HealthEffect.Log(
                             Severity.NOTICE,
-                            "%s is %s (leaving forced drain).".formatted(settings.logName(), stateText),
+                            "%s is %s (leaving forced drain)."
+                                    .formatted(settings.logName(), stateText),
                             Suffix.PLAIN));
         }
         effects.add(new HealthEffect.Republish());
@@ -378,7 +398,10 @@ final class ServerStateMachine {
         }
     }
 
-    /** Returns a snapshot for the servers that {@code track} this one. Each has a higher number than the previous. */
+    /**
+     * Returns a snapshot for the servers that {@code track} this one. Each has a higher number than
+     * the previous.
+     */
     TrackedState trackedState() {
         snapshotSequence++;
         TrackedState leader = tracked;
@@ -392,7 +415,11 @@ final class ServerStateMachine {
                 leader == null ? agent() : leader.agent());
     }
 
-    /** Adopts the state of the server named by {@code track}. Must be called after each change of that server. @param leader its snapshot; one older than the last applied is ignored, so threads may deliver them in any order */
+    /**
+     * Adopts the state of the server named by {@code track}. Must be called after each change of
+     * that server. @param leader its snapshot; one older than the last applied is ignored, so
+     * threads may deliver them in any order
+     */
     List<HealthEffect> follow(TrackedState leader, long nowMs) {
         if (tracked != null && leader.number() <= tracked.number()) {
             return List.of();

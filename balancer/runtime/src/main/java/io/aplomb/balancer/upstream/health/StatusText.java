@@ -2,7 +2,11 @@ package io.aplomb.balancer.upstream.health;
 
 import java.util.Set;
 
-/** Text of the Status column of the statistics page, identical to HAProxy's. @param check the health check of the server, or of the server that it tracks @param agent the agent check of the same server */
+/**
+ * Text of the Status column of the statistics page, identical to HAProxy's. @param check the health
+ * check of the server, or of the server that it tracks @param agent the agent check of the same
+ * server
+ */
 record StatusText(
         ServerState state,
         Set<AdminMode> admin,
@@ -48,7 +52,10 @@ record StatusText(
         return check.enabled() && !check.isFullyUp() ? label + " " + check.count() : label;
     }
 
-    /** Returns the first field of {@code X-Haproxy-Server-State} (manual 4.2, "http-check send-state"). */
+    /**
+     * Returns the first field of {@code X-Haproxy-Server-State} (manual 4.2, "http-check
+     * send-state").
+     */
     String forServer() {
         if (!check.enabled()) {
             return "no check";

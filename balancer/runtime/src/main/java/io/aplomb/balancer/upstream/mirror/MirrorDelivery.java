@@ -31,9 +31,14 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
-/** Sends one mirrored request to a server of the target backend and discards the response. Confined to one event loop. */
+/**
+ * Sends one mirrored request to a server of the target backend and discards the response. Confined
+ * to one event loop.
+ */
 final class MirrorDelivery implements Dispatch.Owner {
-    /** Used if the backend has no {@code timeout server}, since there is no client to end the wait. */
+    /**
+     * Used if the backend has no {@code timeout server}, since there is no client to end the wait.
+     */
     private static final long DEFAULT_TIMEOUT_MS = 60_000;
 
     private final SessionContext session;
@@ -58,7 +63,12 @@ final class MirrorDelivery implements Dispatch.Owner {
         this.request = Check.present(stream.requestHead(), "head of a copy");
         this.body = body;
         this.dispatch =
-                new Dispatch(session.loop(), stream, session.newServerRequest(), session.services(), this);
+                new Dispatch(
+                        session.loop(),
+                        stream,
+                        session.newServerRequest(),
+                        session.services(),
+                        this);
     }
 
     void start() {
@@ -78,7 +88,8 @@ final class MirrorDelivery implements Dispatch.Owner {
             Http2ServerPool.of(session)
                     .open(
                             server,
-                            new Http2ServerPool.Claim(Dialer.sharingKey(server, stream), null, true),
+                            new Http2ServerPool.Claim(
+                                    Dialer.sharingKey(server, stream), null, true),
                             stream,
                             session,
                             fresh);

@@ -19,7 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Collects a copy of a request while it is forwarded, and sends the copy to the mirror once it is complete. Occupies one of the target's mirror slots until {@link #drop} or the end of the delivery. Confined to the request's event loop. */
+/**
+ * Collects a copy of a request while it is forwarded, and sends the copy to the mirror once it is
+ * complete. Occupies one of the target's mirror slots until {@link #drop} or the end of the
+ * delivery. Confined to the request's event loop.
+ */
 public final class RequestCopy {
     private final SessionContext session;
     private final BackendRuntime target;
@@ -36,7 +40,11 @@ public final class RequestCopy {
         this.stream = new Stream(session.environment(), head, new HttpHead(session.headLimits()));
     }
 
-    /** Starts the copies that the rules request, except those that exceed their limits. @param request the request as it is sent to its own server @return the copies that wait for the body; mutable unless empty */
+    /**
+     * Starts the copies that the rules request, except those that exceed their limits. @param
+     * request the request as it is sent to its own server @return the copies that wait for the
+     * body; mutable unless empty
+     */
     public static List<RequestCopy> start(
             SessionContext session, Stream original, HttpHead request) {
         List<HttpAction.Mirror> rules = original.ruleState().mirrors();
@@ -111,7 +119,10 @@ public final class RequestCopy {
         }
     }
 
-    /** Removes the body framing and reparses the head, since a head keeps the framing that it was parsed with. */
+    /**
+     * Removes the body framing and reparses the head, since a head keeps the framing that it was
+     * parsed with.
+     */
     private boolean announceNoBody() {
         head.remove(FieldName.TRANSFER_ENCODING);
         head.remove(FieldName.CONTENT_LENGTH);
@@ -127,9 +138,12 @@ public final class RequestCopy {
         return true;
     }
 
-    /** Sends the complete copy in a separate task, so that no failure affects the original request. */
+    /**
+     * Sends the complete copy in a separate task, so that no failure affects the original request.
+     */
     public void send() {
-        session.loop().execute(new MirrorDelivery(session, target, stream, body.toByteArray())::start);
+        session.loop()
+                .execute(new MirrorDelivery(session, target, stream, body.toByteArray())::start);
     }
 
     /** Discards a copy that will not be completed. */

@@ -1,4 +1,7 @@
-/** Implementation of {@code http-request mirror}, which sends copies of requests without delaying the client. */
+/**
+ * Implementation of {@code http-request mirror}, which sends copies of requests without delaying
+ * the client.
+ */
 @NullMarked
 package io.aplomb.balancer.upstream.mirror;
 

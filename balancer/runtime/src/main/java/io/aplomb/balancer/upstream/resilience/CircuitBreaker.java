@@ -3,14 +3,16 @@ package io.aplomb.balancer.upstream.resilience;
 import io.aplomb.balancer.model.Resilience;
 
 /**
- * Circuit breaker that rejects requests while too many of them fail (Nygard, "Release It!", chapter 5). Thread-safe.
+ * Circuit breaker that rejects requests while too many of them fail (Nygard, "Release It!", chapter
+ * 5). Thread-safe.
  *
  * <pre>
  *  CLOSED --too many fail--> OPEN --time is over--> HALF_OPEN --all probes succeed--> CLOSED
  *                              ^------a probe fails-----+
  * </pre>
  *
- * <p>A permit is valid only in the state that issued it, so that the late result of an old request is not mistaken for that of a probe.
+ * <p>A permit is valid only in the state that issued it, so that the late result of an old request
+ * is not mistaken for that of a probe.
  */
 public final class CircuitBreaker {
     /** Returned by {@link #admit} for a rejected request. */
@@ -45,7 +47,10 @@ public final class CircuitBreaker {
         return state == State.CLOSED;
     }
 
-    /** Returns a permit, which the caller must pass back once with the request's result, or {@link #NO_PERMIT}. */
+    /**
+     * Returns a permit, which the caller must pass back once with the request's result, or {@link
+     * #NO_PERMIT}.
+     */
     public synchronized long admit(long nowMs) {
         if (state == State.OPEN && nowMs >= openUntilMs) {
             enter(State.HALF_OPEN);

@@ -1,8 +1,15 @@
 package io.aplomb.balancer.upstream.resilience;
 
-/** Time credit that enforces a minimum transfer rate. Waiting for the peer consumes credit, and each transferred byte adds some. The credit is capped, so that a fast start cannot cover an endless trickle. Not thread-safe. */
+/**
+ * Time credit that enforces a minimum transfer rate. Waiting for the peer consumes credit, and each
+ * transferred byte adds some. The credit is capped, so that a fast start cannot cover an endless
+ * trickle. Not thread-safe.
+ */
 public final class RateCredit {
-    /** Socket buffers and flow-control windows make steady progress appear in steps of up to this size. */
+    /**
+     * Socket buffers and flow-control windows make steady progress appear in steps of up to this
+     * size.
+     */
     private static final int BURST_BYTES = 128 << 10;
 
     private final double msPerByte;

@@ -31,7 +31,10 @@ final class SlidingCount {
         sum = 0;
     }
 
-    /** Advances the window. Event loop clocks differ slightly, so an earlier time counts towards the newest bucket. */
+    /**
+     * Advances the window. Event loop clocks differ slightly, so an earlier time counts towards the
+     * newest bucket.
+     */
     private void advance(long nowMs) {
         long present = Math.floorDiv(nowMs, bucketMs);
         newest = Math.max(newest, present - BUCKETS);

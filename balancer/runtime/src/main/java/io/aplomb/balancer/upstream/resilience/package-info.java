@@ -1,4 +1,7 @@
-/** Policies for failing servers and slow clients. They perform no I/O; the caller supplies results and monotonic times. */
+/**
+ * Policies for failing servers and slow clients. They perform no I/O; the caller supplies results
+ * and monotonic times.
+ */
 @NullMarked
 package io.aplomb.balancer.upstream.resilience;
 

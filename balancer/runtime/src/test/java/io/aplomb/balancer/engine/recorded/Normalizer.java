@@ -5,7 +5,9 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Normalization of messages and log lines, so that a recording can be compared with its playback. */
+/**
+ * Normalization of messages and log lines, so that a recording can be compared with its playback.
+ */
 final class Normalizer {
 
     private static final Pattern HEADER = Pattern.compile("(?m)^([!-9;-~]+):");
@@ -17,7 +19,10 @@ final class Normalizer {
 
     private Normalizer() {}
 
-    /** Lowercases header names, as HAProxy does, and removes the Connection field, which the data path manages. */
+    /**
+     * Lowercases header names, as HAProxy does, and removes the Connection field, which the data
+     * path manages.
+     */
     static String normalized(HttpHead head) {
         return normalized(head.toString());
     }

@@ -8,7 +8,12 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One configuration and exchange, with HAProxy's recorded behavior. A recording is a text file of cases, each starting with a line {@code == name}. Its other lines start with a keyword: cfg (a frontend line, or a backend line after {@code be:}), req, rsp (sent by the server), origin (received by the server), client (received by the client), log, now (epoch seconds), opt. */
+/**
+ * One configuration and exchange, with HAProxy's recorded behavior. A recording is a text file of
+ * cases, each starting with a line {@code == name}. Its other lines start with a keyword: cfg (a
+ * frontend line, or a backend line after {@code be:}), req, rsp (sent by the server), origin
+ * (received by the server), client (received by the client), log, now (epoch seconds), opt.
+ */
 final class RecordedCase {
 
     final String name;

@@ -9,10 +9,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Compares rules, local responses and persistence with what HAProxy 2.6.12 did for the same configuration. */
+/**
+ * Compares rules, local responses and persistence with what HAProxy 2.6.12 did for the same
+ * configuration.
+ */
 final class RecordedHaproxyTest {
 
-    /** Cases that need timers, retries or a connection, and are covered by the data path's own tests. */
+    /**
+     * Cases that need timers, retries or a connection, and are covered by the data path's own
+     * tests.
+     */
     private static final Set<String> OF_THE_DATA_PATH =
             Set.of(
                     "client-timeout",
@@ -89,7 +95,11 @@ final class RecordedHaproxyTest {
                 .isEqualTo(recorded.logLines.stream().map(Normalizer::logTail).toList());
     }
 
-    /** Normalizes what the clients received. If a server responded, the connection fields are the data path's concern. If the recorder waited, HAProxy's timeouts closed the connection after the response. */
+    /**
+     * Normalizes what the clients received. If a server responded, the connection fields are the
+     * data path's concern. If the recorder waited, HAProxy's timeouts closed the connection after
+     * the response.
+     */
     private static List<String> clients(List<String> got, RecordedCase recorded) {
         Stream<String> messages = got.stream();
         if (!recorded.originReceived.isEmpty()) {

@@ -9,7 +9,10 @@ import java.time.ZoneOffset;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares headers with those that HAProxy 2.6 sent for {@code log ... local3} at 2026-11-21 06:29:32.202116. */
+/**
+ * Compares headers with those that HAProxy 2.6 sent for {@code log ... local3} at 2026-11-21
+ * 06:29:32.202116.
+ */
 final class LogHeaderTest {
 
     private static final int LOCAL3 = 19;

@@ -66,8 +66,7 @@ final class RingsTest {
             }
             append("two", "three");
             try (Socket second = server.accept()) {
-                assertThat(second.getInputStream().readNBytes(12))
-                        .isEqualTo(bytes("3 two5 three"));
+                assertThat(second.getInputStream().readNBytes(12)).isEqualTo(bytes("3 two5 three"));
             }
         }
     }

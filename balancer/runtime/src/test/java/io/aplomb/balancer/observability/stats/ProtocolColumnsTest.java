@@ -14,7 +14,10 @@ class ProtocolColumnsTest {
     private static final String REQUEST = "GET / HTTP/1.1\r\nhost: h\r\n\r\n";
     private static final String RESPONSE = "HTTP/1.1 204 No Content\r\n\r\n";
 
-    /** Uses HTTP/1.1 from the client to the first proxy, HTTP/2 to the second, and HTTP/1.1 to the server. */
+    /**
+     * Uses HTTP/1.1 from the client to the first proxy, HTTP/2 to the second, and HTTP/1.1 to the
+     * server.
+     */
     @Test
     void requests_oneAnsweredAndOneNot_countForTheVersionOfEachHop() {
         String config =

@@ -89,7 +89,8 @@ class StatsServiceTest {
     void post_drain_drainsAndRedirects() {
         StatsResponse response = post("s=s1&action=drain&b=%232");
         assertThat(response.status()).isEqualTo(303);
-        assertThat(response.fields()).contains(new StatsResponse.Field("location", "/stats;st=DONE"));
+        assertThat(response.fields())
+                .contains(new StatsResponse.Field("location", "/stats;st=DONE"));
         assertThat(status("s1")).isEqualTo("DRAIN 1/3");
     }
 
@@ -172,7 +173,9 @@ class StatsServiceTest {
         return backend.read(server, ServerHealth::statusText);
     }
 
-    /** Returns a context that fails on any use, since {@code if TRUE} reads nothing from the client. */
+    /**
+     * Returns a context that fails on any use, since {@code if TRUE} reads nothing from the client.
+     */
     private static SampleContext noClient() {
         InvocationHandler unused =
                 (_, method, _) -> {

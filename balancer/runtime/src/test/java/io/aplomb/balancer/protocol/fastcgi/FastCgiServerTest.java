@@ -57,7 +57,9 @@ class FastCgiServerTest {
     }
 
     private static void respond(Wire application, int id, String text) {
-        application.send(record(FastCgiRecords.STDOUT, id, text) + record(FastCgiRecords.END_REQUEST, id, COMPLETE));
+        application.send(
+                record(FastCgiRecords.STDOUT, id, text)
+                        + record(FastCgiRecords.END_REQUEST, id, COMPLETE));
     }
 
     @Test
@@ -188,7 +190,9 @@ class FastCgiServerTest {
             readRequest(application, 4);
             first.reset();
             application.expect(record(FastCgiRecords.ABORT_REQUEST, 3, ""));
-            application.send(record(FastCgiRecords.STDOUT, 4, "Content-Length: 9\r\n\r\ncut")).close();
+            application
+                    .send(record(FastCgiRecords.STDOUT, 4, "Content-Length: 9\r\n\r\ncut"))
+                    .close();
             assertThat(second.readToEnd()).endsWith("cut");
         }
     }

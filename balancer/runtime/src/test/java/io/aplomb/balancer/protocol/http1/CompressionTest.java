@@ -42,7 +42,9 @@ class CompressionTest {
         client.send("GET / HTTP/1.1\r\nhost: h\r\naccept-encoding: gzip, deflate\r\n\r\n");
     }
 
-    /** Sends two requests on one connection, so that the second response gets a reused compressor. */
+    /**
+     * Sends two requests on one connection, so that the second response gets a reused compressor.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "deflate", "raw-deflate", "identity"})
     void body_large_decompressesCompletely(String algorithm) throws IOException {

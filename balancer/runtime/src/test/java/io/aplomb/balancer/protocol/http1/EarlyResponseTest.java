@@ -10,7 +10,10 @@ import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Tests a server that responds before reading the body, while the client has sent everything and disconnects. */
+/**
+ * Tests a server that responds before reading the body, while the client has sent everything and
+ * disconnects.
+ */
 class EarlyResponseTest {
     private static final String RESPONSE = "HTTP/1.1 204 No Content\r\n\r\n";
     private static final String PIECE = "x".repeat(10_000);

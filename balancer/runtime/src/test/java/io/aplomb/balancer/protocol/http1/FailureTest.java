@@ -8,7 +8,9 @@ import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.Test;
 
-/** Tests failures on either side, with the resulting response and termination state (manual 8.5). */
+/**
+ * Tests failures on either side, with the resulting response and termination state (manual 8.5).
+ */
 class FailureTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";

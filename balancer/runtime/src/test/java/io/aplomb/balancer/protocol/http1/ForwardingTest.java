@@ -94,7 +94,10 @@ class ForwardingTest {
         }
     }
 
-    /** More than one buffer arrives before the server connects, but less than the server accepts at once. */
+    /**
+     * More than one buffer arrives before the server connects, but less than the server accepts at
+     * once.
+     */
     @Test
     void body_pausedBeforeTheServerConnected_isResumed() {
         try (ScriptedServer origin = ScriptedServer.listening();

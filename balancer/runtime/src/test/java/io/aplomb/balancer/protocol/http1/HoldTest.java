@@ -30,7 +30,10 @@ class HoldTest {
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";
     private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
 
-    /** After a refused connection, the next attempt follows after {@code timeout connect} if that is short. */
+    /**
+     * After a refused connection, the next attempt follows after {@code timeout connect} if that is
+     * short.
+     */
     private static RunningProxy proxy(String... lines) {
         return RunningProxy.start(
                 """

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests which POST requests {@code option hold} resends when their server stops, and which it never does. */
+/**
+ * Tests which POST requests {@code option hold} resends when their server stops, and which it never
+ * does.
+ */
 class RestartTest {
 
     private static final String POST = "POST / HTTP/1.1\r\nContent-Length: 4\r\n\r\nbody";
@@ -56,7 +59,10 @@ class RestartTest {
         assertThat(client.readMessage()).endsWith("ok");
     }
 
-    /** Blocks the loop, so that it sees all events that happen meanwhile in one round, in order if it has polled once before. The outcome must not depend on the order. */
+    /**
+     * Blocks the loop, so that it sees all events that happen meanwhile in one round, in order if
+     * it has polled once before. The outcome must not depend on the order.
+     */
     private static void whileTheLoopIsBusy(RunningProxy proxy, Runnable events) {
         var pool =
                 (ServerPool)
@@ -101,7 +107,10 @@ class RestartTest {
         }
     }
 
-    /** A stopping server resets idle connections with unread data, and connections waiting to be accepted. */
+    /**
+     * A stopping server resets idle connections with unread data, and connections waiting to be
+     * accepted.
+     */
     @Test
     void post_resetWithRetryOn_isResentUpToRetries() {
         try (RunningProxy proxy = proxy("retry-on conn-failure empty-response");

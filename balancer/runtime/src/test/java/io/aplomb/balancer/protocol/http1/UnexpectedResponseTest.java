@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that a server does no harm by sending unsolicited responses or by parsing a request differently from the proxy. */
+/**
+ * Tests that a server does no harm by sending unsolicited responses or by parsing a request
+ * differently from the proxy.
+ */
 class UnexpectedResponseTest {
     private static final String OK = "HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nok";
 

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that each flood of RFC 9113 section 10.5, sent by a client that never reads, closes its connection. */
+/**
+ * Tests that each flood of RFC 9113 section 10.5, sent by a client that never reads, closes its
+ * connection.
+ */
 class FloodTest {
     /** Far more than the kernel can buffer. */
     private static final int MAX_BYTES = 64 << 20;

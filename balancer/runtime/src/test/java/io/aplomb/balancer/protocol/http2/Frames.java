@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.testkit.Wire;
 import java.nio.ByteBuffer;
 
-/** Builder and reader of raw HTTP/2 frames (RFC 9113 section 4.1), for input that no library would send. Strings hold one byte per char. */
+/**
+ * Builder and reader of raw HTTP/2 frames (RFC 9113 section 4.1), for input that no library would
+ * send. Strings hold one byte per char.
+ */
 public final class Frames {
     public static final int DATA = 0;
     public static final int HEADERS = 1;
@@ -37,7 +40,10 @@ public final class Frames {
         return new String(ByteBuffer.allocate(4).putInt(value).array(), ISO_8859_1);
     }
 
-    /** Encodes a literal field (RFC 7541 section 6.2.2). Name and value must be shorter than 127 bytes. */
+    /**
+     * Encodes a literal field (RFC 7541 section 6.2.2). Name and value must be shorter than 127
+     * bytes.
+     */
     public static String field(String name, String value) {
         return "\0" + (char) name.length() + name + (char) value.length() + value;
     }

@@ -26,7 +26,14 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fuzz target for the frames of an HTTP/2 client, against a running proxy. Every build replays the committed inputs; to search for new ones, set {@code JAZZER_FUZZ=1} and run this class alone. <p>The first input byte is the repetition count of the rest, as a power of two. Each frame then has one byte each for type, flags, stream (0 none, 1 the last, 2 a new one, otherwise its number plus 2) and length. */
+/**
+ * Fuzz target for the frames of an HTTP/2 client, against a running proxy. Every build replays the
+ * committed inputs; to search for new ones, set {@code JAZZER_FUZZ=1} and run this class alone.
+ *
+ * <p>The first input byte is the repetition count of the rest, as a power of two. Each frame then
+ * has one byte each for type, flags, stream (0 none, 1 the last, 2 a new one, otherwise its number
+ * plus 2) and length.
+ */
 class FramingFuzzTest {
     private static final String LAST_PING = "the end.";
     private static final int MAX_SENT_BYTES = 32_000;

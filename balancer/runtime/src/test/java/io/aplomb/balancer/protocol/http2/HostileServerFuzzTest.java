@@ -25,7 +25,10 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fuzz target for the frames of an HTTP/2 server. Inputs are replayed and searched for as in {@link FramingFuzzTest}. The server sends them on each connection after the first request, then closes. */
+/**
+ * Fuzz target for the frames of an HTTP/2 server. Inputs are replayed and searched for as in {@link
+ * FramingFuzzTest}. The server sends them on each connection after the first request, then closes.
+ */
 class HostileServerFuzzTest {
     private static final Pattern INTERIM =
             Pattern.compile("\\A(?:HTTP/1.1 1\\d\\d \r\n(?:[^\r\n]++\r\n)*+\r\n)*+");
@@ -101,7 +104,10 @@ class HostileServerFuzzTest {
         assertThat(PipelineErrors.bugs()).isEqualTo(bugs);
     }
 
-    /** Exactly one final response must arrive, with no trailing data that could be mistaken for another. */
+    /**
+     * Exactly one final response must arrive, with no trailing data that could be mistaken for
+     * another.
+     */
     private static void requestByHttp1() {
         try (Wire client = proxy.connect("f")) {
             String all =

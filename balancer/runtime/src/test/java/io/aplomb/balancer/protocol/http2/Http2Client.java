@@ -90,7 +90,10 @@ public final class Http2Client implements AutoCloseable {
         return !closeReason.isDone();
     }
 
-    /** Waits for the peer to end the connection. Returns its GOAWAY error, or "closed" if it sent none. */
+    /**
+     * Waits for the peer to end the connection. Returns its GOAWAY error, or "closed" if it sent
+     * none.
+     */
     String awaitCloseReason() throws Exception {
         return closeReason.get(TIMEOUT_S, TimeUnit.SECONDS);
     }
@@ -120,7 +123,10 @@ public final class Http2Client implements AutoCloseable {
         group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
     }
 
-    /** One stream. Received frames are reported as text, with {@code END} when the peer ends the stream. */
+    /**
+     * One stream. Received frames are reported as text, with {@code END} when the peer ends the
+     * stream.
+     */
     public static final class Exchange extends ChannelInboundHandlerAdapter {
 
         private final BlockingQueue<String> frames = new LinkedBlockingQueue<>();

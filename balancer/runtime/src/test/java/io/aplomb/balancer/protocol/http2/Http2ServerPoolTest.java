@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests HTTP/2 servers ({@code server ... proto h2}). The server is a second proxy, in front of a scripted origin. */
+/**
+ * Tests HTTP/2 servers ({@code server ... proto h2}). The server is a second proxy, in front of a
+ * scripted origin.
+ */
 class Http2ServerPoolTest {
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";
 

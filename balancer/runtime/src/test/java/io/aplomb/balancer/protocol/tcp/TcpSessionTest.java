@@ -57,7 +57,8 @@ class TcpSessionTest {
             Thread.ofVirtual().start(() -> server.send(largePayload).finishSending());
             Thread.ofVirtual().start(() -> client.send(largePayload).finishSending());
             CompletableFuture<Integer> read =
-                    CompletableFuture.supplyAsync(() -> server.readBytes(largePayload.length).length);
+                    CompletableFuture.supplyAsync(
+                            () -> server.readBytes(largePayload.length).length);
             assertThat(client.readToEnd()).hasSize(largePayload.length);
             assertThat(proxy.nextLog()).isEqualTo("-1 ---- 0 b/s");
             assertThat(read.join()).isEqualTo(largePayload.length);
@@ -139,7 +140,10 @@ class TcpSessionTest {
         }
     }
 
-    /** Returns the first packet of a client whose token names this port of 127.0.0.1, in reversed byte order. */
+    /**
+     * Returns the first packet of a client whose token names this port of 127.0.0.1, in reversed
+     * byte order.
+     */
     private static String connectionRequest(int port) {
         int reversed = Short.toUnsignedInt(Short.reverseBytes((short) port));
         String cookie = "Cookie: msts=16777343." + reversed + ".0000\r\n";

@@ -130,7 +130,9 @@ class CacheTest {
         }
     }
 
-    /** Rules select a backend by Host, and the next proxy drops the fields that Connection names. */
+    /**
+     * Rules select a backend by Host, and the next proxy drops the fields that Connection names.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {

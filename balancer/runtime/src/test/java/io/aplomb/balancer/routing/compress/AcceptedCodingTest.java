@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares results with those of HAProxy 2.6 for {@code compression algo gzip deflate raw-deflate}. */
+/**
+ * Compares results with those of HAProxy 2.6 for {@code compression algo gzip deflate raw-deflate}.
+ */
 class AcceptedCodingTest {
 
     private static final List<Algorithm> ALLOWED =
@@ -33,7 +35,8 @@ class AcceptedCodingTest {
                 "gzipped                       |",
                 "''                            |"
             })
-    void choose_acceptEncoding_selectsTheHighestQuality(String accepted, @Nullable Algorithm expected) {
+    void choose_acceptEncoding_selectsTheHighestQuality(
+            String accepted, @Nullable Algorithm expected) {
         assertThat(AcceptedCoding.choose(request(FieldName.ACCEPT_ENCODING, accepted), ALLOWED))
                 .isEqualTo(expected);
     }

@@ -121,7 +121,10 @@ class PeerSessionTest {
         return exchange(one, two);
     }
 
-    /** Exchanges messages until neither side has any pending, and returns the number of entries sent. */
+    /**
+     * Exchanges messages until neither side has any pending, and returns the number of entries
+     * sent.
+     */
     private int exchange(Machine left, Machine right) throws PeerProtocolException {
         int entries = 0;
         int sent;
@@ -129,7 +132,9 @@ class PeerSessionTest {
         do {
             ByteBuf toRight = Unpooled.buffer();
             ByteBuf toLeft = Unpooled.buffer();
-            boolean more = left.activeSession().writePending(toRight) | right.activeSession().writePending(toLeft);
+            boolean more =
+                    left.activeSession().writePending(toRight)
+                            | right.activeSession().writePending(toLeft);
             silent = !more && !toRight.isReadable() && !toLeft.isReadable();
             sent = right.receive(toRight) + left.receive(toLeft);
             entries += sent;

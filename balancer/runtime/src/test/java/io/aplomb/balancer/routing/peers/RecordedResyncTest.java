@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Replays a full resync recorded from HAProxy 2.6.12. Its tables were filled by {@code set table}, so their rate counters were never used. */
+/**
+ * Replays a full resync recorded from HAProxy 2.6.12. Its tables were filled by {@code set table},
+ * so their rate counters were never used.
+ */
 class RecordedResyncTest {
 
     private static final String V6 = "0a82080502763605104000";
@@ -105,7 +108,10 @@ class RecordedResyncTest {
                 .replaceAll("0x[0-9a-f]+: ", "");
     }
 
-    /** Creates a table. Each store is {@code TYPE}, {@code TYPE(PERIOD)}, {@code TYPE*ELEMENTS} or both combined. */
+    /**
+     * Creates a table. Each store is {@code TYPE}, {@code TYPE(PERIOD)}, {@code TYPE*ELEMENTS} or
+     * both combined.
+     */
     private static StickTable table(
             String name, KeyType type, int length, long expireMs, String stores) {
         List<Store> parsed =

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Compares dynamic cookie values with those that HAProxy 2.6 computed from the same key, address and port. */
+/**
+ * Compares dynamic cookie values with those that HAProxy 2.6 computed from the same key, address
+ * and port.
+ */
 final class ServerCookieTest {
 
     private static final String CONFIG =

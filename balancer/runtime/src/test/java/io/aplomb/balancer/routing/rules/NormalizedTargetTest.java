@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Tests {@code normalize-uri} without {@code full} and {@code strict} against the manual; normalize-uri.vtc covers the rest. HAProxy 2.6.12 itself mishandles these forms when a condition follows. */
+/**
+ * Tests {@code normalize-uri} without {@code full} and {@code strict} against the manual;
+ * normalize-uri.vtc covers the rest. HAProxy 2.6.12 itself mishandles these forms when a condition
+ * follows.
+ */
 final class NormalizedTargetTest {
 
     @Test

@@ -103,7 +103,9 @@ class StickTableModelTest {
         ModelEntry modelEntry = model.get(key);
         assertThat(entry != null).as(where).isEqualTo(modelEntry != null);
         if (entry != null && modelEntry != null) {
-            assertThat(entry.value(TableDataType.HTTP_REQ_CNT, 0)).as(where).isEqualTo(modelEntry.count);
+            assertThat(entry.value(TableDataType.HTTP_REQ_CNT, 0))
+                    .as(where)
+                    .isEqualTo(modelEntry.count);
             assertThat(entry.trackers()).as(where).isEqualTo(modelEntry.trackers);
             assertThat(entry.expiresInMs())
                     .as(where)
@@ -112,7 +114,11 @@ class StickTableModelTest {
     }
 
     private void expireModel() {
-        model.values().removeIf(modelEntry -> modelEntry.trackers == 0 && nowMs - modelEntry.touchedMs >= EXPIRE_MS);
+        model.values()
+                .removeIf(
+                        modelEntry ->
+                                modelEntry.trackers == 0
+                                        && nowMs - modelEntry.touchedMs >= EXPIRE_MS);
     }
 
     private boolean obtain(long key) {

@@ -83,7 +83,8 @@ class TableCommandsTest {
                 .startsWith("# table: t1, type: ip, size:20480, used:2\n0x: key=1.2.3.4 use=0 ");
         assertThat(commands.show(tokens("t1 key 9.9.9.9"))).isEmpty();
         assertThat(commands.show(tokens("t1 data.gpc0 gt 3")).lines()).hasSize(2);
-        assertThat(commands.show(tokens("t1 data.gpc0 gt 1 data.conn_cnt eq 5")).lines()).hasSize(2);
+        assertThat(commands.show(tokens("t1 data.gpc0 gt 1 data.conn_cnt eq 5")).lines())
+                .hasSize(2);
         assertThat(commands.show(tokens("t1 data.gpc0 gt 100")).lines()).hasSize(1);
     }
 

@@ -9,7 +9,10 @@ import java.util.Optional;
 public final class ScriptedMain {
     private ScriptedMain() {}
 
-    /** Runs {@code aplomb proxy}. @param arguments the engine's behaviour ({@code serve}, {@code daemon} or {@code fail}), then the proxy's arguments */
+    /**
+     * Runs {@code aplomb proxy}. @param arguments the engine's behaviour ({@code serve}, {@code
+     * daemon} or {@code fail}), then the proxy's arguments
+     */
     public static void main(String[] arguments) {
         ScriptedProgram program = new ScriptedProgram();
         switch (arguments[0]) {

@@ -34,7 +34,9 @@ class LocalityBalancerTest {
         FakeServer assigned = pick(balancer, "k", 0);
         all.forEach(server -> server.connections(5));
         assigned.connections(11);
-        assertThat(pick(balancer, "k", 1)).as("no server is under half its weight").isSameAs(assigned);
+        assertThat(pick(balancer, "k", 1))
+                .as("no server is under half its weight")
+                .isSameAs(assigned);
         FakeServer idle = assigned == c ? b : c;
         idle.connections(4);
         assertThat(pick(balancer, "k", 2)).isSameAs(idle);

@@ -19,7 +19,10 @@ class ResolutionStateTest {
     private static final AddressPreference V4 = new AddressPreference(true, List.of());
     private static final AddressPreference V6 = new AddressPreference(false, List.of());
 
-    /** Hold periods: 5 s for missing records, 30 s for NXDOMAIN, 2 s for refusals and 10 s for timeouts. */
+    /**
+     * Hold periods: 5 s for missing records, 30 s for NXDOMAIN, 2 s for refusals and 10 s for
+     * timeouts.
+     */
     private static final Hold HOLD = new Hold(10_000, 5_000, 30_000, 2_000, 10_000, 20_000);
 
     private final ResolutionState names = new ResolutionState(HOLD);
@@ -116,7 +119,10 @@ class ResolutionStateTest {
         AddressAssignment.Request there = new AddressAssignment.Request(second, V6, false);
         assertThat(AddressAssignment.assign(List.of(lost, there, there), List.of(first, second)))
                 .containsExactly(first, second, null);
-        assertThat(AddressAssignment.assign(List.of(there, new AddressAssignment.Request(null, V6, true)), List.of(second)))
+        assertThat(
+                        AddressAssignment.assign(
+                                List.of(there, new AddressAssignment.Request(null, V6, true)),
+                                List.of(second)))
                 .containsExactly(second, second);
     }
 
@@ -127,13 +133,20 @@ class ResolutionStateTest {
         ResolvedEndpoint v6 = endpoint("fd00::1", 0);
         List<IpNetwork> home = List.of(Objects.requireNonNull(IpNetwork.parse("192.168.0.0/16")));
         List<ResolvedEndpoint> endpoints = List.of(near, present, v6);
-        assertThat(seatOf(present, new AddressPreference(false, home), endpoints)).containsExactly(v6);
-        assertThat(seatOf(present, new AddressPreference(true, home), endpoints)).containsExactly(near);
-        assertThat(seatOf(present, new AddressPreference(true, List.of()), endpoints)).containsExactly(present);
+        assertThat(seatOf(present, new AddressPreference(false, home), endpoints))
+                .containsExactly(v6);
+        assertThat(seatOf(present, new AddressPreference(true, home), endpoints))
+                .containsExactly(near);
+        assertThat(seatOf(present, new AddressPreference(true, List.of()), endpoints))
+                .containsExactly(present);
     }
 
-    private static List<@Nullable ResolvedEndpoint> seatOf(ResolvedEndpoint present, AddressPreference preference, List<ResolvedEndpoint> endpoints) {
-        return AddressAssignment.assign(List.of(new AddressAssignment.Request(present, preference, false)), endpoints);
+    private static List<@Nullable ResolvedEndpoint> seatOf(
+            ResolvedEndpoint present,
+            AddressPreference preference,
+            List<ResolvedEndpoint> endpoints) {
+        return AddressAssignment.assign(
+                List.of(new AddressAssignment.Request(present, preference, false)), endpoints);
     }
 
     private Optional<Map<ResolvedEndpoint, RecordData>> endpoints(String name, long nowMs) {

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests "agent-check" (manual 5.2) against the states, messages and numbers that HAProxy 2.6 showed for the same agent replies. */
+/**
+ * Tests "agent-check" (manual 5.2) against the states, messages and numbers that HAProxy 2.6 showed
+ * for the same agent replies.
+ */
 class ServerAgentTest {
 
     private static final BackendCounts COUNTS = new BackendCounts(2, 0, 0, 0, 0);

@@ -38,7 +38,8 @@ class OutlierHistoryTest {
 
     @ParameterizedTest
     @CsvSource({"1,0,false", "2,0,true", "2,1,false", "8,2,true", "7,3,false"})
-    void mayEject_allowsTheConfiguredShareButNeverTheLastServer(int serving, int ejected, boolean allowed) {
+    void mayEject_allowsTheConfiguredShareButNeverTheLastServer(
+            int serving, int ejected, boolean allowed) {
         assertThat(OutlierHistory.mayEject(SETTINGS, serving, ejected)).isEqualTo(allowed);
     }
 }

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Client-side entry point of the cluster commands. A command that works on a file runs in this process; one that works on the cluster is sent to the daemon. */
+/**
+ * Client-side entry point of the cluster commands. A command that works on a file runs in this
+ * process; one that works on the cluster is sent to the daemon.
+ */
 public final class ClusterRun {
     private static final int FAILED = 1;
 
@@ -47,7 +50,10 @@ public final class ClusterRun {
         this.err = err;
     }
 
-    /** Runs a command. @param program the program name, such as {@code pcs} or {@code crm_mon} @return the exit code */
+    /**
+     * Runs a command. @param program the program name, such as {@code pcs} or {@code
+     * crm_mon} @return the exit code
+     */
     public int run(String program, List<String> arguments) {
         try {
             return dispatch(program, new ArrayList<>(arguments));
@@ -94,7 +100,8 @@ public final class ClusterRun {
                 : " " + StateDirectory.OPTION + " " + state.path();
     }
 
-    private int runLocally(ClusterPrograms programs, ProcessCaller caller, List<String> arguments, String file)
+    private int runLocally(
+            ClusterPrograms programs, ProcessCaller caller, List<String> arguments, String file)
             throws InterruptedException {
         return Tool.execute(
                 programs.find(caller.request().arguments().getFirst()),

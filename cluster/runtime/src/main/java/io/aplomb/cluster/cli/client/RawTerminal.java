@@ -10,7 +10,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Terminal that delivers each key immediately without echoing it, as after {@code stty -icanon -echo}. The normal mode is restored when the process exits. */
+/**
+ * Terminal that delivers each key immediately without echoing it, as after {@code stty -icanon
+ * -echo}. The normal mode is restored when the process exits.
+ */
 final class RawTerminal {
     private static final int QUEUE = 64;
 

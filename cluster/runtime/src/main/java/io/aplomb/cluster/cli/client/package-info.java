@@ -1,4 +1,7 @@
-/** Client side of the cluster commands: access to the user's files and terminal, and the connection to the daemon. */
+/**
+ * Client side of the cluster commands: access to the user's files and terminal, and the connection
+ * to the daemon.
+ */
 @NullMarked
 package io.aplomb.cluster.cli.client;
 

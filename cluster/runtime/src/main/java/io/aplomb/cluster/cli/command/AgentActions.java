@@ -15,16 +15,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Executes {@code resource debug-start} and related commands, which run an agent on this node and show its output. */
+/**
+ * Executes {@code resource debug-start} and related commands, which run an agent on this node and
+ * show its output.
+ */
 final class AgentActions {
     private static final Duration TIMEOUT = Duration.ofSeconds(100);
 
     private AgentActions() {}
 
-    static void run(RuntimeRequest.RunAction request, Element cib, OffsetDateTime now, ToolCall call)
+    static void run(
+            RuntimeRequest.RunAction request, Element cib, OffsetDateTime now, ToolCall call)
             throws CommandFailure, InterruptedException {
         Element primitive =
-                find(cib.childOrEmpty("configuration").childOrEmpty("resources"), request.resource());
+                find(
+                        cib.childOrEmpty("configuration").childOrEmpty("resources"),
+                        request.resource());
         if (!primitive.is("primitive")) {
             throw CommandFailure.because(
                     "unable to debug-%s a %s, try the %s's resource: %s"

@@ -49,7 +49,9 @@ public final class AttributeTools {
                         .orElseThrow(
                                 () ->
                                         new CommandFailure(
-                                                64, List.of("crm_attribute: specify the attribute name with -n")));
+                                                64,
+                                                List.of(
+                                                        "crm_attribute: specify the attribute name with -n")));
         boolean ofNode =
                 promotion.isPresent()
                         || options.has("node")
@@ -73,7 +75,9 @@ public final class AttributeTools {
                 : permanentAttribute(call, options, node, name);
     }
 
-    /** Runs {@code crm_master}, which manages the promotion score of the calling agent's resource. */
+    /**
+     * Runs {@code crm_master}, which manages the promotion score of the calling agent's resource.
+     */
     public static int master(ToolCall call) throws CommandFailure, InterruptedException {
         GetoptOptions options =
                 GetoptOptions.parse(
@@ -153,7 +157,8 @@ public final class AttributeTools {
                 call.cluster().node(), new Command.SetAttribute(node, name, value.orElse(null)));
     }
 
-    private static int transientAttribute(ToolCall call, GetoptOptions options, String node, String name)
+    private static int transientAttribute(
+            ToolCall call, GetoptOptions options, String node, String name)
             throws CommandFailure, InterruptedException {
         if (options.has("delete") || options.has("update")) {
             set(
@@ -224,7 +229,8 @@ public final class AttributeTools {
         return 0;
     }
 
-    private static int permanentAttribute(ToolCall call, GetoptOptions options, String node, String name)
+    private static int permanentAttribute(
+            ToolCall call, GetoptOptions options, String node, String name)
             throws CommandFailure, InterruptedException {
         Element nodes = call.cluster().cib().childOrEmpty("configuration").childOrEmpty("nodes");
         Element found =
@@ -260,7 +266,10 @@ public final class AttributeTools {
         return 0;
     }
 
-    /** Returns the owner with one pair of its first set changed. The set is created if there is none. */
+    /**
+     * Returns the owner with one pair of its first set changed. The set is created if there is
+     * none.
+     */
     private static Element withPair(
             Element owner, String kind, String id, String name, Optional<String> value) {
         return owner.withChanged(

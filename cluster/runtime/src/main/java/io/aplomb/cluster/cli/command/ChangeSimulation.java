@@ -18,7 +18,10 @@ final class ChangeSimulation {
         return Scheduler.decide(cib, now).simulate(List.of()).cib();
     }
 
-    /** Returns the sorted names of the resources that would be stopped or demoted and, if {@code anyMove} is set, moved or promoted. */
+    /**
+     * Returns the sorted names of the resources that would be stopped or demoted and, if {@code
+     * anyMove} is set, moved or promoted.
+     */
     static List<String> affected(
             Element before, Element after, OffsetDateTime now, boolean anyMove) {
         Map<String, ClusterStatus.ResourceInstance> oldCopies = copies(before, now);
@@ -39,7 +42,8 @@ final class ChangeSimulation {
         return List.copyOf(names);
     }
 
-    private static Map<String, ClusterStatus.ResourceInstance> copies(Element cib, OffsetDateTime now) {
+    private static Map<String, ClusterStatus.ResourceInstance> copies(
+            Element cib, OffsetDateTime now) {
         Map<String, ClusterStatus.ResourceInstance> copies = new TreeMap<>();
         ClusterStatus.of(cib, now).instances().forEach(copy -> copies.put(copy.id(), copy));
         return copies;

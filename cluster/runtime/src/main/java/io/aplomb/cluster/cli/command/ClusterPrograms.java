@@ -29,7 +29,8 @@ public final class ClusterPrograms {
     }
 
     /** Returns all programs. @param machines executes the machine-level requests */
-    public static ClusterPrograms of(MachineOperations machines, AgentCatalog agents, InstantSource clock) {
+    public static ClusterPrograms of(
+            MachineOperations machines, AgentCatalog agents, InstantSource clock) {
         Map<String, Tool> tools = new LinkedHashMap<>();
         TopTool top = new TopTool(clock);
         PcsTool pcs = new PcsTool(machines, agents, clock);
@@ -76,7 +77,10 @@ public final class ClusterPrograms {
         return tool;
     }
 
-    /** Returns the file that a command line works on instead of the running cluster. For pcs, the {@code -f} option is removed from the arguments. */
+    /**
+     * Returns the file that a command line works on instead of the running cluster. For pcs, the
+     * {@code -f} option is removed from the arguments.
+     */
     public Optional<String> file(
             String program, List<String> arguments, Map<String, String> environment) {
         if (program.equals("pcs")) {
@@ -85,7 +89,8 @@ public final class ClusterPrograms {
         boolean named =
                 arguments.contains("-p")
                         || arguments.stream().anyMatch(argument -> argument.startsWith("--xml-"))
-                        || arguments.stream().anyMatch(argument -> argument.matches("-[a-zA-Z]*[xX].*"));
+                        || arguments.stream()
+                                .anyMatch(argument -> argument.matches("-[a-zA-Z]*[xX].*"));
         if (program.equals("crm_verify") && named) {
             return Optional.of("-");
         }

@@ -30,7 +30,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Executes cluster-level pcs requests, and delegates the machine-level ones to {@link MachineOperations}. */
+/**
+ * Executes cluster-level pcs requests, and delegates the machine-level ones to {@link
+ * MachineOperations}.
+ */
 final class ClusterRequestExecutor {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
@@ -54,7 +57,10 @@ final class ClusterRequestExecutor {
         this.configurations = configurations;
     }
 
-    /** Executes a request. Returns the exit code, or empty if the CIB changed concurrently and the command must be retried. */
+    /**
+     * Executes a request. Returns the exit code, or empty if the CIB changed concurrently and the
+     * command must be retried.
+     */
     Optional<Integer> execute(ClusterRequest request, Element baseCib, ToolCall call)
             throws CommandFailure, InterruptedException {
         return switch (request) {
@@ -82,7 +88,7 @@ final class ClusterRequestExecutor {
             case ClusterRequest.ExpectVotes _ ->
                     throw CommandFailure.because(
                             "the votes are determined by the membership: change it with 'aplomb"
- + " cluster node add|remove' and 'aplomb quorum witness add|remove'");
+                                    + " cluster node add|remove' and 'aplomb quorum witness add|remove'");
             default -> {
                 return machines.execute(request, call);
             }
@@ -144,7 +150,9 @@ final class ClusterRequestExecutor {
                                                 || record.target().equals(history.node()))
                         .toList();
         if (history.json()) {
-            call.print(PcsJson.text(records.stream().map(ClusterRequestExecutor::json).toList()) + "\n");
+            call.print(
+                    PcsJson.text(records.stream().map(ClusterRequestExecutor::json).toList())
+                            + "\n");
             return;
         }
         StringBuilder text = new StringBuilder();

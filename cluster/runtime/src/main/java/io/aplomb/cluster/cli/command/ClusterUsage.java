@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Names and descriptions of the cluster commands, for help and completion. Every start of the program uses this class, so it must not load other cluster classes. */
+/**
+ * Names and descriptions of the cluster commands, for help and completion. Every start of the
+ * program uses this class, so it must not load other cluster classes.
+ */
 public final class ClusterUsage {
     /** The pcs subcommands, which are also accepted without the {@code pcs} prefix. */
     private static final Map<String, String> PCS_SUBCOMMANDS =
@@ -15,8 +18,7 @@ public final class ClusterUsage {
                     Map.entry(
                             "config",
                             "The cluster's configuration as a whole, its history and its changes."),
-                    Map.entry(
-                            "constraint", "Location, ordering and colocation constraints."),
+                    Map.entry("constraint", "Location, ordering and colocation constraints."),
                     Map.entry("host", "Authenticates other machines before they join the cluster."),
                     Map.entry("node", "Nodes: standby, maintenance, attributes."),
                     Map.entry("property", "Properties of the cluster."),
@@ -59,7 +61,10 @@ public final class ClusterUsage {
         return PCS_SUBCOMMANDS.getOrDefault(command, PROGRAMS.getOrDefault(command, ""));
     }
 
-    /** Returns whether a command is omitted from the command list, because it is meant for scripts and agents. */
+    /**
+     * Returns whether a command is omitted from the command list, because it is meant for scripts
+     * and agents.
+     */
     public static boolean isHidden(String command) {
         return PROGRAMS.containsKey(command) && !List.of("top").contains(command);
     }

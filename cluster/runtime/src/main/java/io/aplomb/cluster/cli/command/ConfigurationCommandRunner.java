@@ -29,7 +29,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Executes the commands that work on the whole configuration: history, diff, apply and rollback. <p>A version is identified by its number ({@code 0.12}) or by its distance from the current one ({@code 1} is the previous version). */
+/**
+ * Executes the commands that work on the whole configuration: history, diff, apply and rollback.
+ *
+ * <p>A version is identified by its number ({@code 0.12}) or by its distance from the current one
+ * ({@code 1} is the previous version).
+ */
 public final class ConfigurationCommandRunner {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
@@ -55,7 +60,8 @@ public final class ConfigurationCommandRunner {
 
     private int history(ToolCall call) throws CommandFailure, InterruptedException {
         Arguments arguments = Arguments.of(call.arguments(), Set.of(), Set.of("--output-format"));
-        List<ConfigurationVersion> newestFirst = call.cluster().committedState().history().reversed();
+        List<ConfigurationVersion> newestFirst =
+                call.cluster().committedState().history().reversed();
         if (arguments.value("--output-format").orElse("text").equals("json")) {
             List<Element> elements = new ArrayList<>();
             for (ConfigurationVersion version : newestFirst) {
@@ -81,7 +87,8 @@ public final class ConfigurationCommandRunner {
                                     version.author(),
                                     version.comment()));
         }
-        call.print(text.isEmpty() ? "The configuration has not been changed yet.\n" : text.toString());
+        call.print(
+                text.isEmpty() ? "The configuration has not been changed yet.\n" : text.toString());
         return 0;
     }
 
@@ -158,10 +165,10 @@ public final class ConfigurationCommandRunner {
     }
 
     private int apply(ToolCall call) throws CommandFailure, InterruptedException {
-        Arguments arguments = Arguments.of(call.arguments(), Set.of("--dry-run", "--wait"), Set.of());
+        Arguments arguments =
+                Arguments.of(call.arguments(), Set.of("--dry-run", "--wait"), Set.of());
         if (arguments.operands().size() != 1) {
-            throw CommandFailure.because(
-                    "specify one CIB file, or - for standard input");
+            throw CommandFailure.because("specify one CIB file, or - for standard input");
         }
         String path = arguments.operands().getFirst();
         Element wanted = FileCluster.read(call.caller(), path);
@@ -174,7 +181,8 @@ public final class ConfigurationCommandRunner {
     }
 
     private int rollback(ToolCall call) throws CommandFailure, InterruptedException {
-        Arguments arguments = Arguments.of(call.arguments(), Set.of("--dry-run", "--wait"), Set.of());
+        Arguments arguments =
+                Arguments.of(call.arguments(), Set.of("--dry-run", "--wait"), Set.of());
         String name = arguments.operands().isEmpty() ? "1" : arguments.operands().getFirst();
         // Use one state for both, so that the previous version is relative to the one being
         // replaced.
@@ -188,7 +196,9 @@ public final class ConfigurationCommandRunner {
                 "config rollback to " + version.version());
     }
 
-    /** Validates a configuration, prints the actions that it would cause, and applies it atomically. */
+    /**
+     * Validates a configuration, prints the actions that it would cause, and applies it atomically.
+     */
     private int replaceConfiguration(
             ToolCall call,
             Arguments arguments,
@@ -230,7 +240,10 @@ public final class ConfigurationCommandRunner {
         return 0;
     }
 
-    /** Merges the node sections. The set of nodes stays that of the cluster, but their attributes come from the new configuration. */
+    /**
+     * Merges the node sections. The set of nodes stays that of the cluster, but their attributes
+     * come from the new configuration.
+     */
     private static Element mergeNodes(Element current, Element wanted) {
         return current.withChildren(
                 current.children().stream()

@@ -16,7 +16,8 @@ public final class CorosyncTools {
     /** Runs {@code corosync-cfgtool -s}, which shows the links of this node. */
     public static int cfgtool(ToolCall call) throws CommandFailure {
         GetoptOptions _ =
-                GetoptOptions.parse("corosync-cfgtool", call.arguments(), "s:status", "b:brief", "n:nodes");
+                GetoptOptions.parse(
+                        "corosync-cfgtool", call.arguments(), "s:status", "b:brief", "n:nodes");
         NodeView view = call.cluster().node().view();
         List<Member> members = call.cluster().node().state().membership().members();
         Member self = self(view, members);
@@ -57,9 +58,13 @@ public final class CorosyncTools {
                 .anyMatch(link -> link.network() == network && link.up());
     }
 
-    /** Runs {@code corosync-cmapctl}, which shows the members as keys and values. An argument is a key prefix. */
+    /**
+     * Runs {@code corosync-cmapctl}, which shows the members as keys and values. An argument is a
+     * key prefix.
+     */
     public static int cmapctl(ToolCall call) throws CommandFailure {
-        GetoptOptions options = GetoptOptions.parse("corosync-cmapctl", call.arguments(), "b:binary", "g:get=");
+        GetoptOptions options =
+                GetoptOptions.parse("corosync-cmapctl", call.arguments(), "b:binary", "g:get=");
         NodeView view = call.cluster().node().view();
         ClusterState state = call.cluster().node().state();
         TreeMap<String, String> keys = new TreeMap<>();

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Options parsed as by getopt_long(3): short options may be combined, and a value may be attached or be the next argument. */
+/**
+ * Options parsed as by getopt_long(3): short options may be combined, and a value may be attached
+ * or be the next argument.
+ */
 final class GetoptOptions {
     /** sysexits(3): EX_USAGE. */
     private static final int USAGE = 64;
@@ -18,8 +21,13 @@ final class GetoptOptions {
 
     private GetoptOptions() {}
 
-    /** Parses a command line. @param program the program name, for messages @param known the options as short and long name, such as {@code x:xml-file=}; a trailing {@code =} means that it takes a value */
-    static GetoptOptions parse(String program, List<String> line, String... known) throws CommandFailure {
+    /**
+     * Parses a command line. @param program the program name, for messages @param known the options
+     * as short and long name, such as {@code x:xml-file=}; a trailing {@code =} means that it takes
+     * a value
+     */
+    static GetoptOptions parse(String program, List<String> line, String... known)
+            throws CommandFailure {
         Map<String, String> letters = new HashMap<>();
         for (String each : known) {
             boolean valued = each.endsWith("=");
@@ -55,7 +63,8 @@ final class GetoptOptions {
         return lines;
     }
 
-    private void parseArgument(String program, String token, List<String> rest, Map<String, String> known)
+    private void parseArgument(
+            String program, String token, List<String> rest, Map<String, String> known)
             throws CommandFailure {
         if (!token.startsWith("-") || token.equals("-")) {
             operands.add(token);
@@ -69,7 +78,8 @@ final class GetoptOptions {
         if (meaning == null) {
             throw new CommandFailure(USAGE, List.of(program + ": Unknown option " + name));
         }
-        String attached = isLong ? (equals < 0 ? "" : token.substring(equals + 1)) : token.substring(2);
+        String attached =
+                isLong ? (equals < 0 ? "" : token.substring(equals + 1)) : token.substring(2);
         if (!meaning.endsWith("=")) {
             values.put(meaning, "");
             if (!isLong && !attached.isEmpty()) {

@@ -10,7 +10,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/** The command {@code aplomb links DIR}, which creates symbolic links to this program under the names that scripts call. */
+/**
+ * The command {@code aplomb links DIR}, which creates symbolic links to this program under the
+ * names that scripts call.
+ */
 public final class LinksCommand {
     /** The subcommand name. */
     public static final String NAME = "links";
@@ -50,7 +53,7 @@ public final class LinksCommand {
         command.usageMessage()
                 .description(
                         "Creates links in a directory, so that scripts that call pcs,"
- + " crm_mon, haproxy ... run this program.");
+                                + " crm_mon, haproxy ... run this program.");
         command.addPositional(
                 PositionalParamSpec.builder()
                         .index("0")
@@ -63,11 +66,15 @@ public final class LinksCommand {
         return command;
     }
 
-    /** Creates the links. An existing file that is not a link is left unchanged, and the exit code is then 1. */
+    /**
+     * Creates the links. An existing file that is not a link is left unchanged, and the exit code
+     * is then 1.
+     */
     public int run(ParseResult command) {
         String launcher = System.getProperty(LAUNCHER, "");
         if (launcher.isEmpty()) {
-            err.println("Error: the links must point to the launcher: start the program with ./aplomb");
+            err.println(
+                    "Error: the links must point to the launcher: start the program with ./aplomb");
             return 1;
         }
         try {

@@ -16,7 +16,9 @@ public interface MachineOperations {
         };
     }
 
-    /** Returns the machine-level commands that pcs does not have, keyed by their leading arguments. */
+    /**
+     * Returns the machine-level commands that pcs does not have, keyed by their leading arguments.
+     */
     default Map<String, Tool> commands() {
         return Map.of();
     }

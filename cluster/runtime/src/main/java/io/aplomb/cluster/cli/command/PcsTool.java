@@ -20,12 +20,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The {@code pcs} command. {@link Pcs} handles everything that concerns only the CIB. Commands about machines, files and the cluster status are delegated to their own tools. */
+/**
+ * The {@code pcs} command. {@link Pcs} handles everything that concerns only the CIB. Commands
+ * about machines, files and the cluster status are delegated to their own tools.
+ */
 public final class PcsTool implements Tool {
-    /** Limit on retries after concurrent changes. Losing this many times in a row indicates a bug, not bad luck. */
+    /**
+     * Limit on retries after concurrent changes. Losing this many times in a row indicates a bug,
+     * not bad luck.
+     */
     private static final int MAX_ATTEMPTS = 10;
 
-    /** The subcommands that depend on where a resource runs, and so first wait for the cluster to settle. */
+    /**
+     * The subcommands that depend on where a resource runs, and so first wait for the cluster to
+     * settle.
+     */
     private static final Set<String> MOVES = Set.of("move", "move-with-constraint", "ban");
 
     private static final int SETTLE_SECONDS = 60;
@@ -51,7 +60,9 @@ public final class PcsTool implements Tool {
         this.clock = clock;
         this.runtimeRequests =
                 new RuntimeRequestExecutor(
-                        clock, new ClusterRequestExecutor(clock, machines, status, configurations), status);
+                        clock,
+                        new ClusterRequestExecutor(clock, machines, status, configurations),
+                        status);
     }
 
     @Override
@@ -77,10 +88,17 @@ public final class PcsTool implements Tool {
         throw CommandFailure.because("the configuration keeps being changed concurrently");
     }
 
-    /** Waits for the cluster to settle before a move or ban, which must be based on the resource's final location. A script usually issues its next command before the previous one has taken full effect. */
+    /**
+     * Waits for the cluster to settle before a move or ban, which must be based on the resource's
+     * final location. A script usually issues its next command before the previous one has taken
+     * full effect.
+     */
     private static void settle(ToolCall call) throws CommandFailure, InterruptedException {
         List<String> plain =
-                call.arguments().stream().filter(argument -> !argument.startsWith("-")).limit(2).toList();
+                call.arguments().stream()
+                        .filter(argument -> !argument.startsWith("-"))
+                        .limit(2)
+                        .toList();
         boolean moves =
                 plain.size() == 2
                         && plain.getFirst().equals("resource")
@@ -94,12 +112,14 @@ public final class PcsTool implements Tool {
 
     /** Returns the tool whose key matches the most leading arguments. */
     private Optional<Subcommand> findSubcommand(List<String> arguments) {
-        List<String> plain = arguments.stream().filter(argument -> !argument.startsWith("-")).limit(3).toList();
+        List<String> plain =
+                arguments.stream().filter(argument -> !argument.startsWith("-")).limit(3).toList();
         for (int count = plain.size(); count > 0; count--) {
             Tool tool = subcommands.get(String.join(" ", plain.subList(0, count)));
             // A one-argument key matches only if no subcommand follows.
             if (tool != null && (count > 1 || plain.size() == 1)) {
-                return Optional.of(new Subcommand(tool, without(arguments, plain.subList(0, count))));
+                return Optional.of(
+                        new Subcommand(tool, without(arguments, plain.subList(0, count))));
             }
         }
         return Optional.empty();
@@ -113,7 +133,8 @@ public final class PcsTool implements Tool {
 
     /** Makes one attempt. Returns empty if the configuration was changed concurrently. */
     private Optional<Integer> attempt(ToolCall call) throws CommandFailure, InterruptedException {
-        Element cib = needsCib(call.arguments()) ? call.cluster().cib() : Element.of("cib", Map.of());
+        Element cib =
+                needsCib(call.arguments()) ? call.cluster().cib() : Element.of("cib", Map.of());
         PcsResult result =
                 Pcs.run(
                         new PcsRequest(
@@ -152,7 +173,10 @@ public final class PcsTool implements Tool {
         };
     }
 
-    /** Returns whether the command lists or describes agents. Those always come from this machine, even when a file is used. */
+    /**
+     * Returns whether the command lists or describes agents. Those always come from this machine,
+     * even when a file is used.
+     */
     private static boolean asksForAgents(List<String> arguments) {
         return !needsCib(arguments)
                 && arguments.stream()
@@ -164,7 +188,8 @@ public final class PcsTool implements Tool {
 
     /** Returns whether a command needs the CIB. Agent listings and help do not. */
     public static boolean needsCib(List<String> arguments) {
-        List<String> plain = arguments.stream().filter(argument -> !argument.startsWith("-")).limit(2).toList();
+        List<String> plain =
+                arguments.stream().filter(argument -> !argument.startsWith("-")).limit(2).toList();
         if (plain.isEmpty() || plain.contains("help") || arguments.contains("--help")) {
             return false;
         }

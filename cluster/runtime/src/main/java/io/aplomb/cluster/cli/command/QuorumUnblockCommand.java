@@ -16,11 +16,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The command {@code quorum unblock}, with which an operator confirms that missing nodes are off, so that the cluster stops waiting for them. */
+/**
+ * The command {@code quorum unblock}, with which an operator confirms that missing nodes are off,
+ * so that the cluster stops waiting for them.
+ */
 final class QuorumUnblockCommand {
     private QuorumUnblockCommand() {}
 
-    /** Executes the command. @param force whether the operator has confirmed that the nodes are off @param nowMs the current time in milliseconds since the epoch */
+    /**
+     * Executes the command. @param force whether the operator has confirmed that the nodes are
+     * off @param nowMs the current time in milliseconds since the epoch
+     */
     static void run(boolean force, long nowMs, ToolCall call)
             throws CommandFailure, InterruptedException {
         ClusterNode node = call.cluster().node();
@@ -71,7 +77,10 @@ final class QuorumUnblockCommand {
         return unreachable;
     }
 
-    /** Returns the nodes that are neither up nor known to be down, which may therefore be running resources. */
+    /**
+     * Returns the nodes that are neither up nor known to be down, which may therefore be running
+     * resources.
+     */
     private static List<String> unknown(ClusterState state) {
         Predicate<String> down =
                 name ->

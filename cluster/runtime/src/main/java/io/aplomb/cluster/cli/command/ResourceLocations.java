@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The nodes on which a resource runs, formatted as pcs does. @param running the nodes by role: {@code running}, {@code promoted} or {@code unpromoted} */
+/**
+ * The nodes on which a resource runs, formatted as pcs does. @param running the nodes by role:
+ * {@code running}, {@code promoted} or {@code unpromoted}
+ */
 record ResourceLocations(Map<String, TreeSet<String>> running) {
 
     /** Returns the locations of a primitive, or of all members of a group or clone. */
@@ -30,7 +33,8 @@ record ResourceLocations(Map<String, TreeSet<String>> running) {
         return new ResourceLocations(running);
     }
 
-    private static boolean concerns(Element cib, String resource, ClusterStatus.ResourceInstance copy) {
+    private static boolean concerns(
+            Element cib, String resource, ClusterStatus.ResourceInstance copy) {
         if (copy.resource().equals(resource) || copy.cloneSet().orElse("").equals(resource)) {
             return true;
         }

@@ -69,7 +69,8 @@ public final class ResourceTool {
         return show(call, options);
     }
 
-    private int show(ToolCall call, GetoptOptions options) throws CommandFailure, InterruptedException {
+    private int show(ToolCall call, GetoptOptions options)
+            throws CommandFailure, InterruptedException {
         Element cib = call.cluster().cib();
         if (options.has("list")) {
             call.print(
@@ -117,7 +118,8 @@ public final class ResourceTool {
                 NO_SUCH, List.of("crm_resource: there is no '%s'".formatted(what)));
     }
 
-    private static int locate(ToolCall call, List<ClusterStatus.ResourceInstance> copies, String resource)
+    private static int locate(
+            ToolCall call, List<ClusterStatus.ResourceInstance> copies, String resource)
             throws CommandFailure {
         boolean known = false;
         boolean running = false;
@@ -162,13 +164,18 @@ public final class ResourceTool {
     public static int query(ToolCall call) throws CommandFailure, InterruptedException {
         GetoptOptions options =
                 GetoptOptions.parse(
-                        "cibadmin", call.arguments(), "Q:query", "o:scope=", "l:local", "V:verbose");
+                        "cibadmin",
+                        call.arguments(),
+                        "Q:query",
+                        "o:scope=",
+                        "l:local",
+                        "V:verbose");
         if (!options.has("query")) {
             throw new CommandFailure(
                     64,
                     List.of(
                             "cibadmin: only --query is supported; to make changes, use pcs or"
- + " aplomb cluster cib-push"));
+                                    + " aplomb cluster cib-push"));
         }
         Element cib = call.cluster().cib();
         String scope = options.value("scope").orElse("");

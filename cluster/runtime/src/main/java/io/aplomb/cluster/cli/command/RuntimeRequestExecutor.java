@@ -18,13 +18,18 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Executes the pcs requests that need more from the running cluster than a configuration change. */
+/**
+ * Executes the pcs requests that need more from the running cluster than a configuration change.
+ */
 final class RuntimeRequestExecutor {
     private final InstantSource clock;
     private final ClusterRequestExecutor clusterRequests;
     private final StatusCommandRunner status;
 
-    RuntimeRequestExecutor(InstantSource clock, ClusterRequestExecutor clusterRequests, StatusCommandRunner status) {
+    RuntimeRequestExecutor(
+            InstantSource clock,
+            ClusterRequestExecutor clusterRequests,
+            StatusCommandRunner status) {
         this.clock = clock;
         this.clusterRequests = clusterRequests;
         this.status = status;
@@ -35,15 +40,20 @@ final class RuntimeRequestExecutor {
         int run(List<String> arguments) throws CommandFailure, InterruptedException;
     }
 
-    /** Executes a request. Returns the exit code, or empty if the CIB changed concurrently and the command must be retried. */
-    Optional<Integer> execute(RuntimeRequest request, Element baseCib, ToolCall call, FollowUp followUp)
+    /**
+     * Executes a request. Returns the exit code, or empty if the CIB changed concurrently and the
+     * command must be retried.
+     */
+    Optional<Integer> execute(
+            RuntimeRequest request, Element baseCib, ToolCall call, FollowUp followUp)
             throws CommandFailure, InterruptedException {
         return switch (request) {
             case RuntimeRequest.ChangeAndWait change -> changeAndWait(change, baseCib, call);
             case RuntimeRequest.DisableSafely disable -> disable(disable, baseCib, call);
             case RuntimeRequest.StopThenRun stop -> stopThenRun(stop, baseCib, call, followUp);
             case RuntimeRequest.MoveResource move -> move(move, baseCib, call, followUp);
-            case RuntimeRequest.OfCluster of -> clusterRequests.execute(of.request(), baseCib, call);
+            case RuntimeRequest.OfCluster of ->
+                    clusterRequests.execute(of.request(), baseCib, call);
             case RuntimeRequest.WithLocalNode local -> {
                 List<String> arguments = new ArrayList<>(local.args());
                 arguments.add(call.cluster().node().self());
@@ -56,7 +66,8 @@ final class RuntimeRequestExecutor {
         };
     }
 
-    private void executeOnce(RuntimeRequest request, Element baseCib, ToolCall call, FollowUp followUp)
+    private void executeOnce(
+            RuntimeRequest request, Element baseCib, ToolCall call, FollowUp followUp)
             throws CommandFailure, InterruptedException {
         switch (request) {
             case RuntimeRequest.RunAction action -> AgentActions.run(action, baseCib, now(), call);
@@ -159,7 +170,8 @@ final class RuntimeRequestExecutor {
     }
 
     private boolean isRunning(Element cib, List<String> primitives) {
-        return primitives.stream().anyMatch(each -> !ResourceLocations.of(cib, now(), each).isEmpty());
+        return primitives.stream()
+                .anyMatch(each -> !ResourceLocations.of(cib, now(), each).isEmpty());
     }
 
     private Optional<Integer> move(
@@ -179,10 +191,12 @@ final class RuntimeRequestExecutor {
             return Optional.empty();
         }
         ClusterWait.untilIdle(call.cluster().node(), move.timeoutSeconds());
-        ResourceLocations locations = ResourceLocations.of(call.cluster().node().state().cib(), now(), move.resource());
+        ResourceLocations locations =
+                ResourceLocations.of(call.cluster().node().state().cib(), now(), move.resource());
         int undone = followUp.run(move.undo());
         ClusterWait.untilIdle(call.cluster().node(), move.timeoutSeconds());
-        ResourceLocations stayed = ResourceLocations.of(call.cluster().node().state().cib(), now(), move.resource());
+        ResourceLocations stayed =
+                ResourceLocations.of(call.cluster().node().state().cib(), now(), move.resource());
         boolean arrived =
                 move.node().isEmpty()
                         ? !locations.isEmpty()
@@ -290,7 +304,8 @@ final class RuntimeRequestExecutor {
         Element ideal = ChangeSimulation.after(withoutStickiness(baseCib), now());
         List<String> moves = new ArrayList<>();
         for (String name : ChangeSimulation.affected(baseCib, ideal, now(), true)) {
-            boolean requested = relocate.resources().isEmpty() || relocate.resources().contains(name);
+            boolean requested =
+                    relocate.resources().isEmpty() || relocate.resources().contains(name);
             ResourceLocations location = ResourceLocations.of(ideal, now(), name);
             if (requested && !location.isEmpty()) {
                 moves.add(name);
@@ -312,7 +327,9 @@ final class RuntimeRequestExecutor {
             return element.with("value", "0");
         }
         return element.withChildren(
-                element.children().stream().map(RuntimeRequestExecutor::withoutStickiness).toList());
+                element.children().stream()
+                        .map(RuntimeRequestExecutor::withoutStickiness)
+                        .toList());
     }
 
     private OffsetDateTime now() {

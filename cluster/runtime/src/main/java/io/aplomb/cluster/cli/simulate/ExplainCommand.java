@@ -47,7 +47,7 @@ public final class ExplainCommand {
         command.usageMessage()
                 .description(
                         "Explains why a resource runs where it does, or what may run on a"
- + " node, and what would change that.");
+                                + " node, and what would change that.");
         command.addPositional(
                 PositionalParamSpec.builder()
                         .index("0")
@@ -63,8 +63,7 @@ public final class ExplainCommand {
                                 "The cluster information base (CIB); default: that of the running cluster.")
                         .build());
         command.addOption(
-                text(TIME, "TIME", "--set-datetime", "Evaluate as of this ISO 8601 time.")
-                        .build());
+                text(TIME, "TIME", "--set-datetime", "Evaluate as of this ISO 8601 time.").build());
         command.addOption(MessageLanguage.option());
         return command;
     }
@@ -127,6 +126,8 @@ public final class ExplainCommand {
 
     private static Language language(ParseResult command) {
         Optional<String> requested = MessageLanguage.requested(command);
-        return MessageLanguage.isFrench(requested, System.getenv()) ? Language.FRENCH : Language.ENGLISH;
+        return MessageLanguage.isFrench(requested, System.getenv())
+                ? Language.FRENCH
+                : Language.ENGLISH;
     }
 }

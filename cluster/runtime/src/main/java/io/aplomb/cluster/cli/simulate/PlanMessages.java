@@ -68,7 +68,7 @@ enum PlanMessages {
         if (this == ENGLISH) {
             return List.of(
                     "Quorum: each node has one vote and more than half are needed; with"
- + " two nodes, one is enough.",
+                            + " two nodes, one is enough.",
                     byUtilization
                             ? "Overloaded: the demand exceeds the capacity of the node."
                             : "Overloaded: no utilization is configured, so resources are counted;"

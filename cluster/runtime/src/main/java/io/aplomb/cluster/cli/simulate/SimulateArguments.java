@@ -8,7 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Parsed arguments of one simulation, in the syntax of {@code crm_simulate}. Short options may be combined ({@code -Sx cib.xml}), and a value may be attached ({@code -xcib.xml}, {@code --xml-file=cib.xml}). As in {@code crm_simulate}, arguments without a leading dash are ignored. */
+/**
+ * Parsed arguments of one simulation, in the syntax of {@code crm_simulate}. Short options may be
+ * combined ({@code -Sx cib.xml}), and a value may be attached ({@code -xcib.xml}, {@code
+ * --xml-file=cib.xml}). As in {@code crm_simulate}, arguments without a leading dash are ignored.
+ */
 record SimulateArguments(Map<SimulateOption, List<String>> options) {
 
     /** Thrown for invalid arguments. The message names the argument and the reason. */
@@ -35,7 +39,10 @@ record SimulateArguments(Map<SimulateOption, List<String>> options) {
     }
 
     private static int parseLongOption(
-            String argument, List<String> arguments, int next, Map<SimulateOption, List<String>> options)
+            String argument,
+            List<String> arguments,
+            int next,
+            Map<SimulateOption, List<String>> options)
             throws UsageException {
         int equals = argument.indexOf('=');
         String name = equals < 0 ? argument : argument.substring(0, equals);
@@ -56,7 +63,10 @@ record SimulateArguments(Map<SimulateOption, List<String>> options) {
     }
 
     private static int parseShortOptions(
-            String argument, List<String> arguments, int next, Map<SimulateOption, List<String>> options)
+            String argument,
+            List<String> arguments,
+            int next,
+            Map<SimulateOption, List<String>> options)
             throws UsageException {
         for (int i = 1; i < argument.length(); i++) {
             String name = "-" + argument.charAt(i);
@@ -75,7 +85,8 @@ record SimulateArguments(Map<SimulateOption, List<String>> options) {
         return next;
     }
 
-    private static String valueAt(List<String> arguments, int at, String name) throws UsageException {
+    private static String valueAt(List<String> arguments, int at, String name)
+            throws UsageException {
         if (at >= arguments.size()) {
             throw new UsageException("option " + name + " needs a value");
         }

@@ -8,7 +8,13 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs many simulations in one process. Each input line has the form {@code xml TAB output-file TAB arguments} and produces one result line, in order. <p>The result is {@code ok TAB xml} once the output is written, or {@code error: reason TAB xml}. An invalid line never terminates the process. Not thread-safe. */
+/**
+ * Runs many simulations in one process. Each input line has the form {@code xml TAB output-file TAB
+ * arguments} and produces one result line, in order.
+ *
+ * <p>The result is {@code ok TAB xml} once the output is written, or {@code error: reason TAB xml}.
+ * An invalid line never terminates the process. Not thread-safe.
+ */
 final class SimulateBatch {
     private static final Logger LOG = LoggerFactory.getLogger(SimulateBatch.class);
     private static final int FIELDS = 3;

@@ -4,7 +4,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The options of {@code aplomb simulate}: those of {@code crm_simulate} plus Aplomb's own. <p>Source: crm_simulate(8) of Pacemaker 2.1.5. */
+/**
+ * The options of {@code aplomb simulate}: those of {@code crm_simulate} plus Aplomb's own.
+ *
+ * <p>Source: crm_simulate(8) of Pacemaker 2.1.5.
+ */
 enum SimulateOption {
     XML_FILE("-x", "--xml-file", "FILE", "read the state from this file"),
     XML_PIPE("-p", "--xml-pipe", "", "read the state from standard input"),
@@ -20,7 +24,11 @@ enum SimulateOption {
     NODE_DOWN("-d", "--node-down", "NODE", "simulate that this node shuts down"),
     NODE_FAIL("-f", "--node-fail", "NODE", "simulate that this node fails"),
     OP_INJECT("-i", "--op-inject", "RESULT", "inject a result such as vip_monitor_10000@node1=7"),
-    RESOURCE_FAIL("", "--resource-fail", "RESOURCE", "simulate a monitor failure where the resource runs"),
+    RESOURCE_FAIL(
+            "",
+            "--resource-fail",
+            "RESOURCE",
+            "simulate a monitor failure where the resource runs"),
     OP_FAIL("-F", "--op-fail", "RESULT", "give an operation this result if it is simulated"),
     QUORUM("-q", "--quorum", "BOOL", "set whether the cluster has quorum"),
     WATCHDOG("-w", "--watchdog", "BOOL", "set whether there is a watchdog"),

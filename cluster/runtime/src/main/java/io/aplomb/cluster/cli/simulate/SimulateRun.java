@@ -24,7 +24,10 @@ public final class SimulateRun {
     private final PrintStream err;
     private final Supplier<Instant> clock;
 
-    /** Creates the command. @param environment determines the language of {@code --plan} @param clock the time to use for states without an execution date */
+    /**
+     * Creates the command. @param environment determines the language of {@code --plan} @param
+     * clock the time to use for states without an execution date
+     */
     public SimulateRun(
             Map<String, String> environment,
             InputStream in,
@@ -38,7 +41,10 @@ public final class SimulateRun {
         this.clock = clock;
     }
 
-    /** Runs the command. Returns 0 on success, or 1 after reporting invalid arguments or an invalid state on standard error. */
+    /**
+     * Runs the command. Returns 0 on success, or 1 after reporting invalid arguments or an invalid
+     * state on standard error.
+     */
     public int run(List<String> commandLine) {
         try {
             return run(SimulateArguments.parse(commandLine));

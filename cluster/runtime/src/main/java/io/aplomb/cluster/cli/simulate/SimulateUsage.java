@@ -25,7 +25,7 @@ public final class SimulateUsage {
                                 "\n",
                                 "Usage: aplomb simulate -x cib.xml [OPTION...]\n" + ABOUT + "\n\n",
                                 "\n\nWith --batch each line of standard input is\n  cib.xml TAB"
- + " output-file TAB options\nand produces one result line, ok or"
- + " error:, once its output is written."));
+                                        + " output-file TAB options\nand produces one result line, ok or"
+                                        + " error:, once its output is written."));
     }
 }

@@ -27,14 +27,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Runs one simulation: reads the state, evaluates the scenario and writes the requested files. Not thread-safe. */
+/**
+ * Runs one simulation: reads the state, evaluates the scenario and writes the requested files. Not
+ * thread-safe.
+ */
 final class Simulator {
     private static final Map<SimulateOption, InjectedChange.Kind> CHANGES = changes();
 
     private final InputStream in;
     private final Supplier<Instant> clock;
 
-    /** Creates a simulator. @param in the input for {@code -p} @param clock the time to use for states without an execution date */
+    /**
+     * Creates a simulator. @param in the input for {@code -p} @param clock the time to use for
+     * states without an execution date
+     */
     Simulator(InputStream in, Supplier<Instant> clock) {
         this.in = in;
         this.clock = clock;
@@ -52,7 +58,10 @@ final class Simulator {
     /** A parsed state with the time at which to evaluate it. */
     record State(Element cib, WhatIf.Time time, String warnings) {}
 
-    /** Output of a simulation. @param text the text for standard output @param warnings the text for standard error */
+    /**
+     * Output of a simulation. @param text the text for standard output @param warnings the text for
+     * standard error
+     */
     record Output(String text, String warnings) {}
 
     Output run(SimulateArguments arguments) throws SimulationException {
@@ -77,7 +86,8 @@ final class Simulator {
     private static void requireTextOutput(SimulateArguments arguments) throws SimulationException {
         String form = arguments.value(SimulateOption.OUTPUT_AS).orElse("text");
         if (!form.equals("text")) {
-            throw new SimulationException("--output-as=" + form + " is not supported; only text is");
+            throw new SimulationException(
+                    "--output-as=" + form + " is not supported; only text is");
         }
     }
 
@@ -85,7 +95,8 @@ final class Simulator {
     State read(SimulateArguments arguments) throws SimulationException {
         Optional<String> file = arguments.value(SimulateOption.XML_FILE);
         if (file.isEmpty() && !arguments.has(SimulateOption.XML_PIPE)) {
-            throw new SimulationException("specify a state with -x FILE, or pass it on standard input with -p");
+            throw new SimulationException(
+                    "specify a state with -x FILE, or pass it on standard input with -p");
         }
         String name = file.orElse("(standard input)");
         Diagnostics diagnostics = new Diagnostics();
@@ -102,7 +113,8 @@ final class Simulator {
                     ? Files.readString(Path.of(file.get()))
                     : new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException | InvalidPathException unreadable) {
-            throw new SimulationException("cannot read " + file.orElse("standard input") + reasonSuffix(unreadable));
+            throw new SimulationException(
+                    "cannot read " + file.orElse("standard input") + reasonSuffix(unreadable));
         }
     }
 
@@ -133,7 +145,8 @@ final class Simulator {
                     Instant.ofEpochSecond(Long.parseLong(date)).atOffset(ZoneOffset.UTC);
             return new WhatIf.Time(time, WhatIf.Time.Origin.STATE, Optional.empty());
         } catch (NumberFormatException | java.time.DateTimeException notSeconds) {
-            throw new SimulationException("execution-date '" + date + "' is not a number of seconds since 1970");
+            throw new SimulationException(
+                    "execution-date '" + date + "' is not a number of seconds since 1970");
         }
     }
 
@@ -175,28 +188,34 @@ final class Simulator {
         return changes;
     }
 
-    private static List<InjectedChange> changes(SimulateArguments arguments, State state) throws SimulationException {
+    private static List<InjectedChange> changes(SimulateArguments arguments, State state)
+            throws SimulationException {
         List<InjectedChange> changes = new ArrayList<>();
         CHANGES.forEach(
                 (option, what) ->
                         arguments
                                 .values(option)
-                                .forEach(subject -> changes.add(new InjectedChange(what, subject))));
+                                .forEach(
+                                        subject -> changes.add(new InjectedChange(what, subject))));
         for (String resource : arguments.values(SimulateOption.RESOURCE_FAIL)) {
             changes.addAll(failuresOf(resource, state));
         }
         return changes;
     }
 
-    private static List<InjectedChange> failuresOf(String resource, State state) throws SimulationException {
+    private static List<InjectedChange> failuresOf(String resource, State state)
+            throws SimulationException {
         List<InjectedChange> changes = new ArrayList<>();
-        for (ClusterStatus.ResourceInstance copy : ClusterStatus.of(state.cib(), state.time().now()).instances()) {
+        for (ClusterStatus.ResourceInstance copy :
+                ClusterStatus.of(state.cib(), state.time().now()).instances()) {
             if (!copy.id().equals(resource) && !copy.resource().equals(resource)) {
                 continue;
             }
             for (String node : copy.nodes()) {
                 String what = copy.resource() + "_monitor_" + copy.monitorMs();
-                changes.add(new InjectedChange(InjectedChange.Kind.OPERATION, what + '@' + node + "=1"));
+                changes.add(
+                        new InjectedChange(
+                                InjectedChange.Kind.OPERATION, what + '@' + node + "=1"));
             }
         }
         if (changes.isEmpty()) {
@@ -206,7 +225,8 @@ final class Simulator {
         return changes;
     }
 
-    private static void save(SimulateArguments arguments, WhatIf.Result answer) throws SimulationException {
+    private static void save(SimulateArguments arguments, WhatIf.Result answer)
+            throws SimulationException {
         Optional<Decision> decision = answer.decision();
         Optional<String> graph = arguments.value(SimulateOption.SAVE_GRAPH);
         if (graph.isPresent() && decision.isPresent()) {

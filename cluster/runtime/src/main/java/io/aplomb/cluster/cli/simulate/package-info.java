@@ -1,4 +1,7 @@
-/** The commands {@code aplomb simulate} and {@code aplomb explain}, which run the scheduler from the command line. */
+/**
+ * The commands {@code aplomb simulate} and {@code aplomb explain}, which run the scheduler from the
+ * command line.
+ */
 @NullMarked
 package io.aplomb.cluster.cli.simulate;
 

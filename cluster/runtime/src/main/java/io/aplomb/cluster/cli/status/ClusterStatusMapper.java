@@ -23,7 +23,10 @@ public final class ClusterStatusMapper {
 
     private ClusterStatusMapper() {}
 
-    /** Returns the cluster status as one node sees it. @param state the replicated state @param view the status of that node and its links */
+    /**
+     * Returns the cluster status as one node sees it. @param state the replicated state @param view
+     * the status of that node and its links
+     */
     public static ClusterOverview of(ClusterState state, NodeView view, Instant now) {
         StatusReport report = StatusSnapshot.of(state, view.hasQuorum(), now).report();
         return new ClusterOverview(
@@ -35,7 +38,9 @@ public final class ClusterStatusMapper {
                 resources(report));
     }
 
-    /** Returns the status of a cluster for which neither the local node nor any other has reported. */
+    /**
+     * Returns the status of a cluster for which neither the local node nor any other has reported.
+     */
     public static ClusterOverview unreachable(List<Member> members, String problem) {
         return new ClusterOverview(
                 false,
@@ -154,9 +159,15 @@ public final class ClusterStatusMapper {
         return parts;
     }
 
-    /** Collects the primitives below an element. Each names its outermost container, which is the unit that can be moved. */
+    /**
+     * Collects the primitives below an element. Each names its outermost container, which is the
+     * unit that can be moved.
+     */
     private static void collect(
-            Element element, String container, Map<String, String> failures, List<ResourceStatus> parts) {
+            Element element,
+            String container,
+            Map<String, String> failures,
+            List<ResourceStatus> parts) {
         if (!element.is("resource")) {
             String top = container.isEmpty() ? element.id() : container;
             element.children().forEach(child -> collect(child, top, failures, parts));

@@ -13,7 +13,10 @@ import java.util.Map;
 final class MembershipText {
     private MembershipText() {}
 
-    /** Returns the JSON of {@code pcs cluster config}. It has the fields of pcs 0.11, left empty where Aplomb has no such options. */
+    /**
+     * Returns the JSON of {@code pcs cluster config}. It has the fields of pcs 0.11, left empty
+     * where Aplomb has no such options.
+     */
     static String setupJson(ClusterState state) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("cluster_name", state.membership().cluster());

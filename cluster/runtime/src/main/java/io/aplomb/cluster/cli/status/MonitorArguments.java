@@ -222,8 +222,8 @@ final class MonitorArguments {
     private static CommandFailure daemonModeUnsupported() {
         return usage(
                 "daemon mode is not supported: use 'aplomb alert create path=PROGRAM'"
- + " to run a program on events, or --output-as=html --output-to=FILE"
- + " from a timer to write a page");
+                        + " to run a program on events, or --output-as=html --output-to=FILE"
+                        + " from a timer to write a page");
     }
 
     private void choose(boolean include, String name) throws CommandFailure {
@@ -329,7 +329,10 @@ final class MonitorArguments {
         }
     }
 
-    /** Returns the default sections: all for machine-readable formats, and the essential ones otherwise. */
+    /**
+     * Returns the default sections: all for machine-readable formats, and the essential ones
+     * otherwise.
+     */
     private Set<Section> defaultSections() {
         return form.equals("xml") || form.equals("json") ? Section.all() : Section.DEFAULT;
     }

@@ -302,7 +302,9 @@ final class MonitorText {
             text.append(" fail-count=").append(done.failCount());
         }
         if (done.lastFailureS() > 0) {
-            text.append(" last-failure='").append(PacemakerFormats.time(done.lastFailureS())).append('\'');
+            text.append(" last-failure='")
+                    .append(PacemakerFormats.time(done.lastFailureS()))
+                    .append('\'');
         }
         return text.toString();
     }
@@ -324,7 +326,8 @@ final class MonitorText {
         StringBuilder text = new StringBuilder();
         for (FencingRecord record : records) {
             String at =
-                    PacemakerFormats.time(Instant.ofEpochMilli(record.atMs()).atZone(ZoneId.systemDefault()));
+                    PacemakerFormats.time(
+                            Instant.ofEpochMilli(record.atMs()).atZone(ZoneId.systemDefault()));
             text.append(
                     item(
                             "%s of %s %s: delegate=%s, client=aplomb, origin=%s, last-%s='%s'%s"

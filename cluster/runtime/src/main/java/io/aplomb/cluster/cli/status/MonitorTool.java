@@ -88,7 +88,8 @@ public final class MonitorTool implements Tool {
     static StatusSnapshot snapshot(ToolCall call, InstantSource clock)
             throws CommandFailure, InterruptedException {
         return call.cluster() instanceof LiveCluster running
-                ? StatusSnapshot.of(running.state(), running.node().view().hasQuorum(), clock.instant())
+                ? StatusSnapshot.of(
+                        running.state(), running.node().view().hasQuorum(), clock.instant())
                 : StatusSnapshot.of(call.cluster().cib(), clock.instant());
     }
 

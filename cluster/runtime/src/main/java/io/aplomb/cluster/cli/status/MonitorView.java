@@ -2,7 +2,13 @@ package io.aplomb.cluster.cli.status;
 
 import java.util.Set;
 
-/** Immutable selection of what crm_mon shows. @param byNode whether to group resources by node @param inactive whether to include inactive resources @param detail whether to show node IDs and each clone instance on its own line @param timing whether to show operation timings @param brief whether to count resources by agent @param bans the ID prefix of the negative location constraints to show */
+/**
+ * Immutable selection of what crm_mon shows. @param byNode whether to group resources by
+ * node @param inactive whether to include inactive resources @param detail whether to show node IDs
+ * and each clone instance on its own line @param timing whether to show operation timings @param
+ * brief whether to count resources by agent @param bans the ID prefix of the negative location
+ * constraints to show
+ */
 record MonitorView(
         Set<Section> sections,
         boolean byNode,
@@ -16,7 +22,10 @@ record MonitorView(
         sections = Set.copyOf(sections);
     }
 
-    /** Returns the view of {@code crm_mon -1}, optionally with inactive resources as with {@code -r}. */
+    /**
+     * Returns the view of {@code crm_mon -1}, optionally with inactive resources as with {@code
+     * -r}.
+     */
     static MonitorView standard(boolean inactive) {
         return new MonitorView(Section.DEFAULT, false, inactive, false, false, false, "");
     }

@@ -207,7 +207,9 @@ final class MonitorXml {
                         : done.failCount() > 0) {
                     Element resourceHistory = history(done);
                     resources.add(
-                            view.has(Section.OPERATIONS) ? resourceHistory : resourceHistory.withChildren(List.of()));
+                            view.has(Section.OPERATIONS)
+                                    ? resourceHistory
+                                    : resourceHistory.withChildren(List.of()));
                 }
             }
             if (!resources.isEmpty()) {

@@ -91,7 +91,8 @@ record Operation(Element entry) {
             text.append(" returned '").append(ExitCodes.describe(number("rc-code"))).append('\'');
             text.append(reason.isEmpty() ? "" : " (" + reason + ')');
         } else {
-            text.append(" could not be executed (").append(PacemakerFormats.status(number("op-status")));
+            text.append(" could not be executed (")
+                    .append(PacemakerFormats.status(number("op-status")));
             text.append(reason.isEmpty() ? "" : ": " + reason).append(')');
         }
         if (isTimed()) {
@@ -170,7 +171,9 @@ record Operation(Element entry) {
             element = element.with("interval", intervalMs() + "ms");
         }
         if (isTimed()) {
-            element = element.with("last-rc-change", PacemakerFormats.time(longNumber("last-rc-change")));
+            element =
+                    element.with(
+                            "last-rc-change", PacemakerFormats.time(longNumber("last-rc-change")));
         }
         for (String measured : List.of("exec-time", "queue-time")) {
             if (entry.attribute(measured) != null) {

@@ -28,7 +28,10 @@ public final class StatusCommandRunner {
     private final InstantSource clock;
     private final Supplier<BootSettings> bootSettings;
 
-    /** Creates an instance. @param clock the source of the current time @param bootSettings supplies the boot settings of this machine */
+    /**
+     * Creates an instance. @param clock the source of the current time @param bootSettings supplies
+     * the boot settings of this machine
+     */
     public StatusCommandRunner(InstantSource clock, Supplier<BootSettings> bootSettings) {
         this.clock = clock;
         this.bootSettings = bootSettings;
@@ -69,7 +72,8 @@ public final class StatusCommandRunner {
                 });
     }
 
-    private static String machineReadable(StatusSnapshot snapshot, ClusterRequest.Show show, ToolCall call)
+    private static String machineReadable(
+            StatusSnapshot snapshot, ClusterRequest.Show show, ToolCall call)
             throws CommandFailure {
         return switch (show.subject()) {
             case SETUP ->
@@ -99,7 +103,8 @@ public final class StatusCommandRunner {
         String part = section.text();
         boolean node = selector.startsWith("node=");
         StatusSnapshot chosen =
-                snapshot.only(node ? selector.substring("node=".length()) : "", node ? "" : selector);
+                snapshot.only(
+                        node ? selector.substring("node=".length()) : "", node ? "" : selector);
         boolean fencing = show.subject() == ClusterRequest.Subject.FENCING;
         Element found =
                 MonitorXml.of(chosen, "pcs status", MonitorView.only(section))
@@ -140,7 +145,10 @@ public final class StatusCommandRunner {
         return text.toString();
     }
 
-    /** Returns the daemon section. The daemon and its node are evidently active, and stand in for the daemons that pcs lists. */
+    /**
+     * Returns the daemon section. The daemon and its node are evidently active, and stand in for
+     * the daemons that pcs lists.
+     */
     private static String daemons(BootSettings bootSettings) {
         String node = bootSettings.node() ? "enabled" : "disabled";
         return "\nDaemon Status:\n  corosync: active/%s\n  pacemaker: active/%s\n  pcsd: active/%s\n"
@@ -214,7 +222,9 @@ public final class StatusCommandRunner {
             }
             text.append("    nodeid: ").append(member.number()).append('\n');
             if (member.kind() != Member.Kind.VOTER) {
-                text.append("    kind: ").append(PacemakerFormats.lower(member.kind())).append('\n');
+                text.append("    kind: ")
+                        .append(PacemakerFormats.lower(member.kind()))
+                        .append('\n');
             }
         }
         return text.toString();
@@ -325,7 +335,8 @@ public final class StatusCommandRunner {
             throws CommandFailure {
         List<String> lines =
                 snapshot.report()
-                        .resources(new StatusReport.DisplayOptions(!show.hideInactive(), false, false))
+                        .resources(
+                                new StatusReport.DisplayOptions(!show.hideInactive(), false, false))
                         .lines()
                         .filter(wanted)
                         .toList();

@@ -11,8 +11,12 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 
-/** Immutable input of the status output. @param cib the CIB, whose root attributes identify the last change @param fencings the fencing history, oldest first */
-record StatusSnapshot(Element cib, ZonedDateTime now, StatusReport report, List<FencingRecord> fencings) {
+/**
+ * Immutable input of the status output. @param cib the CIB, whose root attributes identify the last
+ * change @param fencings the fencing history, oldest first
+ */
+record StatusSnapshot(
+        Element cib, ZonedDateTime now, StatusReport report, List<FencingRecord> fencings) {
     StatusSnapshot {
         fencings = List.copyOf(fencings);
     }
@@ -24,12 +28,14 @@ record StatusSnapshot(Element cib, ZonedDateTime now, StatusReport report, List<
 
     private static StatusSnapshot of(Element cib, Instant now, List<FencingRecord> fencings) {
         ZonedDateTime here = now.atZone(ZoneId.systemDefault());
-        return new StatusSnapshot(cib, here, StatusReport.of(cib, here.toOffsetDateTime()), fencings);
+        return new StatusSnapshot(
+                cib, here, StatusReport.of(cib, here.toOffsetDateTime()), fencings);
     }
 
     /** Returns the snapshot of the running cluster. */
     static StatusSnapshot of(ClusterState state, boolean quorum, Instant now) {
-        Element cib = PendingOperations.cibWithPending(state).with("have-quorum", quorum ? "1" : "0");
+        Element cib =
+                PendingOperations.cibWithPending(state).with("have-quorum", quorum ? "1" : "0");
         if (!state.history().isEmpty()) {
             ConfigurationVersion last = state.history().getLast();
             String[] author = last.author().split("@", 2);
@@ -48,7 +54,9 @@ record StatusSnapshot(Element cib, ZonedDateTime now, StatusReport report, List<
         return of(cib, now, state.fencings());
     }
 
-    /** Returns this snapshot restricted to a node, resource or tag. An empty argument selects all. */
+    /**
+     * Returns this snapshot restricted to a node, resource or tag. An empty argument selects all.
+     */
     StatusSnapshot only(String node, String resource) {
         return new StatusSnapshot(cib, now, report.only(node, resource), fencings);
     }

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Status warnings about dangerous or easily forgotten settings, each with the command that fixes it. */
+/**
+ * Status warnings about dangerous or easily forgotten settings, each with the command that fixes
+ * it.
+ */
 final class StatusWarnings {
     private StatusWarnings() {}
 
@@ -48,7 +51,9 @@ final class StatusWarnings {
                                 + " id>' to view or remove the constraints, respectively");
     }
 
-    /** Warns about two-node clusters, in which neither node can determine which one is partitioned. */
+    /**
+     * Warns about two-node clusters, in which neither node can determine which one is partitioned.
+     */
     private static List<String> twoNodeWarnings(StatusSnapshot snapshot, Membership membership) {
         if (membership.voters() != 2) {
             return List.of();
@@ -64,14 +69,14 @@ final class StatusWarnings {
                         .orElse("");
         String remedy =
                 "\nAdding any small third machine as a witness makes this safe:"
- + " aplomb quorum witness add NAME addr=ADDRESS";
+                        + " aplomb quorum witness add NAME addr=ADDRESS";
         if (ignored && !fencing) {
             return List.of(
                     "Two nodes, no-quorum-policy=ignore and no fencing: when "
                             + names
                             + " lose contact, neither can determine which of them is cut off."
- + " Configuration changes still need both; resources run only where a"
- + " lease allows"
+                            + " Configuration changes still need both; resources run only where a"
+                            + " lease allows"
                             + remedy);
         }
         return List.of(
@@ -82,7 +87,9 @@ final class StatusWarnings {
                         + remedy);
     }
 
-    /** Returns whether there is a fence device that another node can use. A watchdog does not count. */
+    /**
+     * Returns whether there is a fence device that another node can use. A watchdog does not count.
+     */
     private static boolean hasDevice(Element in) {
         return (in.is("primitive") && "stonith".equals(in.attribute("class")))
                 || in.children().stream().anyMatch(StatusWarnings::hasDevice);

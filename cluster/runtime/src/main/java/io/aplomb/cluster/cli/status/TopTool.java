@@ -19,12 +19,18 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
-/** The command {@code aplomb top}, a live view of the cluster. If the output is not a terminal, it prints the status once as plain text. */
+/**
+ * The command {@code aplomb top}, a live view of the cluster. If the output is not a terminal, it
+ * prints the status once as plain text.
+ */
 public final class TopTool implements Tool {
     /** Polling interval for key presses, which also bounds the delay before an event is shown. */
     private static final long TICK_MS = 200;
 
-    /** Number of ticks between redraws without an event, because leases and round-trip times change without one. */
+    /**
+     * Number of ticks between redraws without an event, because leases and round-trip times change
+     * without one.
+     */
     private static final int TICKS = 5;
 
     private static final String CLEAR = "\u001b[H\u001b[2J";
@@ -73,7 +79,8 @@ public final class TopTool implements Tool {
     private String screen(ToolCall call, ClusterNode node, boolean colours, int rows)
             throws CommandFailure, InterruptedException {
         NodeView view = node.view();
-        StatusSnapshot snapshot = StatusSnapshot.of(node.state(), view.hasQuorum(), clock.instant());
+        StatusSnapshot snapshot =
+                StatusSnapshot.of(node.state(), view.hasQuorum(), clock.instant());
         List<String> lines = new ArrayList<>();
         lines.add(
                 "%s%s%s  %s  leader %s, term %d, entry %d  %s"
@@ -177,7 +184,10 @@ public final class TopTool implements Tool {
         return colours && !colour.isEmpty() ? colour + text + PLAIN : text;
     }
 
-    /** Truncates a line to the terminal width, because wrapping would break the layout. Colour codes do not count. */
+    /**
+     * Truncates a line to the terminal width, because wrapping would break the layout. Colour codes
+     * do not count.
+     */
     private static String truncate(String line, int width) {
         boolean painted = line.endsWith(PLAIN);
         int room = width == Integer.MAX_VALUE ? width : width + (painted ? 9 : 0);

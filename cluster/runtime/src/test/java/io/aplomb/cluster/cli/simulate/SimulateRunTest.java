@@ -124,8 +124,7 @@ class SimulateRunTest {
     @Test
     void invalidArguments_exitWithOne_andAHint() {
         assertThat(run("", "-x", state, "--node-don", "n1")).isEqualTo(1);
-        assertThat(errors())
-                .contains("unknown option '--node-don'; did you mean '--node-down'?");
+        assertThat(errors()).contains("unknown option '--node-don'; did you mean '--node-down'?");
         assertThat(run("", "-S")).isEqualTo(1);
         assertThat(errors()).contains("specify a state with -x FILE");
         assertThat(run("", "-x", state, "-S", "-d", "m1")).isEqualTo(1);

@@ -148,7 +148,10 @@ final class AddressReader {
         return bits <= max ? bits : -1;
     }
 
-    /** Parses a broadcast address: a literal, {@code +} to set all host bits or {@code -} to clear them. */
+    /**
+     * Parses a broadcast address: a literal, {@code +} to set all host bits or {@code -} to clear
+     * them.
+     */
     private static void broadcast(Line line, Draft draft) throws InvalidLineException {
         ConfigToken word = line.take("an address, + or -");
         boolean ones = word.is("+");
@@ -164,11 +167,13 @@ final class AddressReader {
         draft.broadcast = IpAddress.v4((int) (ones ? network | hosts : network));
     }
 
-    private static IpAddress sameFamily(Line line, IpAddress reference) throws InvalidLineException {
+    private static IpAddress sameFamily(Line line, IpAddress reference)
+            throws InvalidLineException {
         return sameFamily(line, line.take("an address"), reference);
     }
 
-    private static IpAddress sameFamily(Line line, ConfigToken word, IpAddress reference) throws InvalidLineException {
+    private static IpAddress sameFamily(Line line, ConfigToken word, IpAddress reference)
+            throws InvalidLineException {
         IpAddress address = line.address(word);
         if (address.v6() != reference.v6()) {
             throw line.error(

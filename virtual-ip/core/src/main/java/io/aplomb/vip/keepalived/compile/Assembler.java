@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the model from the drafts: resolves defaults, inheritance and references, and validates the result. */
+/**
+ * Builds the model from the drafts: resolves defaults, inheritance and references, and validates
+ * the result.
+ */
 final class Assembler {
 
     private final Drafts drafts;

@@ -11,7 +11,10 @@ import io.aplomb.vip.keepalived.syntax.Statement;
 import java.util.List;
 import java.util.Optional;
 
-/** Dispatcher for the statements of a block. Checks each keyword against the keyword table and calls its handler from a registry. */
+/**
+ * Dispatcher for the statements of a block. Checks each keyword against the keyword table and calls
+ * its handler from a registry.
+ */
 final class BlockReader {
 
     private final KeywordTable table = KeywordTable.standard();

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Compiler that parses the blocks of a syntax tree into drafts and assembles the model. Handles one configuration. */
+/**
+ * Compiler that parses the blocks of a syntax tree into drafts and assembles the model. Handles one
+ * configuration.
+ */
 final class Compiler {
 
     private final KeepalivedFiles files;

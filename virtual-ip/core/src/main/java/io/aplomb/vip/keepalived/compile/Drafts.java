@@ -8,7 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All parsed blocks of a configuration, by name and in file order, before defaults and references are resolved. */
+/**
+ * All parsed blocks of a configuration, by name and in file order, before defaults and references
+ * are resolved.
+ */
 final class Drafts {
 
     final GlobalDraft global = new GlobalDraft();

@@ -7,7 +7,9 @@ final class Families {
 
     private Families() {}
 
-    /** Returns whether the address is in 224.0.0.0/4 (RFC 5771) or ff00::/8 (RFC 4291 section 2.7). */
+    /**
+     * Returns whether the address is in 224.0.0.0/4 (RFC 5771) or ff00::/8 (RFC 4291 section 2.7).
+     */
     static boolean isMulticast(IpAddress address) {
         return address.v6() ? address.high() >>> 56 == 0xFF : address.low() >>> 28 == 0xE;
     }

@@ -36,7 +36,10 @@ final class GlobalAssembler {
         return orDefault(global.alertChecker, orDefault(global.alert, false));
     }
 
-    /** Returns whether real servers send e-mail by default. Unlike the others, they do unless configured otherwise (keepalived manual, "real_server"). */
+    /**
+     * Returns whether real servers send e-mail by default. Unlike the others, they do unless
+     * configured otherwise (keepalived manual, "real_server").
+     */
     static boolean mailsOfRealServers(GlobalDraft global) {
         return orDefault(global.alertChecker, orDefault(global.alert, true));
     }
@@ -115,7 +118,10 @@ final class GlobalAssembler {
             return null;
         }
         return new NotifyFifo(
-                fifo.path, fifo.owner, Scripts.withDefaultUser(fifo.reader, draft.scriptUser), position);
+                fifo.path,
+                fifo.owner,
+                Scripts.withDefaultUser(fifo.reader, draft.scriptUser),
+                position);
     }
 
     private void checkFifoNames() {
@@ -123,7 +129,8 @@ final class GlobalAssembler {
         for (FifoDraft fifo :
                 List.of(draft.notifyFifo, draft.vrrpNotifyFifo, draft.lvsNotifyFifo)) {
             if (fifo.path != null && fifo.position != null && !seen.add(fifo.path)) {
-                diagnostics.error(fifo.position, 0, "two FIFOs have the same path '%s'".formatted(fifo.path));
+                diagnostics.error(
+                        fifo.position, 0, "two FIFOs have the same path '%s'".formatted(fifo.path));
             }
         }
     }

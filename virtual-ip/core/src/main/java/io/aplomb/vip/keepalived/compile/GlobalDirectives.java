@@ -114,7 +114,8 @@ final class GlobalDirectives {
                         draft.smtpConnectTimeoutNs = line.seconds("seconds", 0.001, 3_600));
         registry.on("smtp_alert", (line, draft) -> draft.alert = line.booleanValue());
         registry.on("smtp_alert_vrrp", (line, draft) -> draft.alertVrrp = line.booleanValue());
-        registry.on("smtp_alert_checker", (line, draft) -> draft.alertChecker = line.booleanValue());
+        registry.on(
+                "smtp_alert_checker", (line, draft) -> draft.alertChecker = line.booleanValue());
         registry.on("no_email_faults", (_, draft) -> draft.alertFaults = false);
         flag("no_checker_emails", (draft, on) -> draft.alertEachCheck = !on);
     }

@@ -14,7 +14,10 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the model of one {@code vrrp_instance}. Rejects settings that the protocol forbids, unless keepalived corrects them, in which case it applies the same correction and warns. */
+/**
+ * Builds the model of one {@code vrrp_instance}. Rejects settings that the protocol forbids, unless
+ * keepalived corrects them, in which case it applies the same correction and warns.
+ */
 final class InstanceAssembler {
 
     private static final long CENTISECOND_NS = 10_000_000L;
@@ -75,7 +78,10 @@ final class InstanceAssembler {
                 draft.name.position());
     }
 
-    /** Returns whether the instance uses IPv6, based on the first address, else the source address, else {@code native_ipv6}. */
+    /**
+     * Returns whether the instance uses IPv6, based on the first address, else the source address,
+     * else {@code native_ipv6}.
+     */
     private boolean family() {
         if (!draft.addresses.isEmpty()) {
             return draft.addresses.getFirst().address().v6();
@@ -88,7 +94,10 @@ final class InstanceAssembler {
         int wanted = Objects.requireNonNullElse(draft.version, global.version);
         if (v6 && wanted == 2) {
             if (draft.versionWord != null) {
-                warn(draft.versionWord, "IPv6 requires version 3, which will be used", "write version 3");
+                warn(
+                        draft.versionWord,
+                        "IPv6 requires version 3, which will be used",
+                        "write version 3");
             }
             return 3;
         }
@@ -144,7 +153,8 @@ final class InstanceAssembler {
         if (source != null && source.v6() != v6 && draft.sourceWord != null) {
             error(
                     draft.sourceWord,
-                    "'%s' is not %s, unlike the virtual addresses".formatted(source, Families.name(v6)),
+                    "'%s' is not %s, unlike the virtual addresses"
+                            .formatted(source, Families.name(v6)),
                     "write a source address of the same family");
         }
     }
@@ -172,7 +182,9 @@ final class InstanceAssembler {
             warn(
                     draft.advertWord,
                     version == 2
-                            ? "version 2 supports only whole seconds: the interval is " + seconds + " s"
+                            ? "version 2 supports only whole seconds: the interval is "
+                                    + seconds
+                                    + " s"
                             : "version 3 supports steps of 0.01 s up to 40.95 s: the interval is "
                                     + seconds
                                     + " s",
@@ -225,7 +237,8 @@ final class InstanceAssembler {
         if (unicast != null) {
             warn(
                     unicast,
-                    "'%s' without any unicast_peer: adverts are sent by multicast".formatted(unicast),
+                    "'%s' without any unicast_peer: adverts are sent by multicast"
+                            .formatted(unicast),
                     "write unicast_peer { ADDRESS }, or mcast_src_ip for the source address");
         }
         ConfigToken groupWord = draft.groupWord;
@@ -241,10 +254,16 @@ final class InstanceAssembler {
 
     private Transport unicast() {
         if (strict) {
-            error(draft.name, "strict mode does not allow unicast", "remove the peers, or vrrp_strict");
+            error(
+                    draft.name,
+                    "strict mode does not allow unicast",
+                    "remove the peers, or vrrp_strict");
         }
         if (draft.groupWord != null) {
-            warn(draft.groupWord, "the multicast group is ignored with unicast", "remove mcast_dst_ip");
+            warn(
+                    draft.groupWord,
+                    "the multicast group is ignored with unicast",
+                    "remove mcast_dst_ip");
         }
         boolean check =
                 Objects.requireNonNullElse(draft.checkUnicastSource, global.checkUnicastSource);

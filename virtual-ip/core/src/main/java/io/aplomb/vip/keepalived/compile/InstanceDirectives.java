@@ -92,8 +92,7 @@ final class InstanceDirectives {
                 draft.state = Instance.State.BACKUP;
                 line.warning(
                         word,
-                        "unknown state '%s': the instance starts as BACKUP"
-                                .formatted(word.text()),
+                        "unknown state '%s': the instance starts as BACKUP".formatted(word.text()),
                         "write state BACKUP");
             }
         }
@@ -124,8 +123,7 @@ final class InstanceDirectives {
             String kept = new String(bytes, StandardCharsets.UTF_8);
             line.warning(
                     word,
-                    "the password is truncated to %d characters"
-                            .formatted(PASSWORD_BYTES),
+                    "the password is truncated to %d characters".formatted(PASSWORD_BYTES),
                     "write auth_pass %s, on all machines".formatted(kept));
         }
         draft.authPassword = new String(bytes, StandardCharsets.ISO_8859_1);
@@ -187,7 +185,8 @@ final class InstanceDirectives {
         }
         draft.peers.add(new Transport.Peer(address, min, max));
         if (min > max) {
-            throw line.error(line.keyword(), "min_ttl is above max_ttl: no packet would be accepted");
+            throw line.error(
+                    line.keyword(), "min_ttl is above max_ttl: no packet would be accepted");
         }
     }
 

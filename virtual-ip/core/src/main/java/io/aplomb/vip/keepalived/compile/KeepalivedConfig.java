@@ -9,12 +9,19 @@ import io.aplomb.vip.model.VrrpConfig;
 import java.util.Comparator;
 import java.util.List;
 
-/** Loader that turns {@code keepalived.conf} into a validated, immutable model. Stateless and thread-safe. */
+/**
+ * Loader that turns {@code keepalived.conf} into a validated, immutable model. Stateless and
+ * thread-safe.
+ */
 public final class KeepalivedConfig {
 
     private KeepalivedConfig() {}
 
-    /** Reads, compiles and validates a file and its includes. Invalid input never causes an exception: all errors are in the result. @param path the file's path, as given to {@code -f} @param files access to the file and to those it references */
+    /**
+     * Reads, compiles and validates a file and its includes. Invalid input never causes an
+     * exception: all errors are in the result. @param path the file's path, as given to {@code
+     * -f} @param files access to the file and to those it references
+     */
     public static LoadResult load(String path, KeepalivedFiles files, LoadOptions options) {
         Diagnostics diagnostics = new Diagnostics();
         ConfigReader.Tree tree = ConfigReader.read(path, files, options, diagnostics);

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Cursor over the tokens of one statement, with typed accessors and error reporting. Not thread-safe. */
+/**
+ * Cursor over the tokens of one statement, with typed accessors and error reporting. Not
+ * thread-safe.
+ */
 final class Line {
 
     static final long SECOND_NS = 1_000_000_000L;
@@ -148,7 +151,8 @@ final class Line {
         return seconds(take(what), minSeconds, maxSeconds);
     }
 
-    long seconds(ConfigToken word, double minSeconds, double maxSeconds) throws InvalidLineException {
+    long seconds(ConfigToken word, double minSeconds, double maxSeconds)
+            throws InvalidLineException {
         if (word.text().length() > 20 || !DECIMAL.matcher(word.text()).matches()) {
             throw error(
                     word,
@@ -230,7 +234,8 @@ final class Line {
         return refusal(at, message, advice);
     }
 
-    private static InvalidLineException refusal(ConfigToken at, String message, @Nullable String advice) {
+    private static InvalidLineException refusal(
+            ConfigToken at, String message, @Nullable String advice) {
         return new InvalidLineException(
                 new Diagnostic(Severity.ERROR, at.position(), message, at.width(), null, advice));
     }

@@ -60,7 +60,8 @@ final class NotifyDraft {
                         draft.notifications().script(line, Trigger.NOTIFY_DELETED);
                     }
                 });
-        registry.on("smtp_alert", (line, draft) -> draft.notifications().mail = line.booleanValue());
+        registry.on(
+                "smtp_alert", (line, draft) -> draft.notifications().mail = line.booleanValue());
         registry.on(
                 "notify_priority_changes",
                 (line, draft) -> draft.notifications().priorityChanges = line.booleanValue());

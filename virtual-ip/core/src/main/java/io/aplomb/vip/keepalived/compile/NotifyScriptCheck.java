@@ -10,7 +10,11 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Check for shell scripts that read more arguments than they receive. {@code notify} appends four arguments, but {@code notify_master} and the other state scripts append none. A script written for the former finds {@code $3} empty when run as the latter, and does nothing. */
+/**
+ * Check for shell scripts that read more arguments than they receive. {@code notify} appends four
+ * arguments, but {@code notify_master} and the other state scripts append none. A script written
+ * for the former finds {@code $3} empty when run as the latter, and does nothing.
+ */
 final class NotifyScriptCheck {
 
     /** Larger scripts are not inspected. */
@@ -32,7 +36,10 @@ final class NotifyScriptCheck {
         this.diagnostics = diagnostics;
     }
 
-    /** Checks the scripts of an instance or sync group. @param type the first argument that {@code notify} passes: INSTANCE or GROUP */
+    /**
+     * Checks the scripts of an instance or sync group. @param type the first argument that {@code
+     * notify} passes: INSTANCE or GROUP
+     */
     void check(String type, String name, Map<Trigger, Script> scripts) {
         scripts.forEach((trigger, script) -> check(type, name, trigger, script));
     }
@@ -66,7 +73,9 @@ final class NotifyScriptCheck {
                 .formatted(trigger.keyword(), program, type, name, state, program);
     }
 
-    /** Returns the highest positional parameter that a shell script uses, or 0 for other programs. */
+    /**
+     * Returns the highest positional parameter that a shell script uses, or 0 for other programs.
+     */
     private int highestParameter(String program) {
         if (!program.startsWith("/")
                 || !(files.read(program) instanceof KeepalivedFiles.Content.Data content)

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Parser for the entries of {@code virtual_routes}, which use the syntax of {@code ip route add}. */
+/**
+ * Parser for the entries of {@code virtual_routes}, which use the syntax of {@code ip route add}.
+ */
 final class RouteReader {
 
     private static final long MAX_NUMBER = 0xFFFF_FFFFL;
@@ -143,7 +145,8 @@ final class RouteReader {
             if (network && draft.destination == null && !draft.isDefault) {
                 destination(line, word, draft);
             } else if (network) {
-                throw line.error(word, "the route has a second destination", "write one route per line");
+                throw line.error(
+                        word, "the route has a second destination", "write one route per line");
             } else if (blocks.checkKeyword(Scope.ROUTE, word)) {
                 options.named(word.text()).read(line, draft);
             } else if (word.is("protocol") || word.is("proto")) {
@@ -155,7 +158,8 @@ final class RouteReader {
         into.add(build(line, first, draft));
     }
 
-    private static VirtualRoute build(Line line, ConfigToken first, Draft draft) throws InvalidLineException {
+    private static VirtualRoute build(Line line, ConfigToken first, Draft draft)
+            throws InvalidLineException {
         IpNetwork destination = draft.destination;
         if (draft.isDefault) {
             destination = new IpNetwork(anyAddress(draft), 0);
@@ -207,7 +211,8 @@ final class RouteReader {
         destination(line, line.take("a network"), draft);
     }
 
-    private static void destination(Line line, ConfigToken word, Draft draft) throws InvalidLineException {
+    private static void destination(Line line, ConfigToken word, Draft draft)
+            throws InvalidLineException {
         if (word.is("default")) {
             draft.isDefault = true;
             return;

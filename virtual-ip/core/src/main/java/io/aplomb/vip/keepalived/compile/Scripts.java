@@ -20,7 +20,10 @@ final class Scripts {
         return script(line, term, line.hasNext() ? user(line) : null);
     }
 
-    /** Parses {@code PROGRAM|"PROGRAM ARGUMENT ..."} and rejects further tokens, because the program would otherwise run without its unquoted arguments. */
+    /**
+     * Parses {@code PROGRAM|"PROGRAM ARGUMENT ..."} and rejects further tokens, because the program
+     * would otherwise run without its unquoted arguments.
+     */
     static Script withoutUser(Line line) throws InvalidLineException {
         Term term = line.takeTerm("a program, in quotes when it has arguments");
         if (line.hasNext()) {
@@ -33,7 +36,8 @@ final class Scripts {
         return script(line, term, null);
     }
 
-    private static Script script(Line line, Term term, @Nullable ScriptUser user) throws InvalidLineException {
+    private static Script script(Line line, Term term, @Nullable ScriptUser user)
+            throws InvalidLineException {
         List<String> arguments = splitArguments(line, term);
         if (arguments.isEmpty()) {
             throw line.error(term.word(), "the program name is empty");

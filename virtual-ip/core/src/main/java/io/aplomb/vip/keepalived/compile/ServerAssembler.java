@@ -279,7 +279,10 @@ final class ServerAssembler {
     }
 
     private @Nullable Checker misc(CheckerDraft draft, Checker.Timing timing) {
-        Script script = Scripts.withDefaultUser(Scripts.withDefaultUser(draft.script, draft.user), drafts.global.scriptUser);
+        Script script =
+                Scripts.withDefaultUser(
+                        Scripts.withDefaultUser(draft.script, draft.user),
+                        drafts.global.scriptUser);
         if (script == null) {
             diagnostics.error(
                     draft.position,

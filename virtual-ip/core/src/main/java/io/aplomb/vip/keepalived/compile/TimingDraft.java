@@ -5,7 +5,10 @@ import io.aplomb.vip.model.Checker;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Parsed check timing of a virtual server, real server or check, each of which inherits from its parent. Fields are null if not set. */
+/**
+ * Parsed check timing of a virtual server, real server or check, each of which inherits from its
+ * parent. Fields are null if not set.
+ */
 final class TimingDraft {
 
     private static final double MAX_SECONDS = 86_400;
@@ -59,7 +62,8 @@ final class TimingDraft {
 
     static <D> void registerLogging(Registry<D> registry, Function<D, TimingDraft> of) {
         registry.on(
-                "log_all_failures", (line, draft) -> of.apply(draft).logAllFailures = line.booleanValue());
+                "log_all_failures",
+                (line, draft) -> of.apply(draft).logAllFailures = line.booleanValue());
     }
 
     private static int retries(Line line) throws InvalidLineException {

@@ -73,7 +73,8 @@ final class TrackDraft {
         while (line.hasNext()) {
             ConfigToken option = line.take("an option");
             switch (option.text()) {
-                case "weight" -> weight = (int) line.integer("a weight", -kind.maxWeight, kind.maxWeight);
+                case "weight" ->
+                        weight = (int) line.integer("a weight", -kind.maxWeight, kind.maxWeight);
                 case "reverse" -> reverse = true;
                 case "noreverse", "no_reverse" -> reverse = false;
                 default -> throw line.unknown(option, "option", List.of("weight", "reverse"));

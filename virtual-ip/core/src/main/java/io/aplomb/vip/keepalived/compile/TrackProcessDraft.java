@@ -20,7 +20,10 @@ final class TrackProcessDraft {
     private @Nullable ParameterMatch match;
     private boolean fullCommand;
 
-    /** The manual gives a default of 1, but keepalived 2.2.7 enters the fault state, which implies 0. */
+    /**
+     * The manual gives a default of 1, but keepalived 2.2.7 enters the fault state, which implies
+     * 0.
+     */
     private Weights.Weight weight = new Weights.Weight(0, false);
 
     private int quorum = 1;
@@ -121,7 +124,10 @@ final class TrackProcessDraft {
                 name.position());
     }
 
-    /** {@code param_match} without parameters means that the process must have none (keepalived manual). */
+    /**
+     * {@code param_match} without parameters means that the process must have none (keepalived
+     * manual).
+     */
     private ParameterMatch parameterMatch(List<String> parameters) {
         if (parameters.isEmpty()) {
             return match == null ? ParameterMatch.NONE : ParameterMatch.EXACT;

@@ -19,7 +19,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves the weights of tracked items and drops weighted items that cannot apply. Weights on sync group members would let the members disagree, and the address owner has a fixed priority (keepalived manual, "VRRP synchronization group(s)" and "priority"). */
+/**
+ * Resolves the weights of tracked items and drops weighted items that cannot apply. Weights on sync
+ * group members would let the members disagree, and the address owner has a fixed priority
+ * (keepalived manual, "VRRP synchronization group(s)" and "priority").
+ */
 final class TrackResolver {
 
     private static final int OWNER_PRIORITY = 255;
@@ -55,7 +59,8 @@ final class TrackResolver {
                 group.members.stream()
                         .map(member -> instances.get(member.text()))
                         .anyMatch(member -> member != null && member.priority == OWNER_PRIORITY);
-        @Nullable String ignoreReason = owner ? "a member has priority 255, which never changes" : null;
+        @Nullable String ignoreReason =
+                owner ? "a member has priority 255, which never changes" : null;
         return tracking(group.tracking, ignoreReason, null, null);
     }
 
@@ -149,7 +154,8 @@ final class TrackResolver {
         }
         warn(
                 item,
-                "'%s' has a weight and is not tracked: %s".formatted(item.name().text(), ignoreReason),
+                "'%s' has a weight and is not tracked: %s"
+                        .formatted(item.name().text(), ignoreReason),
                 "write weight 0 if its failure should cause the fault state");
         return true;
     }
@@ -159,7 +165,8 @@ final class TrackResolver {
     }
 
     /** Reports a reference to an undeclared name. */
-    static void reportUndeclared(ConfigToken at, String what, Collection<String> known, Diagnostics diagnostics) {
+    static void reportUndeclared(
+            ConfigToken at, String what, Collection<String> known, Diagnostics diagnostics) {
         String message = "no %s '%s'".formatted(what, at.text());
         Suggestions.nearest(at.text(), known)
                 .ifPresentOrElse(

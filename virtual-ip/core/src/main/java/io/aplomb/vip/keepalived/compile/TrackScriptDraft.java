@@ -69,7 +69,9 @@ final class TrackScriptDraft {
                     "write script \"PROGRAM ARGUMENT ...\"");
             return null;
         }
-        Script resolved = Objects.requireNonNull(Scripts.withDefaultUser(Scripts.withDefaultUser(script, user), globalUser));
+        Script resolved =
+                Objects.requireNonNull(
+                        Scripts.withDefaultUser(Scripts.withDefaultUser(script, user), globalUser));
         return new TrackScript(
                 name.text(),
                 resolved,

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Parser for the {@code virtual_server}, {@code real_server} and {@code virtual_server_group} blocks. */
+/**
+ * Parser for the {@code virtual_server}, {@code real_server} and {@code virtual_server_group}
+ * blocks.
+ */
 final class VirtualServerDirectives {
 
     private static final long MAX_MARK = 0xFFFF_FFFFL;
@@ -35,7 +38,9 @@ final class VirtualServerDirectives {
         virtual.on("virtualhost", (line, draft) -> draft.virtualHost = line.take("a name").text());
         virtual.on("smtp_alert", (line, draft) -> draft.mail = line.booleanValue());
         virtual.on("ha_suspend", (_, draft) -> draft.suspendWithoutAddress = true);
-        virtual.on("inhibit_on_failure", (line, draft) -> draft.inhibitOnFailure = line.booleanValue());
+        virtual.on(
+                "inhibit_on_failure",
+                (line, draft) -> draft.inhibitOnFailure = line.booleanValue());
         virtual.on("real_server", this::realServer);
         TimingDraft.register(virtual, draft -> draft.timing, true);
         TimingDraft.registerOldName(virtual, draft -> draft.timing);
@@ -284,7 +289,9 @@ final class VirtualServerDirectives {
                 (line, draft) -> draft.lowerThreshold = line.integer("connections", 0, MAX_MARK));
         real.on("smtp_alert", (line, draft) -> draft.mail = line.booleanValue());
         real.on("virtualhost", (line, draft) -> draft.virtualHost = line.take("a name").text());
-        real.on("inhibit_on_failure", (line, draft) -> draft.inhibitOnFailure = line.booleanValue());
+        real.on(
+                "inhibit_on_failure",
+                (line, draft) -> draft.inhibitOnFailure = line.booleanValue());
         TimingDraft.register(real, draft -> draft.timing, true);
         TimingDraft.registerOldName(real, draft -> draft.timing);
         checkers.register(real);

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Table of all keywords of keepalived.conf(5) version 2.2.7, including legacy ones that keepalived still accepts, with Aplomb's support for each. Immutable. */
+/**
+ * Table of all keywords of keepalived.conf(5) version 2.2.7, including legacy ones that keepalived
+ * still accepts, with Aplomb's support for each. Immutable.
+ */
 public final class KeywordTable {
 
     private static final String RESOURCE = "keywords.tsv";

@@ -11,7 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Parser that reads a configuration file and its includes into a syntax tree. It reports errors with their positions, continues after them and never throws for invalid input. It interprets only the keywords that control parsing: {@code include} with its variants, and {@code random_seed}. */
+/**
+ * Parser that reads a configuration file and its includes into a syntax tree. It reports errors
+ * with their positions, continues after them and never throws for invalid input. It interprets only
+ * the keywords that control parsing: {@code include} with its variants, and {@code random_seed}.
+ */
 public final class ConfigReader {
 
     /** Limit that stops recursive includes. */

@@ -1,6 +1,9 @@
 package io.aplomb.vip.keepalived.syntax;
 
-/** Decoder for escape sequences (keepalived.conf(5), "Quoted strings"): the C escapes, octal, {@code \xXX} and {@code \cC}. Any other escaped character stands for itself. */
+/**
+ * Decoder for escape sequences (keepalived.conf(5), "Quoted strings"): the C escapes, octal, {@code
+ * \xXX} and {@code \cC}. Any other escaped character stands for itself.
+ */
 final class Escapes {
 
     private static final String LETTERS = "abEfnrtv";

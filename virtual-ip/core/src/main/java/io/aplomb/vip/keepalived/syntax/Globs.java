@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Expansion of file name patterns with {@code * ? [...]} and braces, like glob(3) with GLOB_BRACE. */
+/**
+ * Expansion of file name patterns with {@code * ? [...]} and braces, like glob(3) with GLOB_BRACE.
+ */
 final class Globs {
 
     /** Limit on brace expansion, since {@code {a,b}{c,d}...} grows exponentially. */

@@ -5,7 +5,12 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Conditions that make an include fail, as set by {@code include_check} and the variants of {@code include}. @param readable a matching file is unreadable @param match a name without wildcards has no match @param wildcardMatch a name with wildcards has no match @param braceMatch a name with braces has no match */
+/**
+ * Conditions that make an include fail, as set by {@code include_check} and the variants of {@code
+ * include}. @param readable a matching file is unreadable @param match a name without wildcards has
+ * no match @param wildcardMatch a name with wildcards has no match @param braceMatch a name with
+ * braces has no match
+ */
 record IncludeChecks(boolean readable, boolean match, boolean wildcardMatch, boolean braceMatch) {
 
     static final IncludeChecks NONE = new IncludeChecks(false, false, false, false);
@@ -77,7 +82,11 @@ record IncludeChecks(boolean readable, boolean match, boolean wildcardMatch, boo
     }
 
     private static void report(
-            ConfigToken at, String message, boolean error, boolean harmless, Diagnostics diagnostics) {
+            ConfigToken at,
+            String message,
+            boolean error,
+            boolean harmless,
+            Diagnostics diagnostics) {
         if (error) {
             diagnostics.error(at.position(), at.width(), message);
         } else if (harmless) {

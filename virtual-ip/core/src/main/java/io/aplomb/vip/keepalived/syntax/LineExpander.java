@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Preprocessor that evaluates conditions, records definitions, substitutes parameters and expands sequences. Handles one configuration. Not thread-safe. */
+/**
+ * Preprocessor that evaluates conditions, records definitions, substitutes parameters and expands
+ * sequences. Handles one configuration. Not thread-safe.
+ */
 final class LineExpander {
 
     /** Nesting limit that stops recursive definitions. */
@@ -20,7 +23,10 @@ final class LineExpander {
     /** Limit on the lines that nested sequences generate. keepalived's largest example has 10^6. */
     private static final int MAX_LINES = 2_000_000;
 
-    /** Limit on the total expanded text, because multi-line definitions that use each other can grow exponentially. */
+    /**
+     * Limit on the total expanded text, because multi-line definitions that use each other can grow
+     * exponentially.
+     */
     private static final long MAX_CHARACTERS = 5_000_000;
 
     private final Parameters parameters;
@@ -176,7 +182,10 @@ final class LineExpander {
         return head;
     }
 
-    /** Returns the line without its conditions, or null if one of them is false. {@code @id} selects that ID and {@code @^id} all others. */
+    /**
+     * Returns the line without its conditions, or null if one of them is false. {@code @id} selects
+     * that ID and {@code @^id} all others.
+     */
     private @Nullable SourceText applicable(SourceText line) {
         SourceText rest = line;
         while (!rest.isEmpty() && rest.charAt(0) == '@') {
@@ -227,7 +236,10 @@ final class LineExpander {
         diagnostics.error(word.position(), word.width(), problem);
     }
 
-    /** Returns the index of the equals sign in {@code $NAME=...}, or -1 if the text is not a definition. */
+    /**
+     * Returns the index of the equals sign in {@code $NAME=...}, or -1 if the text is not a
+     * definition.
+     */
     private static int definitionEnd(String text) {
         if (!text.startsWith("$")) {
             return -1;

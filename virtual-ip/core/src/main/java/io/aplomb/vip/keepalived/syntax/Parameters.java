@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Table of user-defined ({@code $NAME=VALUE}) and predefined parameters. Handles one configuration. Not thread-safe. */
+/**
+ * Table of user-defined ({@code $NAME=VALUE}) and predefined parameters. Handles one configuration.
+ * Not thread-safe.
+ */
 final class Parameters {
 
     private static final int MAX_RANDOM = 32_767;
@@ -15,7 +18,10 @@ final class Parameters {
     private final String configId;
     private Random random;
 
-    /** Parameter reference in a line, from the dollar sign up to {@code to} (exclusive). @param value the lines of its definition */
+    /**
+     * Parameter reference in a line, from the dollar sign up to {@code to} (exclusive). @param
+     * value the lines of its definition
+     */
     record Use(int from, int to, List<SourceText> value) {}
 
     Parameters(String configId, long randomSeed) {
@@ -44,7 +50,11 @@ final class Parameters {
         random = new Random(seed);
     }
 
-    /** Returns the first reference to a defined parameter, or null. <code>${NAME}</code> is recognized anywhere, {@code $NAME} only before whitespace or the end of the line. @param directory the directory of the file that contains the line */
+    /**
+     * Returns the first reference to a defined parameter, or null. <code>${NAME}</code> is
+     * recognized anywhere, {@code $NAME} only before whitespace or the end of the line. @param
+     * directory the directory of the file that contains the line
+     */
     @Nullable Use firstUse(SourceText line, String directory) {
         String text = line.text();
         for (int dollar = text.indexOf('$'); dollar >= 0; dollar = text.indexOf('$', dollar + 1)) {
@@ -82,7 +92,10 @@ final class Parameters {
         };
     }
 
-    /** Returns a random number for the {@code [ MIN [MAX]]} after {@code _RANDOM}, or null if that is invalid. */
+    /**
+     * Returns a random number for the {@code [ MIN [MAX]]} after {@code _RANDOM}, or null if that
+     * is invalid.
+     */
     private @Nullable String random(String limits) {
         String[] bounds = limits.strip().split("\\s+");
         try {
@@ -95,7 +108,9 @@ final class Parameters {
         }
     }
 
-    /** Returns the end of the name that starts at the index, or the index itself if there is none. */
+    /**
+     * Returns the end of the name that starts at the index, or the index itself if there is none.
+     */
     static int endOfName(String text, int start) {
         int end = start;
         while (end < text.length() && isNamePart(text.charAt(end), end > start)) {

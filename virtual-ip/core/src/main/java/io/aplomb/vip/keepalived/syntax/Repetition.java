@@ -5,7 +5,11 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Parsed {@code ~SEQ(var, start, step, end)}, {@code ~SEQx(...)} or {@code ~LST(var, value, ...)}, which repeats the rest of the line. @param names the parameters that it sets @param iterations their values for each iteration @param end the index at which the rest of the line starts */
+/**
+ * Parsed {@code ~SEQ(var, start, step, end)}, {@code ~SEQx(...)} or {@code ~LST(var, value, ...)},
+ * which repeats the rest of the line. @param names the parameters that it sets @param iterations
+ * their values for each iteration @param end the index at which the rest of the line starts
+ */
 record Repetition(List<String> names, List<List<String>> iterations, int end) {
 
     /** More iterations indicate an error. keepalived's example nests three sequences of 254. */

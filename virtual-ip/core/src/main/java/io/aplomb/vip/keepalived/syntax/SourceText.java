@@ -4,7 +4,10 @@ import io.aplomb.base.SourcePosition;
 import io.aplomb.base.config.ConfigToken;
 import java.util.Arrays;
 
-/** Immutable line or part of a line that tracks the source column of each character. Substituted text has the position of the parameter reference. */
+/**
+ * Immutable line or part of a line that tracks the source column of each character. Substituted
+ * text has the position of the parameter reference.
+ */
 final class SourceText {
 
     private final String file;

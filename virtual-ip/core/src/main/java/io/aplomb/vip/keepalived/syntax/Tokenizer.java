@@ -5,7 +5,10 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tokenizer for a line from which comments and parameters have been removed. Braces separate tokens even without whitespace, and quotes may start inside a token. */
+/**
+ * Tokenizer for a line from which comments and parameters have been removed. Braces separate tokens
+ * even without whitespace, and quotes may start inside a token.
+ */
 final class Tokenizer {
 
     private final SourceText line;
@@ -49,10 +52,7 @@ final class Tokenizer {
                 int end = endOfQuote(line.text(), at);
                 if (end < 0) {
                     diagnostics.error(
-                            line.position(at),
-                            1,
-                            "unterminated quote",
-                            "end the text with " + c);
+                            line.position(at), 1, "unterminated quote", "end the text with " + c);
                     end = line.length();
                 }
                 plain.append(line.text(), at + 1, end);
@@ -68,7 +68,9 @@ final class Tokenizer {
             }
         }
         int to = Math.min(at, line.length());
-        ConfigToken word = new ConfigToken(plain.toString(), quoted, line.position(from), line.width(from, to));
+        ConfigToken word =
+                new ConfigToken(
+                        plain.toString(), quoted, line.position(from), line.width(from, to));
         tokens.add(new Token.Text(new Term(word, Escapes.decode(word.text()))));
         return to;
     }
@@ -83,7 +85,7 @@ final class Tokenizer {
                 line.width(from, to),
                 "no parameter %s is defined here".formatted(reference),
                 "define it above with $NAME=VALUE, or put the text in quotes if it is"
- + " meant literally");
+                        + " meant literally");
         plain.append(reference);
         return to;
     }
@@ -92,7 +94,9 @@ final class Tokenizer {
         return SourceText.isBlank(c) || c == '{' || c == '}';
     }
 
-    /** Returns the index of the closing quote for the one at {@code from}, or -1 if there is none. */
+    /**
+     * Returns the index of the closing quote for the one at {@code from}, or -1 if there is none.
+     */
     static int endOfQuote(String text, int from) {
         char quote = text.charAt(from);
         for (int i = from + 1; i < text.length(); i++) {

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Builder that nests statements into blocks. A block belongs to the statement before its opening brace, on the same or the preceding line. */
+/**
+ * Builder that nests statements into blocks. A block belongs to the statement before its opening
+ * brace, on the same or the preceding line.
+ */
 final class TreeBuilder {
 
     /** Nesting limit. The grammar needs only five levels. */
@@ -83,8 +86,7 @@ final class TreeBuilder {
     Block finish() {
         endStatement();
         while (open.size() > 1) {
-            diagnostics.error(
-                    open.element().position(), 1, "unclosed block", "add a line with }");
+            diagnostics.error(open.element().position(), 1, "unclosed block", "add a line with }");
             closeInnermost();
         }
         return new Block(open.element().statements());

@@ -1,4 +1,7 @@
-/** Preprocessor and parser that turn files into a tree of statements, handling includes, definitions, conditions, quoting and blocks. */
+/**
+ * Preprocessor and parser that turn files into a tree of statements, handling includes,
+ * definitions, conditions, quoting and blocks.
+ */
 @NullMarked
 package io.aplomb.vip.keepalived.syntax;
 

@@ -5,7 +5,12 @@ import io.aplomb.vip.model.VirtualServer.Persistence;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Plan for distributing the new connections of one service with nftables. The kernel's connection tracking sends later packets to the same destination and restores the service address in replies. @param destinations by slot; persistent clients keep any of these, while new clients only get those in the picker @param persistence null for none */
+/**
+ * Plan for distributing the new connections of one service with nftables. The kernel's connection
+ * tracking sends later packets to the same destination and restores the service address in
+ * replies. @param destinations by slot; persistent clients keep any of these, while new clients
+ * only get those in the picker @param persistence null for none
+ */
 public record Balancer(
         Match match,
         Picker picker,
@@ -16,7 +21,10 @@ public record Balancer(
         destinations = List.copyOf(destinations);
     }
 
-    /** Server to which connections are forwarded. @param port 0 to keep the original destination port */
+    /**
+     * Server to which connections are forwarded. @param port 0 to keep the original destination
+     * port
+     */
     public record Destination(int slot, IpAddress address, int port) {}
 
     /** Method of selecting the slot for a new connection. */

@@ -3,7 +3,13 @@ package io.aplomb.vip.lvs.plan;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Builder of the tables that map a counter or hash value to a server slot. <p>{@link #roundRobinSequence} produces the sequence of IPVS's wrr: weights 4, 3, 2 give AABABCABC. {@link #hashed} first distributes the buckets as if all servers were alive, then reassigns those of dead servers, so that a failure or recovery moves only that server's clients. */
+/**
+ * Builder of the tables that map a counter or hash value to a server slot.
+ *
+ * <p>{@link #roundRobinSequence} produces the sequence of IPVS's wrr: weights 4, 3, 2 give
+ * AABABCABC. {@link #hashed} first distributes the buckets as if all servers were alive, then
+ * reassigns those of dead servers, so that a failure or recovery moves only that server's clients.
+ */
 final class Buckets {
 
     /** Default table size, the same as in IPVS's sh scheduler. */
@@ -29,7 +35,10 @@ final class Buckets {
         return b == 0 ? a : gcd(b, a % b);
     }
 
-    /** Returns the weighted round-robin sequence, whose length is the sum of the weights divided by their GCD. */
+    /**
+     * Returns the weighted round-robin sequence, whose length is the sum of the weights divided by
+     * their GCD.
+     */
     static List<Integer> roundRobinSequence(List<Weighted> servers) {
         int divisor = weightGcd(servers);
         int largest = servers.stream().mapToInt(Weighted::weight).max().orElse(0);
@@ -44,7 +53,10 @@ final class Buckets {
         return roundRobinSequence;
     }
 
-    /** Returns the slot for each hash bucket. @param all all configured servers @param live the servers that are currently alive; not empty */
+    /**
+     * Returns the slot for each hash bucket. @param all all configured servers @param live the
+     * servers that are currently alive; not empty
+     */
     static List<Integer> hashed(List<Weighted> all, List<Weighted> live) {
         List<Integer> buckets = shares(all, size(all.size()));
         List<Integer> alive = live.stream().map(Weighted::slot).toList();

@@ -4,6 +4,9 @@ package io.aplomb.vip.lvs.plan;
 public enum Engine {
     /** The kernel's load balancer, which supports all options. */
     IPVS,
-    /** The kernel's packet filter, which is more widely available but cannot count connections per server. */
+    /**
+     * The kernel's packet filter, which is more widely available but cannot count connections per
+     * server.
+     */
     NFTABLES
 }

@@ -28,11 +28,17 @@ public sealed interface EngineSelection {
     enum Fallback {
         /** Do not start. */
         REFUSE,
-        /** Use the TCP proxy. Real servers then see other source addresses, and UDP is not supported. */
+        /**
+         * Use the TCP proxy. Real servers then see other source addresses, and UDP is not
+         * supported.
+         */
         PROXY
     }
 
-    /** Selects IPVS if available, because it supports all options, and otherwise nftables. @param engines the engines that this kernel has */
+    /**
+     * Selects IPVS if available, because it supports all options, and otherwise nftables. @param
+     * engines the engines that this kernel has
+     */
     static EngineSelection of(VirtualServer server, Set<Engine> engines, Fallback fallback) {
         List<UnsupportedSetting> refusals = new ArrayList<>(duplicateServices(server));
         if (engines.contains(Engine.IPVS)) {

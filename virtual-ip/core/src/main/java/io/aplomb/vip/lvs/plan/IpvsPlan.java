@@ -75,7 +75,10 @@ public final class IpvsPlan {
                 pool.targets().stream().map(target -> withPort(target, match)).toList());
     }
 
-    /** Resolves a server's port, which defaults to the service's. With firewall marks only NAT can change the port; for other methods keepalived passes port 0. */
+    /**
+     * Resolves a server's port, which defaults to the service's. With firewall marks only NAT can
+     * change the port; for other methods keepalived passes port 0.
+     */
     private static Target withPort(Target target, Match match) {
         int port =
                 switch (match) {

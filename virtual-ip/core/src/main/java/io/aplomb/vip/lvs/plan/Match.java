@@ -9,7 +9,10 @@ public sealed interface Match {
 
     boolean v6();
 
-    /** Returns a unique name for nftables objects and messages, made of characters that nft(8) accepts. */
+    /**
+     * Returns a unique name for nftables objects and messages, made of characters that nft(8)
+     * accepts.
+     */
     String name();
 
     /** Inclusive range of addresses. @param port 0 for all ports */

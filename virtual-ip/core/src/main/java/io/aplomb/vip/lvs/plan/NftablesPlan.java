@@ -16,10 +16,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Translation of a virtual server into nftables balancers, supporting NAT with rr, wrr, sh and dh. lc and related schedulers are unsupported because nftables does not count connections; DR and TUN are unsupported because they forward packets unmodified. */
+/**
+ * Translation of a virtual server into nftables balancers, supporting NAT with rr, wrr, sh and dh.
+ * lc and related schedulers are unsupported because nftables does not count connections; DR and TUN
+ * are unsupported because they forward packets unmodified.
+ */
 public final class NftablesPlan {
 
-    /** Maximum length of a wrr sequence. Longer ones are replaced by weighted random selection to limit the table size. */
+    /**
+     * Maximum length of a wrr sequence. Longer ones are replaced by weighted random selection to
+     * limit the table size.
+     */
     private static final int MAX_SEQUENCE_LENGTH = 4096;
 
     private NftablesPlan() {}
@@ -124,7 +131,8 @@ public final class NftablesPlan {
                             buckets(server, live, false));
             case DH -> new Picker.Hashed(HashKey.DESTINATION, buckets(server, live, true));
             case LC, WLC, LBLC, LBLCR, SED, NQ ->
-                    throw new IllegalArgumentException("nftables does not support " + server.scheduler());
+                    throw new IllegalArgumentException(
+                            "nftables does not support " + server.scheduler());
         };
     }
 
@@ -140,7 +148,8 @@ public final class NftablesPlan {
     }
 
     /** Returns the hash buckets. {@code equalWeights} is for dh, which ignores weights in IPVS. */
-    private static List<Integer> buckets(VirtualServer server, List<Weighted> live, boolean equalWeights) {
+    private static List<Integer> buckets(
+            VirtualServer server, List<Weighted> live, boolean equalWeights) {
         List<Weighted> all = new ArrayList<>();
         for (int i = 0; i < server.realServers().size(); i++) {
             int weight = server.realServers().get(i).weight();
@@ -149,7 +158,9 @@ public final class NftablesPlan {
             }
         }
         List<Weighted> eligible =
-                equalWeights ? live.stream().map(one -> new Weighted(one.slot(), 1)).toList() : live;
+                equalWeights
+                        ? live.stream().map(one -> new Weighted(one.slot(), 1)).toList()
+                        : live;
         boolean known = !all.isEmpty() && live.stream().allMatch(one -> contains(all, one.slot()));
         return Buckets.hashed(known ? all : eligible, eligible);
     }

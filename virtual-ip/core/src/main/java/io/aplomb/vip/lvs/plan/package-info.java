@@ -1,4 +1,7 @@
-/** Pure functions that translate a virtual server into IPVS or nftables configuration, or explain why that is impossible. */
+/**
+ * Pure functions that translate a virtual server into IPVS or nftables configuration, or explain
+ * why that is impossible.
+ */
 @NullMarked
 package io.aplomb.vip.lvs.plan;
 

@@ -3,8 +3,8 @@ package io.aplomb.vip.lvs.pool;
 import io.aplomb.vip.model.Checker;
 
 /**
- * State machine for one check of one real server. It goes from up to down only after
- * all retries have failed, from down to up at the first success.
+ * State machine for one check of one real server. It goes from up to down only after all retries
+ * have failed, from down to up at the first success.
  *
  * <pre>
  *              success                     failure, retries left: again after the short delay
@@ -32,7 +32,11 @@ public final class CheckState {
         return up;
     }
 
-    /** Outcome of recording a check result. @param changed whether the state changed between up and down @param retrying whether the next check is a retry @param waitNs delay until the next check */
+    /**
+     * Outcome of recording a check result. @param changed whether the state changed between up and
+     * down @param retrying whether the next check is a retry @param waitNs delay until the next
+     * check
+     */
     public record Step(boolean changed, boolean retrying, long waitNs) {}
 
     /** Records a check result. */

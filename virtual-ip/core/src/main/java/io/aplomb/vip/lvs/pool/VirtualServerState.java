@@ -8,7 +8,21 @@ import io.aplomb.vip.model.VirtualServer.SorryServer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** State of a virtual server's real servers and quorum, following keepalived's rules. <ol> <li>A real server is alive while all its checks are up. <li>The quorum is gained when the total weight of live servers reaches {@code quorum + hysteresis}, and lost when it falls below {@code quorum - hysteresis} or to zero. <li>Without quorum, the sorry server replaces all real servers. If there is no sorry server, the quorum only triggers scripts. <li>With {@code inhibit_on_failure}, a removed server stays in the tables with weight 0. The sorry server has a similar option. </ol> <p>Not thread-safe. */
+/**
+ * State of a virtual server's real servers and quorum, following keepalived's rules.
+ *
+ * <ol>
+ *   <li>A real server is alive while all its checks are up.
+ *   <li>The quorum is gained when the total weight of live servers reaches {@code quorum +
+ *       hysteresis}, and lost when it falls below {@code quorum - hysteresis} or to zero.
+ *   <li>Without quorum, the sorry server replaces all real servers. If there is no sorry server,
+ *       the quorum only triggers scripts.
+ *   <li>With {@code inhibit_on_failure}, a removed server stays in the tables with weight 0. The
+ *       sorry server has a similar option.
+ * </ol>
+ *
+ * <p>Not thread-safe.
+ */
 public final class VirtualServerState {
 
     private static final int MAX_WEIGHT = 65_535;
@@ -73,7 +87,10 @@ public final class VirtualServerState {
         return members.get(server).weight();
     }
 
-    /** Returns the initial effects. @param notifyServers {@code rs_init_notifies}: run the notify scripts for each real server's initial state */
+    /**
+     * Returns the initial effects. @param notifyServers {@code rs_init_notifies}: run the notify
+     * scripts for each real server's initial state
+     */
     public List<PoolEffect> start(boolean notifyServers) {
         List<PoolEffect> effects = new ArrayList<>();
         effects.add(new PoolEffect.PoolChanged());
@@ -89,7 +106,10 @@ public final class VirtualServerState {
         return effects;
     }
 
-    /** Records a change in a check's state or weight. @param weightChange the amount that the check adds to the configured weight */
+    /**
+     * Records a change in a check's state or weight. @param weightChange the amount that the check
+     * adds to the configured weight
+     */
     public List<PoolEffect> onCheckChanged(int server, int check, boolean up, int weightChange) {
         Member member = members.get(server);
         Pool before = pool();
@@ -109,7 +129,10 @@ public final class VirtualServerState {
         return effects;
     }
 
-    /** Returns the effects for shutdown. With {@code omega}, all live servers and the quorum are reported down. */
+    /**
+     * Returns the effects for shutdown. With {@code omega}, all live servers and the quorum are
+     * reported down.
+     */
     public List<PoolEffect> stop() {
         List<PoolEffect> effects = new ArrayList<>();
         if (config.omega()) {
@@ -183,7 +206,11 @@ public final class VirtualServerState {
                 real.lowerThreshold());
     }
 
-    /** Returns the amount that the exit status of a {@code misc_dynamic} program adds to the configured weight. Statuses 0 and 1 leave the weight unchanged (keepalived.conf(5)). @param before the check's previous adjustment */
+    /**
+     * Returns the amount that the exit status of a {@code misc_dynamic} program adds to the
+     * configured weight. Statuses 0 and 1 leave the weight unchanged (keepalived.conf(5)). @param
+     * before the check's previous adjustment
+     */
     public static int weightChange(Checker.Misc check, RealServer server, int status, int before) {
         if (!check.dynamic() || status < 2) {
             return before;

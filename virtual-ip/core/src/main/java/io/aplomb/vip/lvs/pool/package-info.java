@@ -1,4 +1,7 @@
-/** Pure state machines that decide which real servers receive connections, based on checks, weights, quorum and the sorry server. */
+/**
+ * Pure state machines that decide which real servers receive connections, based on checks, weights,
+ * quorum and the sorry server.
+ */
 @NullMarked
 package io.aplomb.vip.lvs.pool;
 

@@ -2,13 +2,19 @@ package io.aplomb.vip.vrrp.advice;
 
 import io.aplomb.base.Severity;
 
-/** Advisory message about a configuration, in English and French. @param topic the category, for tests and filtering @param router the name of the virtual router @param item the name of the tracked item, or empty if the advice concerns the router */
+/**
+ * Advisory message about a configuration, in English and French. @param topic the category, for
+ * tests and filtering @param router the name of the virtual router @param item the name of the
+ * tracked item, or empty if the advice concerns the router
+ */
 public record Advice(
         Topic topic, Severity severity, String router, String item, String english, String french) {
 
     /** Category of an advice. */
     public enum Topic {
-        /** With weight 0 the router releases the addresses even if no other router can take them. */
+        /**
+         * With weight 0 the router releases the addresses even if no other router can take them.
+         */
         WEIGHT_ZERO,
         /** A failure does not lower the priority below that of the next router. */
         FAILURE_KEEPS_MASTER,

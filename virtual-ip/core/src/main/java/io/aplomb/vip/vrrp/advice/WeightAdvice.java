@@ -12,7 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Analysis that finds tracking weights which probably do not have the intended effect. Has no side effects. <p>It fails one item at a time, with all others up, and compares the resulting priority with the peers' priorities. */
+/**
+ * Analysis that finds tracking weights which probably do not have the intended effect. Has no side
+ * effects.
+ *
+ * <p>It fails one item at a time, with all others up, and compares the resulting priority with the
+ * peers' priorities.
+ */
 public final class WeightAdvice {
 
     private final RouterConfig config;
@@ -29,13 +35,20 @@ public final class WeightAdvice {
         this.peers = peers;
     }
 
-    /** Returns the advice for a virtual router. @param groupIgnoresWeights whether it is a member of a sync group that has neither {@code sync_group_tracking_weight} nor {@code global_tracking} @param peers the peers' priorities, or null if unknown */
+    /**
+     * Returns the advice for a virtual router. @param groupIgnoresWeights whether it is a member of
+     * a sync group that has neither {@code sync_group_tracking_weight} nor {@code
+     * global_tracking} @param peers the peers' priorities, or null if unknown
+     */
     public static List<Advice> analyze(
             RouterConfig config, boolean groupIgnoresWeights, @Nullable PeerPriorities peers) {
         return new WeightAdvice(config, groupIgnoresWeights, peers).all();
     }
 
-    /** Returns the priority that a router advertises while all items are up. Ignores files, whose values are unknown. */
+    /**
+     * Returns the priority that a router advertises while all items are up. Ignores files, whose
+     * values are unknown.
+     */
     public static int healthyPriority(RouterConfig config) {
         return new WeightAdvice(config, false, null).priorityWithout(null);
     }
@@ -50,7 +63,7 @@ public final class WeightAdvice {
                 "max_auto_priority "
                         + maxAutoPriority
                         + " raises the CPU scheduling priority of the process; it does not"
- + " change any VRRP priority",
+                        + " change any VRRP priority",
                 "max_auto_priority "
                         + maxAutoPriority
                         + " fait passer le processus avant les autres sur un processeur chargé ;"
@@ -133,7 +146,7 @@ public final class WeightAdvice {
                 Severity.NOTICE,
                 "",
                 ("with all tracked items up the priority is %d and another router has"
- + " %d: weights here")
+                                        + " %d: weights here")
                                 .formatted(healthy, peer)
                         + " only matter when that router fails",
                 "quand tout va bien, la priorité est de %d et un autre routeur a %d : les poids d'ici"
@@ -158,7 +171,7 @@ public final class WeightAdvice {
                     Severity.WARNING,
                     "",
                     ("the weights give priorities from %d to %d, which are clamped to 1 to"
- + " 254: beyond")
+                                            + " 254: beyond")
                                     .formatted(lowest, highest)
                             + " those limits a further failure has no effect",
                     "les poids donnent des priorités de %d à %d, ramenées entre 1 et 254 : au-delà,"
@@ -175,7 +188,7 @@ public final class WeightAdvice {
                 "'%s' has a weight and this router has nopreempt: a Backup with nopreempt never"
                                 .formatted(item.name())
                         + " replaces a live Master, however low its priority. Remove nopreempt,"
- + " or use weight 0, which makes the Master resign",
+                        + " or use weight 0, which makes the Master resign",
                 "« %s » a un poids et ce routeur a nopreempt : un secours avec nopreempt laisse en"
                                 .formatted(item.name())
                         + " place tout maître vivant, si basse que soit sa priorité. Retirez"

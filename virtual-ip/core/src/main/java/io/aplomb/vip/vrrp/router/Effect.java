@@ -4,19 +4,30 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.vrrp.wire.Advert;
 import java.util.List;
 
-/** Action that the state machine asks its caller to perform, in the order returned. Effects are idempotent. If one fails, for example because the link is down, the caller logs it and does not retry. */
+/**
+ * Action that the state machine asks its caller to perform, in the order returned. Effects are
+ * idempotent. If one fails, for example because the link is down, the caller logs it and does not
+ * retry.
+ */
 public sealed interface Effect {
 
     /** Sends an advert to the multicast group or to each peer. */
     record SendAdvert(Advert advert, IpAddress source) implements Effect {}
 
-    /** Adds the addresses to their interfaces. @param accept whether this machine accepts packets for them (Accept_Mode, RFC 9568 section 6.1); if false, all except neighbour discovery are dropped */
+    /**
+     * Adds the addresses to their interfaces. @param accept whether this machine accepts packets
+     * for them (Accept_Mode, RFC 9568 section 6.1); if false, all except neighbour discovery are
+     * dropped
+     */
     record AddAddresses(List<VirtualAddress> addresses, boolean accept) implements Effect {}
 
     /** Removes the addresses if they are present. */
     record RemoveAddresses(List<VirtualAddress> addresses) implements Effect {}
 
-    /** Announces the addresses by gratuitous ARP (IPv4) or unsolicited neighbour advertisement (IPv6). @param repeat number of announcements per address, at least 1 */
+    /**
+     * Announces the addresses by gratuitous ARP (IPv4) or unsolicited neighbour advertisement
+     * (IPv6). @param repeat number of announcements per address, at least 1
+     */
     record Announce(List<VirtualAddress> addresses, int repeat) implements Effect {}
 
     /** Joins the multicast group. */
@@ -31,7 +42,10 @@ public sealed interface Effect {
     /** Cancels a timer. */
     record CancelTimer(Timer timer) implements Effect {}
 
-    /** Runs {@code notify_master}, {@code notify_backup} or {@code notify_fault}, and {@code notify}. */
+    /**
+     * Runs {@code notify_master}, {@code notify_backup} or {@code notify_fault}, and {@code
+     * notify}.
+     */
     record Notify(State from, State to, int priority) implements Effect {}
 
     /** Runs {@code notify_stop}. */
@@ -43,6 +57,9 @@ public sealed interface Effect {
     /** Writes to the FIFOs if {@code notify_priority_changes} is set. */
     record NotifyPriority(State state, int from, int to) implements Effect {}
 
-    /** Logs an incident, which has already been counted. @param sender the sender of the advert concerned, or this router's address if no advert was received */
+    /**
+     * Logs an incident, which has already been counted. @param sender the sender of the advert
+     * concerned, or this router's address if no advert was received
+     */
     record Report(Incident incident, IpAddress sender, int priority) implements Effect {}
 }

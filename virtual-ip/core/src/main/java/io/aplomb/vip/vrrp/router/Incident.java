@@ -2,7 +2,10 @@ package io.aplomb.vip.vrrp.router;
 
 /** Abnormal condition to report to the operator. */
 public enum Incident {
-    /** Two Masters exist: a lower-priority router still sends adverts although it should have received ours by now. Reported once per episode. */
+    /**
+     * Two Masters exist: a lower-priority router still sends adverts although it should have
+     * received ours by now. Reported once per episode.
+     */
     SPLIT_BRAIN,
     /** Two routers have priority 255; the one with the lower address yields. */
     OWNER_CONFLICT,

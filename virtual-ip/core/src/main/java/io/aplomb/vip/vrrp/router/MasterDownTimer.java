@@ -5,7 +5,16 @@ import io.aplomb.vip.vrrp.wire.Advert;
 import io.aplomb.vip.vrrp.wire.VrrpVersion;
 import org.jspecify.annotations.Nullable;
 
-/** A Backup's record of the current Master and of its deadline (Active_Adver_Interval and Active_Down_Timer, RFC 9568 section 6). <p>One rule extends the RFC: an advert from a lower-ranked Master never shortens the deadline of a higher-ranked one. After a takeover, the former Master's last advert may arrive after the new Master's first. If the former interval is shorter, the RFC's timer would expire before the new Master's second advert, and Backups would briefly become Master in turn. With equal intervals, as the RFC recommends (section 5.2.7), the rule has no effect. */
+/**
+ * A Backup's record of the current Master and of its deadline (Active_Adver_Interval and
+ * Active_Down_Timer, RFC 9568 section 6).
+ *
+ * <p>One rule extends the RFC: an advert from a lower-ranked Master never shortens the deadline of
+ * a higher-ranked one. After a takeover, the former Master's last advert may arrive after the new
+ * Master's first. If the former interval is shorter, the RFC's timer would expire before the new
+ * Master's second advert, and Backups would briefly become Master in turn. With equal intervals, as
+ * the RFC recommends (section 5.2.7), the rule has no effect.
+ */
 final class MasterDownTimer {
 
     private final VrrpVersion version;
@@ -52,7 +61,10 @@ final class MasterDownTimer {
         arm(nowNs, true);
     }
 
-    /** Accepts the advert's sender as Master and restarts the timer. @param deadlineNs the current deadline for the previous Master */
+    /**
+     * Accepts the advert's sender as Master and restarts the timer. @param deadlineNs the current
+     * deadline for the previous Master
+     */
     void follow(Advert advert, IpAddress sender, long nowNs, long deadlineNs) {
         boolean worse =
                 followed != null && !sender.equals(followed) && isWorse(advert, sender, followed);

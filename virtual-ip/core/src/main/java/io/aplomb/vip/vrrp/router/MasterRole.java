@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Behaviour of a router in the MASTER state: sends adverts, holds and announces the addresses, and responds to lower-priority Masters. */
+/**
+ * Behaviour of a router in the MASTER state: sends adverts, holds and announces the addresses, and
+ * responds to lower-priority Masters.
+ */
 final class MasterRole {
 
     private final Consumer<Effect> out;
@@ -40,7 +43,10 @@ final class MasterRole {
         }
     }
 
-    /** Releases the addresses and stops the timers. Sends a priority 0 advert if requested and if a source address exists. */
+    /**
+     * Releases the addresses and stops the timers. Sends a priority 0 advert if requested and if a
+     * source address exists.
+     */
     void leave(LocalRouter self, boolean resign) {
         counters.count(RouterCounter.LEFT_MASTER);
         timers.cancelAll();
@@ -74,12 +80,17 @@ final class MasterRole {
         timers.set(Timer.ADVERT, nowNs + self.intervalNs());
     }
 
-    /** Responds to an advert from a lower-priority Master (RFC 9568 section 6.4.3, and section 1.2, change 5). */
-    void onLowerPriorityAdvert(LocalRouter self, Advert advert, IpAddress sender, long sinceNs, long nowNs) {
+    /**
+     * Responds to an advert from a lower-priority Master (RFC 9568 section 6.4.3, and section 1.2,
+     * change 5).
+     */
+    void onLowerPriorityAdvert(
+            LocalRouter self, Advert advert, IpAddress sender, long sinceNs, long nowNs) {
         counters.count(RouterCounter.LOWER_MASTER_HEARD);
         ElectionOptions election = self.config().election();
         long silenceNs = election.downAdverts() * advert.interval().ns();
-        if (splitBrainDetector.startsEpisode(nowNs, nowNs - sinceNs, self.intervalNs(), silenceNs)) {
+        if (splitBrainDetector.startsEpisode(
+                nowNs, nowNs - sinceNs, self.intervalNs(), silenceNs)) {
             counters.count(RouterCounter.SPLIT_BRAINS);
             report(Incident.SPLIT_BRAIN, sender, advert.priority());
         }

@@ -12,7 +12,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Immutable configuration of a virtual router. @param name the instance name, for display @param vrid 1 to 255, unique per link and address family @param v6 the address family of the adverts @param addresses the advertised addresses, all of that family @param excluded addresses of any family that the Master holds but does not advertise @param accept whether a Master that is not the address owner accepts packets for the addresses (Accept_Mode) @param tracked the tracked items, with unique names */
+/**
+ * Immutable configuration of a virtual router. @param name the instance name, for display @param
+ * vrid 1 to 255, unique per link and address family @param v6 the address family of the
+ * adverts @param addresses the advertised addresses, all of that family @param excluded addresses
+ * of any family that the Master holds but does not advertise @param accept whether a Master that is
+ * not the address owner accepts packets for the addresses (Accept_Mode) @param tracked the tracked
+ * items, with unique names
+ */
 public record RouterConfig(
         String name,
         int vrid,
@@ -44,7 +51,8 @@ public record RouterConfig(
     /** Returns a configuration with keepalived's defaults. */
     public static RouterConfig of(
             String name, int vrid, VrrpVersion version, List<VirtualAddress> addresses) {
-        Check.argument(!addresses.isEmpty(), "at least one address is required to determine the family");
+        Check.argument(
+                !addresses.isEmpty(), "at least one address is required to determine the family");
         boolean v6 = addresses.getFirst().address().v6();
         return new RouterConfig(
                 name,
@@ -91,7 +99,10 @@ public record RouterConfig(
                 advertised());
     }
 
-    /** Returns whether a running router can be reloaded with the other configuration, which requires the same name, VRID, family and version. */
+    /**
+     * Returns whether a running router can be reloaded with the other configuration, which requires
+     * the same name, VRID, family and version.
+     */
     public boolean canReloadAs(RouterConfig other) {
         return name.equals(other.name)
                 && vrid == other.vrid

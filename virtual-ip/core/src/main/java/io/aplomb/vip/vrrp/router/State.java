@@ -26,6 +26,9 @@ public enum State {
     BACKUP,
     /** Holds the addresses and sends adverts. The RFC calls this the Active Router. */
     MASTER,
-    /** Unable to serve because the link, the source address, a tracked item or a sync group member failed. */
+    /**
+     * Unable to serve because the link, the source address, a tracked item or a sync group member
+     * failed.
+     */
     FAULT
 }

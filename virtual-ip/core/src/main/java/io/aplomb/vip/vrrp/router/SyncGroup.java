@@ -10,30 +10,58 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Group of virtual routers that are Master together or not at all: keepalived's {@code vrrp_sync_group}. Not thread-safe. <p>After each event: <ol> <li>The worst readiness of any member applies to all. One fault moves all to FAULT, and they leave it when the last fault clears. No member starts until all have their first tracking results. <li>If one member yields, all move to BACKUP. <li>All become Master once each of them is eligible, because its own Master is silent, has resigned or has a lower priority. An eligible member stays eligible until it accepts an advert. </ol> <p>All members are therefore in the same state, except one that a reload adds to a group in MASTER: the others stay Master, and it joins them once it has its first tracking results. If each of two machines has the higher priority for one member, the current Master stays and the group does not oscillate. */
+/**
+ * Group of virtual routers that are Master together or not at all: keepalived's {@code
+ * vrrp_sync_group}. Not thread-safe.
+ *
+ * <p>After each event:
+ *
+ * <ol>
+ *   <li>The worst readiness of any member applies to all. One fault moves all to FAULT, and they
+ *       leave it when the last fault clears. No member starts until all have their first tracking
+ *       results.
+ *   <li>If one member yields, all move to BACKUP.
+ *   <li>All become Master once each of them is eligible, because its own Master is silent, has
+ *       resigned or has a lower priority. An eligible member stays eligible until it accepts an
+ *       advert.
+ * </ol>
+ *
+ * <p>All members are therefore in the same state, except one that a reload adds to a group in
+ * MASTER: the others stay Master, and it joins them once it has its first tracking results. If each
+ * of two machines has the higher priority for one member, the current Master stays and the group
+ * does not oscillate.
+ */
 public final class SyncGroup {
 
     private final SequencedMap<String, VirtualRouter> members = new LinkedHashMap<>();
     private final Set<VirtualRouter> joining = new HashSet<>();
     private State state;
 
-    /** Creates a group of routers that have not started. Their events must go through the group from now on. @param routers at least one, with unique names */
+    /**
+     * Creates a group of routers that have not started. Their events must go through the group from
+     * now on. @param routers at least one, with unique names
+     */
     public SyncGroup(List<VirtualRouter> routers) {
         this(routers, State.INITIALIZE);
     }
 
-    /** Creates a group after a reload, when some routers may be running; {@link #start} starts the others. @param former the state of the group that this one replaces */
+    /**
+     * Creates a group after a reload, when some routers may be running; {@link #start} starts the
+     * others. @param former the state of the group that this one replaces
+     */
     public SyncGroup(List<VirtualRouter> routers, State former) {
         state = former;
         Check.argument(!routers.isEmpty(), "a group requires at least one member");
         for (VirtualRouter router : routers) {
             router.becomeMember();
-            Check.argument(
-                    members.put(router.config().name(), router) == null, "duplicate member");
+            Check.argument(members.put(router.config().name(), router) == null, "duplicate member");
         }
     }
 
-    /** Handles an event for one member. @throws IllegalArgumentException for startup and shutdown, which apply to the whole group */
+    /**
+     * Handles an event for one member. @throws IllegalArgumentException for startup and shutdown,
+     * which apply to the whole group
+     */
     public List<GroupEffect> on(String member, Event event, long nowNs) {
         VirtualRouter router = members.get(member);
         Check.argument(router != null, "no such member");
@@ -43,7 +71,10 @@ public final class SyncGroup {
         return reconcile(nowNs);
     }
 
-    /** Handles an event for all members: startup, shutdown or a change of an item that the group tracks. */
+    /**
+     * Handles an event for all members: startup, shutdown or a change of an item that the group
+     * tracks.
+     */
     public List<GroupEffect> onAll(Event event, long nowNs) {
         // Otherwise the first member could start before a fault of the last is known.
         propagateReadiness(nowNs);
@@ -53,7 +84,10 @@ public final class SyncGroup {
         return reconcile(nowNs);
     }
 
-    /** Starts the members that are not running. If all others are Master, the new members become Master as soon as they are ready, so that adding a member does not cause a failover. */
+    /**
+     * Starts the members that are not running. If all others are Master, the new members become
+     * Master as soon as they are ready, so that adding a member does not cause a failover.
+     */
     public List<GroupEffect> start(long nowNs) {
         List<VirtualRouter> waiting =
                 members.values().stream().filter(each -> each.state() == State.INITIALIZE).toList();
@@ -140,7 +174,9 @@ public final class SyncGroup {
         }
     }
 
-    /** Collects the members' effects and returns the members that received a lower-priority advert. */
+    /**
+     * Collects the members' effects and returns the members that received a lower-priority advert.
+     */
     private Set<String> collect(List<GroupEffect> effects) {
         Set<String> contested = new HashSet<>();
         for (Map.Entry<String, VirtualRouter> member : members.entrySet()) {
@@ -154,7 +190,10 @@ public final class SyncGroup {
         return contested;
     }
 
-    /** Announces the other members' addresses too, because a lower-priority Master has held and announced those of the whole group. */
+    /**
+     * Announces the other members' addresses too, because a lower-priority Master has held and
+     * announced those of the whole group.
+     */
     private void repairCachesExcept(Set<String> contested, long nowNs) {
         for (Map.Entry<String, VirtualRouter> member : members.entrySet()) {
             if (!contested.contains(member.getKey())) {

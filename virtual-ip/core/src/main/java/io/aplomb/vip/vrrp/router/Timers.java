@@ -32,7 +32,10 @@ final class Timers {
         List.of(Timer.values()).forEach(this::cancel);
     }
 
-    /** Removes the timer and returns true if it is due. An expiry event may be stale because the timer was changed meanwhile. */
+    /**
+     * Removes the timer and returns true if it is due. An expiry event may be stale because the
+     * timer was changed meanwhile.
+     */
     boolean expire(Timer timer, long nowNs) {
         Long deadline = deadlinesNs.get(timer);
         if (deadline == null || deadline > nowNs) {

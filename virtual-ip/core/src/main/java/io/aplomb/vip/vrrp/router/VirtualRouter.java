@@ -8,7 +8,36 @@ import io.aplomb.vip.vrrp.wire.Vrrp;
 import java.util.ArrayList;
 import java.util.List;
 
-/** State machine of one virtual router. It takes events and the current time and returns effects, and uses no sockets, threads or clocks. Not thread-safe. See {@link State} for the diagram. <h2>Election (RFC 9568 section 6.4)</h2> <p>A Backup restarts the Master down timer on every advert that it accepts: one with at least its own priority, or any advert if preemption is off. It ignores lower-priority adverts, so the timer expires; Skew_Time makes that happen sooner for a higher priority. A Master yields immediately to a higher priority, or to an equal priority from a higher address. On a lower-priority advert it stays Master, answers with an advert (section 1.2, change 5) and announces the addresses again. <h2>keepalived extensions</h2> <p>The effective priority depends on the tracked items and replaces the RFC's Priority everywhere. With {@code preempt_delay}, a Backup accepts a lower-priority Master for that long after its first advert and then lets the timer expire. A router leaves FAULT through BACKUP. <h2>Manual handover</h2> <p>On an operator's request the Master resigns and waits long enough for any Backup to take over, even one that missed the resignation. It does not preempt the new Master, whatever its priority, because the addresses would otherwise move straight back. If no router takes over, it becomes Master again. <h2>Advert timing</h2> <p>Adverts are due at whole multiples of the interval after the first one, so they do not drift. After a pause of the machine, the router sends one immediately and restarts the schedule. */
+/**
+ * State machine of one virtual router. It takes events and the current time and returns effects,
+ * and uses no sockets, threads or clocks. Not thread-safe. See {@link State} for the diagram.
+ *
+ * <h2>Election (RFC 9568 section 6.4)</h2>
+ *
+ * <p>A Backup restarts the Master down timer on every advert that it accepts: one with at least its
+ * own priority, or any advert if preemption is off. It ignores lower-priority adverts, so the timer
+ * expires; Skew_Time makes that happen sooner for a higher priority. A Master yields immediately to
+ * a higher priority, or to an equal priority from a higher address. On a lower-priority advert it
+ * stays Master, answers with an advert (section 1.2, change 5) and announces the addresses again.
+ *
+ * <h2>keepalived extensions</h2>
+ *
+ * <p>The effective priority depends on the tracked items and replaces the RFC's Priority
+ * everywhere. With {@code preempt_delay}, a Backup accepts a lower-priority Master for that long
+ * after its first advert and then lets the timer expire. A router leaves FAULT through BACKUP.
+ *
+ * <h2>Manual handover</h2>
+ *
+ * <p>On an operator's request the Master resigns and waits long enough for any Backup to take over,
+ * even one that missed the resignation. It does not preempt the new Master, whatever its priority,
+ * because the addresses would otherwise move straight back. If no router takes over, it becomes
+ * Master again.
+ *
+ * <h2>Advert timing</h2>
+ *
+ * <p>Adverts are due at whole multiples of the interval after the first one, so they do not drift.
+ * After a pause of the machine, the router sends one immediately and restarts the schedule.
+ */
 public final class VirtualRouter {
 
     private static final long UNSET = Long.MIN_VALUE;
@@ -53,7 +82,11 @@ public final class VirtualRouter {
         master = new MasterDownTimer(config.wire().version(), config.wire().interval().ns());
     }
 
-    /** Handles an event and returns the resulting effects. @param nowNs the time on a monotonic clock @throws IllegalStateException for a member of a sync group, whose events must go to the group */
+    /**
+     * Handles an event and returns the resulting effects. @param nowNs the time on a monotonic
+     * clock @throws IllegalStateException for a member of a sync group, whose events must go to the
+     * group
+     */
     public List<Effect> on(Event event, long nowNs) {
         Check.state(!grouped, "events for a member must go to its sync group");
         handle(event, nowNs);
@@ -68,7 +101,10 @@ public final class VirtualRouter {
         return config;
     }
 
-    /** Returns the earliest timer deadline, or MAX_VALUE if none, for callers that keep no timers themselves. */
+    /**
+     * Returns the earliest timer deadline, or MAX_VALUE if none, for callers that keep no timers
+     * themselves.
+     */
     public long nextTimerNs() {
         return timers.nextNs();
     }
@@ -114,7 +150,10 @@ public final class VirtualRouter {
             case Event.Startup() -> startup(nowNs);
             case Event.Shutdown() -> shutdown(nowNs);
             case Event.AdvertReceived(Advert advert, IpAddress sender, long receivedNs) ->
-                    onAdvert(advert, sender, Math.clamp(receivedNs, Math.min(sinceNs, nowNs), nowNs));
+                    onAdvert(
+                            advert,
+                            sender,
+                            Math.clamp(receivedNs, Math.min(sinceNs, nowNs), nowNs));
             case Event.TimerExpired(Timer timer) -> expire(timer, nowNs);
             case Event.LinkChanged(boolean up) -> link(up, nowNs);
             case Event.SourceChanged(var address) -> {
@@ -168,7 +207,10 @@ public final class VirtualRouter {
         }
     }
 
-    /** Steps down because another member yielded. Sends no priority 0 advert: the router that took over that member takes this one too, and a resignation would trigger a third router. */
+    /**
+     * Steps down because another member yielded. Sends no priority 0 advert: the router that took
+     * over that member takes this one too, and a resignation would trigger a third router.
+     */
     void stepDown(long nowNs) {
         if (state == State.MASTER) {
             role.leave(self(), false);
@@ -185,7 +227,10 @@ public final class VirtualRouter {
 
     // Events handled in any state.
 
-    /** Starts the router (RFC 9568 section 6.4.1), first removing addresses that a killed predecessor left behind. */
+    /**
+     * Starts the router (RFC 9568 section 6.4.1), first removing addresses that a killed
+     * predecessor left behind.
+     */
     private void startup(long nowNs) {
         if (started) {
             return;
@@ -226,7 +271,8 @@ public final class VirtualRouter {
     }
 
     private void reload(RouterConfig next, long nowNs) {
-        Check.argument(config.canReloadAs(next), "the configuration is for a different virtual router");
+        Check.argument(
+                config.canReloadAs(next), "the configuration is for a different virtual router");
         LocalRouter former = self();
         config = next;
         election = next.election().effective();
@@ -290,7 +336,10 @@ public final class VirtualRouter {
         enter(State.FAULT, nowNs);
     }
 
-    /** Enters the election (RFC 9568 section 6.4.1): the address owner becomes Master immediately, other routers start as Backup. */
+    /**
+     * Enters the election (RFC 9568 section 6.4.1): the address owner becomes Master immediately,
+     * other routers start as Backup.
+     */
     private void elect(long nowNs) {
         boolean immediately = election.isOwner() && election.startAsMaster();
         if (immediately && !grouped) {
@@ -357,7 +406,10 @@ public final class VirtualRouter {
         armMasterDown();
     }
 
-    /** Returns whether keepalived's {@code preempt_delay} is still running. It starts at the first advert from a lower-priority Master. */
+    /**
+     * Returns whether keepalived's {@code preempt_delay} is still running. It starts at the first
+     * advert from a lower-priority Master.
+     */
     private boolean isWithinPreemptDelay(long nowNs) {
         return election.preemptDelayNs() > 0 && (preemptAtNs == UNSET || nowNs < preemptAtNs);
     }

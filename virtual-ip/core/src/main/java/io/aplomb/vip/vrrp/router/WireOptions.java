@@ -12,7 +12,12 @@ import io.aplomb.vip.vrrp.wire.VrrpVersion;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Format, delivery and validation options for a virtual router's adverts. @param interval must be representable in the version @param authentication must be none in version 3 @param sendChecksum the checksum style sent in version 3 over IPv4 @param acceptChecksums the checksum styles accepted in version 3 over IPv4; not empty @param strict keepalived's {@code vrrp_strict} */
+/**
+ * Format, delivery and validation options for a virtual router's adverts. @param interval must be
+ * representable in the version @param authentication must be none in version 3 @param sendChecksum
+ * the checksum style sent in version 3 over IPv4 @param acceptChecksums the checksum styles
+ * accepted in version 3 over IPv4; not empty @param strict keepalived's {@code vrrp_strict}
+ */
 public record WireOptions(
         VrrpVersion version,
         AdvertInterval interval,
@@ -32,7 +37,11 @@ public record WireOptions(
         acceptChecksums = Set.copyOf(acceptChecksums);
     }
 
-    /** Returns keepalived's defaults: one second, no password, multicast, and a checksum with pseudo-header. All checksum styles are accepted, because rejecting one would result in two Masters. Addresses are checked as the version's RFC specifies. */
+    /**
+     * Returns keepalived's defaults: one second, no password, multicast, and a checksum with
+     * pseudo-header. All checksum styles are accepted, because rejecting one would result in two
+     * Masters. Addresses are checked as the version's RFC specifies.
+     */
     public static WireOptions of(VrrpVersion version, boolean v6) {
         return new WireOptions(
                 version,

@@ -2,7 +2,14 @@ package io.aplomb.vip.vrrp.track;
 
 import io.aplomb.base.Check;
 
-/** Derives an up or down status from script results, using keepalived's {@code rise} and {@code fall}. Not thread-safe. <p>The first result takes effect immediately, so startup does not wait for {@code rise} runs (observed in keepalived 2.2.7). After that, going down takes {@code fall} consecutive failures and going up takes {@code rise} consecutive successes. */
+/**
+ * Derives an up or down status from script results, using keepalived's {@code rise} and {@code
+ * fall}. Not thread-safe.
+ *
+ * <p>The first result takes effect immediately, so startup does not wait for {@code rise} runs
+ * (observed in keepalived 2.2.7). After that, going down takes {@code fall} consecutive failures
+ * and going up takes {@code rise} consecutive successes.
+ */
 public final class RiseFall {
 
     private final int rise;
@@ -11,7 +18,11 @@ public final class RiseFall {
     private boolean ranBefore;
     private int streak;
 
-    /** Creates a tracker that has no result yet. @param rise at least 1 @param fall at least 1 @param initFail whether the status is down until the first result (keepalived's {@code init_fail}) */
+    /**
+     * Creates a tracker that has no result yet. @param rise at least 1 @param fall at least
+     * 1 @param initFail whether the status is down until the first result (keepalived's {@code
+     * init_fail})
+     */
     public RiseFall(int rise, int fall, boolean initFail) {
         Check.argument(rise >= 1 && fall >= 1, "rise and fall are at least 1");
         this.rise = rise;
@@ -19,7 +30,10 @@ public final class RiseFall {
         status = initFail ? TrackStatus.DOWN : TrackStatus.UNKNOWN;
     }
 
-    /** Returns a tracker that continues from a known status, so that a change requires the full rise or fall count. */
+    /**
+     * Returns a tracker that continues from a known status, so that a change requires the full rise
+     * or fall count.
+     */
     public static RiseFall resumed(int rise, int fall, TrackStatus known) {
         RiseFall result = new RiseFall(rise, fall, false);
         result.status = known;
@@ -27,7 +41,10 @@ public final class RiseFall {
         return result;
     }
 
-    /** Records a result. The caller reports a timeout as a failure. @return whether the status changed */
+    /**
+     * Records a result. The caller reports a timeout as a failure. @return whether the status
+     * changed
+     */
     public boolean report(boolean success) {
         TrackStatus result = TrackStatus.of(success);
         if (result.equals(status)) {

@@ -5,7 +5,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Pure functions that implement keepalived's tracking weights. <p>The effective priority is the base priority plus the effects of all weighted items, clamped to 1 to 254. An item adds a positive weight while it is up and a negative weight while it is down, and nothing otherwise or while unknown; {@code reverse} inverts the sign. An item with weight 0 adds nothing but causes a fault while down, or while up if reversed. Priority 255 is reserved for the address owner: weights neither change nor reach it. <p>A file adds its value multiplied by its weight. A product below -253 is a fault, and one above 253 counts as 253. With weight 0, any non-zero value is a fault. <p>Observed in keepalived 2.2.7 with base 100: {@code weight 200} gives 254 when up; {@code weight -200} gives 1 when down; {@code weight 5 reverse} gives 95 when up and 100 when down; {@code weight -5 reverse} gives 100 when up and 105 when down. */
+/**
+ * Pure functions that implement keepalived's tracking weights.
+ *
+ * <p>The effective priority is the base priority plus the effects of all weighted items, clamped to
+ * 1 to 254. An item adds a positive weight while it is up and a negative weight while it is down,
+ * and nothing otherwise or while unknown; {@code reverse} inverts the sign. An item with weight 0
+ * adds nothing but causes a fault while down, or while up if reversed. Priority 255 is reserved for
+ * the address owner: weights neither change nor reach it.
+ *
+ * <p>A file adds its value multiplied by its weight. A product below -253 is a fault, and one above
+ * 253 counts as 253. With weight 0, any non-zero value is a fault.
+ *
+ * <p>Observed in keepalived 2.2.7 with base 100: {@code weight 200} gives 254 when up; {@code
+ * weight -200} gives 1 when down; {@code weight 5 reverse} gives 95 when up and 100 when down;
+ * {@code weight -5 reverse} gives 100 when up and 105 when down.
+ */
 public final class Tracking {
 
     public static final int MIN_PRIORITY = 1;
@@ -17,7 +32,10 @@ public final class Tracking {
 
     private Tracking() {}
 
-    /** Computes the effective priority and the faults. @param basePriority the configured priority, 1 to 255 @param status returns the status of the named item */
+    /**
+     * Computes the effective priority and the faults. @param basePriority the configured priority,
+     * 1 to 255 @param status returns the status of the named item
+     */
     public static TrackingResult evaluate(
             int basePriority, List<TrackedItem> items, Function<String, TrackStatus> status) {
         Check.argument(
@@ -42,7 +60,12 @@ public final class Tracking {
         return new TrackingResult(priority, faults, unknown);
     }
 
-    /** Returns the items that apply to a member of a sync group. Members must agree on the Master, so keepalived ignores a member's own weighted items unless the group has {@code sync_group_tracking_weight} or {@code global_tracking}. Items with weight 0 remain, because one member's fault applies to all. */
+    /**
+     * Returns the items that apply to a member of a sync group. Members must agree on the Master,
+     * so keepalived ignores a member's own weighted items unless the group has {@code
+     * sync_group_tracking_weight} or {@code global_tracking}. Items with weight 0 remain, because
+     * one member's fault applies to all.
+     */
     public static List<TrackedItem> ofMember(List<TrackedItem> items, boolean weightsAllowed) {
         return weightsAllowed ? items : items.stream().filter(TrackedItem::causesFault).toList();
     }

@@ -3,7 +3,10 @@ package io.aplomb.vip.vrrp.wire;
 import io.aplomb.base.Check;
 import java.util.Locale;
 
-/** Immutable interval between a Master's adverts. @param centiseconds 1 to 25500; the representable values depend on the version */
+/**
+ * Immutable interval between a Master's adverts. @param centiseconds 1 to 25500; the representable
+ * values depend on the version
+ */
 public record AdvertInterval(int centiseconds) {
 
     /** The default of both versions. */
@@ -29,7 +32,10 @@ public record AdvertInterval(int centiseconds) {
         return new AdvertInterval(Math.multiplyExact(seconds, CENTISECONDS_PER_SECOND));
     }
 
-    /** Returns whether the version can represent the interval: whole seconds from 1 to 255 in version 2, up to 40.95 s in version 3. */
+    /**
+     * Returns whether the version can represent the interval: whole seconds from 1 to 255 in
+     * version 2, up to 40.95 s in version 3.
+     */
     public boolean fits(VrrpVersion version) {
         return switch (version) {
             case V2 -> centiseconds % CENTISECONDS_PER_SECOND == 0;

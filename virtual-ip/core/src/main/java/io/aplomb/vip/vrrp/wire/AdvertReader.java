@@ -14,7 +14,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Parser and validator for one advert. Applies the checks of RFC 9568 section 7.1 and RFC 3768 section 7.1 and reports the first that fails. Each check method returns the reason for rejection, or null. */
+/**
+ * Parser and validator for one advert. Applies the checks of RFC 9568 section 7.1 and RFC 3768
+ * section 7.1 and reports the first that fails. Each check method returns the reason for rejection,
+ * or null.
+ */
 public final class AdvertReader {
 
     private static final int V3_INTERVAL_BITS = 0x0FFF;
@@ -137,7 +141,9 @@ public final class AdvertReader {
         if (payload.limit() > expected) {
             return refuse(DiscardReason.TRAILING, payload.limit(), expected);
         }
-        return verifyChecksum() ? null : refuse(DiscardReason.CHECKSUM, "from " + datagram.source());
+        return verifyChecksum()
+                ? null
+                : refuse(DiscardReason.CHECKSUM, "from " + datagram.source());
     }
 
     private boolean verifyChecksum() {
@@ -191,7 +197,8 @@ public final class AdvertReader {
             return refuse(DiscardReason.AUTHENTICATION_UNKNOWN, "type " + type);
         }
         if (type != policy.authentication().type()) {
-            return refuse(DiscardReason.AUTHENTICATION_MISMATCH, type, policy.authentication().type());
+            return refuse(
+                    DiscardReason.AUTHENTICATION_MISMATCH, type, policy.authentication().type());
         }
         long data = payload.getLong(payload.limit() - Authentication.DATA_BYTES);
         // Comparing the password as one long takes constant time.
@@ -201,7 +208,10 @@ public final class AdvertReader {
         }
         return unsignedByte(5) == policy.interval().seconds()
                 ? null
-                : refuse(DiscardReason.INTERVAL_MISMATCH, unsignedByte(5), policy.interval().seconds());
+                : refuse(
+                        DiscardReason.INTERVAL_MISMATCH,
+                        unsignedByte(5),
+                        policy.interval().seconds());
     }
 
     private @Nullable Discarded checkV3Fields() {
@@ -231,7 +241,8 @@ public final class AdvertReader {
         }
         warnings.add(AdvertWarning.ADDRESSES_DIFFER);
         // RFC 3768 section 7.1: an advert from the address owner is accepted anyway.
-        if (policy.addressCheck() == AddressCheck.REMARK || unsignedByte(2) == Vrrp.PRIORITY_OWNER) {
+        if (policy.addressCheck() == AddressCheck.REMARK
+                || unsignedByte(2) == Vrrp.PRIORITY_OWNER) {
             return null;
         }
         return sameCount

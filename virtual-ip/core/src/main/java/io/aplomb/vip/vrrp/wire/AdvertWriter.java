@@ -22,10 +22,16 @@ public final class AdvertWriter {
 
     private AdvertWriter() {}
 
-    /** Returns the IP payload, including the checksum. @param source the source address, which the version 3 checksum may cover @param destination the destination address, which the version 3 checksum may cover @param style the checksum style for version 3 over IPv4 @throws IllegalArgumentException if source, destination and addresses differ in family */
+    /**
+     * Returns the IP payload, including the checksum. @param source the source address, which the
+     * version 3 checksum may cover @param destination the destination address, which the version 3
+     * checksum may cover @param style the checksum style for version 3 over IPv4 @throws
+     * IllegalArgumentException if source, destination and addresses differ in family
+     */
     public static byte[] write(
             Advert advert, IpAddress source, IpAddress destination, ChecksumStyle style) {
-        Check.argument(source.v6() == destination.v6(), "source and destination must be of one family");
+        Check.argument(
+                source.v6() == destination.v6(), "source and destination must be of one family");
         for (IpAddress address : advert.addresses()) {
             Check.argument(address.v6() == source.v6(), "addresses must be of the source's family");
         }

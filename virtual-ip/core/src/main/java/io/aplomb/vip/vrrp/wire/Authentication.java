@@ -1,6 +1,9 @@
 package io.aplomb.vip.vrrp.wire;
 
-/** Authentication of version 2 adverts. RFC 3768 removed it because the clear-text password only guards against misconfiguration, but keepalived configurations use it widely. Version 3 has none. */
+/**
+ * Authentication of version 2 adverts. RFC 3768 removed it because the clear-text password only
+ * guards against misconfiguration, but keepalived configurations use it widely. Version 3 has none.
+ */
 public sealed interface Authentication {
 
     /** No authentication; type 0. */
@@ -28,7 +31,10 @@ public sealed interface Authentication {
         }
     }
 
-    /** Clear-text password, keepalived's {@code auth_type PASS}; type 1. @param data the password bytes, padded with trailing zeros */
+    /**
+     * Clear-text password, keepalived's {@code auth_type PASS}; type 1. @param data the password
+     * bytes, padded with trailing zeros
+     */
     record Password(long data) implements Authentication {
         @Override
         public int type() {
@@ -42,7 +48,10 @@ public sealed interface Authentication {
         }
     }
 
-    /** Returns a password made of the first eight bytes, truncating as keepalived does; see {@link #isTruncated}. */
+    /**
+     * Returns a password made of the first eight bytes, truncating as keepalived does; see {@link
+     * #isTruncated}.
+     */
     static Password password(byte[] bytes) {
         long data = 0;
         for (int i = 0; i < DATA_BYTES; i++) {

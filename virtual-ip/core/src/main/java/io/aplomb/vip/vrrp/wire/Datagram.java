@@ -6,7 +6,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Received packet of IP protocol 112. @param hopLimit the TTL or hop limit on arrival, 0 to 255 @param payload the data after the IP header, which must not be modified afterwards */
+/**
+ * Received packet of IP protocol 112. @param hopLimit the TTL or hop limit on arrival, 0 to
+ * 255 @param payload the data after the IP header, which must not be modified afterwards
+ */
 public record Datagram(IpAddress source, IpAddress destination, int hopLimit, byte[] payload) {
 
     private static final int MIN_HEADER_BYTES = 20;
@@ -14,10 +17,15 @@ public record Datagram(IpAddress source, IpAddress destination, int hopLimit, by
 
     /** Checks that source and destination are of one family. */
     public Datagram {
-        Check.argument(source.v6() == destination.v6(), "source and destination must be of one family");
+        Check.argument(
+                source.v6() == destination.v6(), "source and destination must be of one family");
     }
 
-    /** Parses a complete IPv4 packet as delivered by a raw socket (RFC 791 section 3.1). Returns null if it is truncated, padded, a fragment or not VRRP. @param bytes buffer that holds the packet at offset 0 @param length number of bytes received */
+    /**
+     * Parses a complete IPv4 packet as delivered by a raw socket (RFC 791 section 3.1). Returns
+     * null if it is truncated, padded, a fragment or not VRRP. @param bytes buffer that holds the
+     * packet at offset 0 @param length number of bytes received
+     */
     public static @Nullable Datagram ofIpv4Packet(byte[] bytes, int length) {
         Check.index(length, bytes.length + 1);
         if (length < MIN_HEADER_BYTES || bytes[0] >>> 4 != 4) {
@@ -40,7 +48,10 @@ public record Datagram(IpAddress source, IpAddress destination, int hopLimit, by
                 Arrays.copyOfRange(bytes, headerBytes, length));
     }
 
-    /** Returns the VRID, by which the caller dispatches the packet, or the invalid VRID 0 if the payload is too short. */
+    /**
+     * Returns the VRID, by which the caller dispatches the packet, or the invalid VRID 0 if the
+     * payload is too short.
+     */
     public int vrid() {
         return payload.length < 2 ? 0 : payload[1] & 0xFF;
     }

@@ -7,10 +7,17 @@ import java.util.List;
 /** Delivery method for the adverts of a virtual router. */
 public sealed interface Delivery {
 
-    /** Multicast, as the RFCs specify. @param group {@link Vrrp#group} unless overridden by keepalived's {@code mcast_dst_ip} */
+    /**
+     * Multicast, as the RFCs specify. @param group {@link Vrrp#group} unless overridden by
+     * keepalived's {@code mcast_dst_ip}
+     */
     record Multicast(IpAddress group) implements Delivery {}
 
-    /** Unicast to each peer: keepalived's {@code unicast_peer}. @param peers at least one @param checkSource whether to reject adverts from other sources (keepalived's {@code check_unicast_src}) */
+    /**
+     * Unicast to each peer: keepalived's {@code unicast_peer}. @param peers at least one @param
+     * checkSource whether to reject adverts from other sources (keepalived's {@code
+     * check_unicast_src})
+     */
     record Unicast(List<Peer> peers, boolean checkSource) implements Delivery {
         public Unicast {
             Check.argument(!peers.isEmpty(), "unicast needs a peer");
@@ -18,7 +25,10 @@ public sealed interface Delivery {
         }
     }
 
-    /** Unicast peer, with the accepted range of hop limits for its adverts; 0 to 255 accepts all. @param maxHopLimit not less than the minimum */
+    /**
+     * Unicast peer, with the accepted range of hop limits for its adverts; 0 to 255 accepts
+     * all. @param maxHopLimit not less than the minimum
+     */
     record Peer(IpAddress address, int minHopLimit, int maxHopLimit) {
         public Peer {
             Check.argument(

@@ -1,8 +1,13 @@
 package io.aplomb.vip.vrrp.wire;
 
-/** Reason for discarding an advert. There is one constant for each check of RFC 9568 section 7.1 and RFC 3768 section 7.1 and for keepalived's additional checks, in the order in which they run. */
+/**
+ * Reason for discarding an advert. There is one constant for each check of RFC 9568 section 7.1 and
+ * RFC 3768 section 7.1 and for keepalived's additional checks, in the order in which they run.
+ */
 public enum DiscardReason {
-    /** The source is this router's address: the advert was looped back or the address is duplicated. */
+    /**
+     * The source is this router's address: the advert was looped back or the address is duplicated.
+     */
     OWN_SOURCE("RFC 9568 section 6.4.3", "source is our own address"),
     /** The TTL or hop limit is not 255, so a router may have forwarded it. */
     HOP_LIMIT("RFC 9568 section 7.1", "hop limit is not 255"),
@@ -24,7 +29,10 @@ public enum DiscardReason {
     CHECKSUM("RFC 9568 section 7.1", "wrong checksum"),
     /** The VRID is that of another virtual router. */
     VRID("RFC 9568 section 7.1", "virtual router id not configured here"),
-    /** This router is the address owner. Applies only in strict mode, because ignoring the other Master leaves the conflict unresolved. */
+    /**
+     * This router is the address owner. Applies only in strict mode, because ignoring the other
+     * Master leaves the conflict unresolved.
+     */
     LOCAL_OWNER("RFC 3768 section 7.1", "this router owns the addresses"),
     /** The advert has no addresses, but some are configured. */
     NO_ADDRESSES("RFC 9568 section 5.2.5", "address count is 0"),

@@ -19,7 +19,10 @@ final class InternetChecksum {
         return fold(total);
     }
 
-    /** Returns the sum of the pseudo-header (RFC 8200 section 8.1 for IPv6, RFC 9293 section 3.1 for IPv4). One formula serves both, because zero padding does not change the sum. */
+    /**
+     * Returns the sum of the pseudo-header (RFC 8200 section 8.1 for IPv6, RFC 9293 section 3.1 for
+     * IPv4). One formula serves both, because zero padding does not change the sum.
+     */
     static int pseudoHeader(IpAddress source, IpAddress destination, int messageBytes) {
         int sum = add(add(0, source.toBytes()), destination.toBytes());
         return fold((long) sum + messageBytes + Vrrp.PROTOCOL);

@@ -41,13 +41,19 @@ public final class Vrrp {
         return v6 ? GROUP_V6 : GROUP_V4;
     }
 
-    /** Returns the virtual router's MAC address (RFC 9568 section 7.3): 00-00-5E-00-01-{VRID} for IPv4, 00-00-5E-00-02-{VRID} for IPv6. @param vrid 1 to 255 */
+    /**
+     * Returns the virtual router's MAC address (RFC 9568 section 7.3): 00-00-5E-00-01-{VRID} for
+     * IPv4, 00-00-5E-00-02-{VRID} for IPv6. @param vrid 1 to 255
+     */
     public static byte[] virtualMac(boolean v6, int vrid) {
         Check.argument(vrid >= 1 && vrid <= 255, "virtual router ID must be 1 to 255");
         return new byte[] {0, 0, 0x5E, 0, (byte) (v6 ? 2 : 1), (byte) vrid};
     }
 
-    /** Returns the maximum number of addresses in an unfragmented advert, as limited by the MTU and the count field. */
+    /**
+     * Returns the maximum number of addresses in an unfragmented advert, as limited by the MTU and
+     * the count field.
+     */
     public static int maxAddresses(VrrpVersion version, boolean v6, int mtuBytes) {
         int overhead = (v6 ? IPV6_HEADER_BYTES : IPV4_HEADER_BYTES) + HEADER_BYTES;
         if (version == VrrpVersion.V2) {

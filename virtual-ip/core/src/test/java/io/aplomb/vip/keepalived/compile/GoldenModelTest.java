@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Golden tests of the diagnostics and model for a corpus of configurations, including those of the course and the thesis. After an intended change, run with {@code APLOMB_GOLDEN_RECORD=true} and review the diff. */
+/**
+ * Golden tests of the diagnostics and model for a corpus of configurations, including those of the
+ * course and the thesis. After an intended change, run with {@code APLOMB_GOLDEN_RECORD=true} and
+ * review the diff.
+ */
 final class GoldenModelTest {
 
     private static final Path CORPUS =
@@ -66,7 +70,9 @@ final class GoldenModelTest {
         LoadResult result = KeepalivedConfig.load(name, files, LoadOptions.forHost("lb1", 1));
         VrrpConfig config = result.config();
         String output =
-                TestConfigs.render(result) + "-- model\n" + (config == null ? "none\n" : dump(config));
+                TestConfigs.render(result)
+                        + "-- model\n"
+                        + (config == null ? "none\n" : dump(config));
         Path expected = file.resolveSibling(name + ".expected");
         if (GoldenFiles.isRecording()) {
             Files.writeString(expected, output);

@@ -15,7 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Differential test that gives small configurations to this parser and to {@code keepalived -t}, which must agree on their validity. keepalived's check fails on any complaint, so warnings count as failures here too. */
+/**
+ * Differential test that gives small configurations to this parser and to {@code keepalived -t},
+ * which must agree on their validity. keepalived's check fails on any complaint, so warnings count
+ * as failures here too.
+ */
 final class KeepalivedComparisonTest {
 
     /** Settings that allow missing interfaces and run scripts as a permitted user. */

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests based on the course's script, which reads $3 but receives one argument and therefore does nothing. */
+/**
+ * Tests based on the course's script, which reads $3 but receives one argument and therefore does
+ * nothing.
+ */
 final class NotifyScriptCheckTest {
 
     private static List<String> warnings(String lines, String script) {

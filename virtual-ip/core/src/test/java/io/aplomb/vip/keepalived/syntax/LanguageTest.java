@@ -33,7 +33,10 @@ final class LanguageTest {
         return read(text, Map.of());
     }
 
-    /** Renders a tree with bars between tokens, braces around blocks and semicolons between statements. */
+    /**
+     * Renders a tree with bars between tokens, braces around blocks and semicolons between
+     * statements.
+     */
     private static String show(Block block) {
         return String.join("; ", block.statements().stream().map(LanguageTest::show).toList());
     }

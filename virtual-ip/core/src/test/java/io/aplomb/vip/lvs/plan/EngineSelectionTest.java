@@ -54,14 +54,19 @@ class EngineSelectionTest {
     void nftables_doesWhatNeedsNoCounting(Scheduler scheduler, String refused) {
         for (Forwarding forwarding : Forwarding.values()) {
             VirtualServer server =
-                    new VirtualServerBuilder().scheduler(scheduler).forwarding(forwarding).weights(1).build();
+                    new VirtualServerBuilder()
+                            .scheduler(scheduler)
+                            .forwarding(forwarding)
+                            .weights(1)
+                            .build();
             EngineSelection choice = EngineSelection.of(server, NFTABLES, Fallback.REFUSE);
             if (refused == null && forwarding == Forwarding.NAT) {
                 assertThat(choice).isEqualTo(new EngineSelection.Kernel(Engine.NFTABLES));
                 continue;
             }
             List<String> directives =
-                    ((EngineSelection.Refused) choice).refusals().stream().map(UnsupportedSetting::directive).toList();
+                    ((EngineSelection.Refused) choice)
+                            .refusals().stream().map(UnsupportedSetting::directive).toList();
             if (refused != null) {
                 assertThat(directives).contains(refused);
             }
@@ -74,7 +79,10 @@ class EngineSelectionTest {
     @Test
     void refusal_namesPositionReasonAndRemedy() {
         VirtualServer server = new VirtualServerBuilder().scheduler(Scheduler.WLC).build();
-        assertThat(((EngineSelection.Refused) EngineSelection.of(server, NFTABLES, Fallback.REFUSE)).refusals())
+        assertThat(
+                        ((EngineSelection.Refused)
+                                        EngineSelection.of(server, NFTABLES, Fallback.REFUSE))
+                                .refusals())
                 .extracting(UnsupportedSetting::text)
                 .containsExactly(
                         "k.conf:3:1: error: lb_algo wlc: nftables does not count the connections"
@@ -85,19 +93,23 @@ class EngineSelectionTest {
     @Test
     void nftables_refusesLimitsAndSinglePackets() {
         assertThat(refused(new VirtualServerBuilder().limit(5))).contains("uthreshold");
-        assertThat(refused(new VirtualServerBuilder().protocol(Protocol.UDP).onePacket())).contains("ops");
+        assertThat(refused(new VirtualServerBuilder().protocol(Protocol.UDP).onePacket()))
+                .contains("ops");
     }
 
     @Test
     void fallback_isTheProxyForTcpOnAPortOnly() {
         VirtualServerBuilder wlc = new VirtualServerBuilder().scheduler(Scheduler.WLC);
-        assertThat(EngineSelection.of(wlc.build(), NFTABLES, Fallback.PROXY)).isEqualTo(new EngineSelection.Proxy());
+        assertThat(EngineSelection.of(wlc.build(), NFTABLES, Fallback.PROXY))
+                .isEqualTo(new EngineSelection.Proxy());
         assertThat(EngineSelection.of(new VirtualServerBuilder().build(), NFTABLES, Fallback.PROXY))
                 .isEqualTo(new EngineSelection.Kernel(Engine.NFTABLES));
         assertThat(EngineSelection.of(wlc.protocol(Protocol.UDP).build(), NFTABLES, Fallback.PROXY))
                 .isInstanceOf(EngineSelection.Refused.class);
         VirtualServerBuilder marked =
-                new VirtualServerBuilder().scheduler(Scheduler.WLC).services(new Service.Mark(7, false));
+                new VirtualServerBuilder()
+                        .scheduler(Scheduler.WLC)
+                        .services(new Service.Mark(7, false));
         assertThat(EngineSelection.of(marked.build(), NFTABLES, Fallback.PROXY))
                 .isInstanceOf(EngineSelection.Refused.class);
     }
@@ -105,13 +117,17 @@ class EngineSelectionTest {
     @Test
     void kernelWithNeither_isRefused() {
         EngineSelection choice =
-                EngineSelection.of(new VirtualServerBuilder().build(), EnumSet.noneOf(Engine.class), Fallback.REFUSE);
+                EngineSelection.of(
+                        new VirtualServerBuilder().build(),
+                        EnumSet.noneOf(Engine.class),
+                        Fallback.REFUSE);
         assertThat(((EngineSelection.Refused) choice).refusals().getFirst().reason())
                 .isEqualTo("this kernel has neither ip_vs nor nf_tables");
     }
 
     private static List<String> refused(VirtualServerBuilder servers) {
         EngineSelection choice = EngineSelection.of(servers.build(), NFTABLES, Fallback.REFUSE);
-        return ((EngineSelection.Refused) choice).refusals().stream().map(UnsupportedSetting::directive).toList();
+        return ((EngineSelection.Refused) choice)
+                .refusals().stream().map(UnsupportedSetting::directive).toList();
     }
 }

@@ -32,12 +32,14 @@ class PlanTest {
         VirtualServerBuilder servers = new VirtualServerBuilder().scheduler(Scheduler.WRR);
         assertThat(picker(servers.weights(4, 3, 2)))
                 .isEqualTo(new Picker.RoundRobin(List.of(0, 0, 1, 0, 1, 2, 0, 1, 2)));
-        assertThat(picker(servers.weights(100, 50))).isEqualTo(new Picker.RoundRobin(List.of(0, 0, 1)));
+        assertThat(picker(servers.weights(100, 50)))
+                .isEqualTo(new Picker.RoundRobin(List.of(0, 0, 1)));
     }
 
     @Test
     void wrr_longSequence_usesWeightedRandom() {
-        VirtualServerBuilder servers = new VirtualServerBuilder().scheduler(Scheduler.WRR).weights(65_535, 1);
+        VirtualServerBuilder servers =
+                new VirtualServerBuilder().scheduler(Scheduler.WRR).weights(65_535, 1);
         Picker.WeightedRandom random = (Picker.WeightedRandom) picker(servers);
         assertThat(random.shares()).containsExactly(65_535, 1);
         assertThat(random.total()).isEqualTo(65_536);
@@ -45,7 +47,8 @@ class PlanTest {
 
     @Test
     void sh_sharesTheBucketsByWeight_andADeadServerMovesOnlyItsOwnClients() {
-        VirtualServer server = new VirtualServerBuilder().scheduler(Scheduler.SH).weights(2, 1, 1).build();
+        VirtualServer server =
+                new VirtualServerBuilder().scheduler(Scheduler.SH).weights(2, 1, 1).build();
         VirtualServerState state = started(server);
         List<Integer> before = buckets(server, state.pool());
         assertThat(before).hasSize(256);
@@ -69,7 +72,8 @@ class PlanTest {
     void hashes_ofManyServers_haveBucketsForAll() {
         int[] weights = new int[300];
         Arrays.fill(weights, 1);
-        VirtualServer server = new VirtualServerBuilder().scheduler(Scheduler.SH).weights(weights).build();
+        VirtualServer server =
+                new VirtualServerBuilder().scheduler(Scheduler.SH).weights(weights).build();
         List<Integer> buckets = buckets(server, started(server).pool());
         assertThat(buckets).hasSize(2048);
         for (int slot = 0; slot < 300; slot++) {
@@ -79,12 +83,15 @@ class PlanTest {
 
     @Test
     void hashKeys_ofSchedulersAndOptions() {
-        assertThat(key(new VirtualServerBuilder().scheduler(Scheduler.SH))).isEqualTo(HashKey.SOURCE);
+        assertThat(key(new VirtualServerBuilder().scheduler(Scheduler.SH)))
+                .isEqualTo(HashKey.SOURCE);
         assertThat(key(new VirtualServerBuilder().scheduler(Scheduler.SH).hashPort()))
                 .isEqualTo(HashKey.SOURCE_AND_PORT);
-        assertThat(key(new VirtualServerBuilder().scheduler(Scheduler.DH))).isEqualTo(HashKey.DESTINATION);
+        assertThat(key(new VirtualServerBuilder().scheduler(Scheduler.DH)))
+                .isEqualTo(HashKey.DESTINATION);
         Picker.Hashed unweighted =
-                (Picker.Hashed) picker(new VirtualServerBuilder().scheduler(Scheduler.DH).weights(9, 1));
+                (Picker.Hashed)
+                        picker(new VirtualServerBuilder().scheduler(Scheduler.DH).weights(9, 1));
         assertThat(Collections.frequency(unweighted.buckets(), 1)).isEqualTo(128);
     }
 
@@ -106,7 +113,9 @@ class PlanTest {
                         .services(
                                 VirtualServerBuilder.at("10.0.0.1", 80),
                                 new Service.Addresses(
-                                        VirtualServerBuilder.ip("10.0.0.2"), VirtualServerBuilder.ip("10.0.0.4"), 81),
+                                        VirtualServerBuilder.ip("10.0.0.2"),
+                                        VirtualServerBuilder.ip("10.0.0.4"),
+                                        81),
                                 new Service.Mark(7, false))
                         .port(0)
                         .weights(1)
@@ -126,7 +135,9 @@ class PlanTest {
                 new VirtualServerBuilder()
                         .services(
                                 new Service.Addresses(
-                                        VirtualServerBuilder.ip("10.0.0.2"), VirtualServerBuilder.ip("10.0.0.4"), 81),
+                                        VirtualServerBuilder.ip("10.0.0.2"),
+                                        VirtualServerBuilder.ip("10.0.0.4"),
+                                        81),
                                 new Service.Mark(7, false))
                         .forwarding(Forwarding.TUN)
                         .port(8080)
@@ -148,7 +159,9 @@ class PlanTest {
                         .protocol(Protocol.UDP)
                         .services(
                                 new Service.Addresses(
-                                        VirtualServerBuilder.ip("2001:db8::"), VirtualServerBuilder.ip("2001:db9::"), 53))
+                                        VirtualServerBuilder.ip("2001:db8::"),
+                                        VirtualServerBuilder.ip("2001:db9::"),
+                                        53))
                         .build();
         assertThat(IpvsPlan.refusals(server)).hasSize(1);
         assertThat(NftablesPlan.refusals(server)).isEmpty();

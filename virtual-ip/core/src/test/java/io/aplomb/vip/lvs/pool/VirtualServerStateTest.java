@@ -16,19 +16,24 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Tests against keepalived.conf(5), "Virtual server(s)", and the observed behaviour of keepalived 2.2.7. */
+/**
+ * Tests against keepalived.conf(5), "Virtual server(s)", and the observed behaviour of keepalived
+ * 2.2.7.
+ */
 class VirtualServerStateTest {
 
     @Test
     void start_serversThatAreUpUntilTheyFail_areServedAtOnce() {
-        VirtualServerState state = new VirtualServerState(new VirtualServerBuilder().weights(3, 2).build());
+        VirtualServerState state =
+                new VirtualServerState(new VirtualServerBuilder().weights(3, 2).build());
         assertThat(state.start(false)).containsExactly(new PoolChanged(), new QuorumGained(5));
         assertThat(notifications(state)).isEqualTo("0*3 1*2");
     }
 
     @Test
     void start_alpha_serversWaitForTheirChecks() {
-        VirtualServerState state = new VirtualServerState(new VirtualServerBuilder().alpha().build());
+        VirtualServerState state =
+                new VirtualServerState(new VirtualServerBuilder().alpha().build());
         assertThat(state.start(true))
                 .containsExactly(new PoolChanged(), new ServerDown(0), new ServerDown(1));
         assertThat(notifications(state)).isEmpty();
@@ -45,7 +50,8 @@ class VirtualServerStateTest {
                 .containsExactly(new PoolChanged(), new ServerDown(0));
         assertThat(notifications(removed)).isEqualTo("1*1");
 
-        VirtualServerState inhibited = new VirtualServerState(new VirtualServerBuilder().inhibit().build());
+        VirtualServerState inhibited =
+                new VirtualServerState(new VirtualServerBuilder().inhibit().build());
         List<PoolEffect> _ = inhibited.start(false);
         List<PoolEffect> _ = inhibited.onCheckChanged(0, 0, false, 0);
         assertThat(notifications(inhibited)).isEqualTo("0*0(failed) 1*1");
@@ -56,7 +62,11 @@ class VirtualServerStateTest {
         // As keepalived: "Lost quorum 2-0=2 > ...; Adding sorry server; Removing alive servers".
         VirtualServerState state =
                 new VirtualServerState(
-                        new VirtualServerBuilder().weights(1, 1, 1).quorum(2, 0).sorry(false).build());
+                        new VirtualServerBuilder()
+                                .weights(1, 1, 1)
+                                .quorum(2, 0)
+                                .sorry(false)
+                                .build());
         List<PoolEffect> _ = state.start(false);
         assertThat(state.onCheckChanged(0, 0, false, 0))
                 .containsExactly(new PoolChanged(), new ServerDown(0));
@@ -70,7 +80,8 @@ class VirtualServerStateTest {
 
     @Test
     void quorumLost_withoutSorryServer_keepsLiveServers() {
-        VirtualServerState state = new VirtualServerState(new VirtualServerBuilder().quorum(2, 0).build());
+        VirtualServerState state =
+                new VirtualServerState(new VirtualServerBuilder().quorum(2, 0).build());
         List<PoolEffect> _ = state.start(false);
         assertThat(state.onCheckChanged(0, 0, false, 0))
                 .containsExactly(new PoolChanged(), new ServerDown(0), new QuorumLost(1));
@@ -82,7 +93,11 @@ class VirtualServerStateTest {
         // Gained at 3 + 1, lost below 3 - 1.
         VirtualServerState state =
                 new VirtualServerState(
-                        new VirtualServerBuilder().weights(1, 1, 1, 1).quorum(3, 1).alpha().build());
+                        new VirtualServerBuilder()
+                                .weights(1, 1, 1, 1)
+                                .quorum(3, 1)
+                                .alpha()
+                                .build());
         List<PoolEffect> _ = state.start(false);
         for (int i = 0; i < 3; i++) {
             List<PoolEffect> _ = state.onCheckChanged(i, 0, true, 0);
@@ -116,7 +131,8 @@ class VirtualServerStateTest {
     @Test
     void weight_aCheckSets_countsForPoolAndQuorum() {
         VirtualServerState state =
-                new VirtualServerState(new VirtualServerBuilder().weights(5, 1).quorum(4, 0).build());
+                new VirtualServerState(
+                        new VirtualServerBuilder().weights(5, 1).quorum(4, 0).build());
         List<PoolEffect> _ = state.start(false);
         assertThat(state.onCheckChanged(0, 0, true, -3))
                 .containsExactly(new PoolChanged(), new QuorumLost(3));
@@ -131,7 +147,12 @@ class VirtualServerStateTest {
         VirtualServer server = new VirtualServerBuilder().weights(3).build();
         Script script = new Script(List.of("/bin/true"), null, VirtualServerBuilder.HERE);
         Checker.Misc misc =
-                new Checker.Misc(script, 1, true, VirtualServerBuilder.timing(0, false), VirtualServerBuilder.HERE);
+                new Checker.Misc(
+                        script,
+                        1,
+                        true,
+                        VirtualServerBuilder.timing(0, false),
+                        VirtualServerBuilder.HERE);
         assertThat(VirtualServerState.weightChange(misc, server.realServers().getFirst(), 10, 0))
                 .isEqualTo(5);
         assertThat(VirtualServerState.weightChange(misc, server.realServers().getFirst(), 0, 5))
@@ -146,7 +167,8 @@ class VirtualServerStateTest {
         List<PoolEffect> _ = silent.start(false);
         assertThat(silent.stop()).isEmpty();
 
-        VirtualServerState omega = new VirtualServerState(new VirtualServerBuilder().omega().build());
+        VirtualServerState omega =
+                new VirtualServerState(new VirtualServerBuilder().omega().build());
         List<PoolEffect> _ = omega.start(false);
         List<PoolEffect> _ = omega.onCheckChanged(1, 0, false, 0);
         assertThat(omega.stop()).containsExactly(new ServerDown(0), new QuorumLost(0));

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 class WeightAdviceTest {
     private static final PeerPriorities NEXT_IS_102 = new PeerPriorities(102, 102);
 
-    /** Module 16: priority 101 with weight 2 against 100 with weight 2. A failure leaves 101, which is below 102. */
+    /**
+     * Module 16: priority 101 with weight 2 against 100 with weight 2. A failure leaves 101, which
+     * is below 102.
+     */
     @Test
     void item136_asWritten_needsNoAdvice() {
         assertThat(about(election(101), NEXT_IS_102, TrackedItem.script("check_haproxy", 2)))

@@ -145,7 +145,8 @@ class Rfc9568Test {
         VirtualRouter router = started(CONFIG);
         var quick = advert(VrrpVersion.V3, 200, new AdvertInterval(10));
 
-        List<Effect> effects = router.on(new Event.AdvertReceived(quick, LOWER_ADDRESS, SECOND), SECOND);
+        List<Effect> effects =
+                router.on(new Event.AdvertReceived(quick, LOWER_ADDRESS, SECOND), SECOND);
 
         long skew = 156 * 100 * MS / 256;
         assertThat(effects)
@@ -224,7 +225,8 @@ class Rfc9568Test {
         VirtualRouter router = master(CONFIG);
         long nowNs = 5 * SECOND;
 
-        List<Effect> effects = router.on(received(priority, RouterFixtures.address(sender), nowNs), nowNs);
+        List<Effect> effects =
+                router.on(received(priority, RouterFixtures.address(sender), nowNs), nowNs);
 
         assertThat(router.state()).isEqualTo(State.BACKUP);
         assertThat(effects)
@@ -255,7 +257,8 @@ class Rfc9568Test {
         VirtualRouter router = master(CONFIG);
         long nowNs = 5 * SECOND;
 
-        List<Effect> effects = router.on(received(priority, RouterFixtures.address(sender), nowNs), nowNs);
+        List<Effect> effects =
+                router.on(received(priority, RouterFixtures.address(sender), nowNs), nowNs);
 
         assertThat(router.state()).isEqualTo(State.MASTER);
         assertThat(sent(effects)).containsExactly(100);

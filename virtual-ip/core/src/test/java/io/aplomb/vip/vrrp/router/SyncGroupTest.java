@@ -52,7 +52,8 @@ class SyncGroupTest {
     void member_thatYields_demotesOthersWithoutResigning() {
         becomeMasters();
 
-        List<GroupEffect> effects = group.on("inside", received(150, HIGHER_ADDRESS, 5 * SECOND), 5 * SECOND);
+        List<GroupEffect> effects =
+                group.on("inside", received(150, HIGHER_ADDRESS, 5 * SECOND), 5 * SECOND);
 
         assertStates(State.BACKUP);
         assertThat(of("outside", effects))
@@ -104,7 +105,8 @@ class SyncGroupTest {
     @Test
     void start_withOneWaiting_letsAllWait() {
         VirtualRouter plain = router("a", ElectionOptions.DEFAULT, List.of());
-        VirtualRouter watching = router("b", ElectionOptions.DEFAULT, List.of(TrackedItem.script("s", 0)));
+        VirtualRouter watching =
+                router("b", ElectionOptions.DEFAULT, List.of(TrackedItem.script("s", 0)));
         SyncGroup waiting = new SyncGroup(List.of(plain, watching));
         waiting.onAll(new Event.SourceChanged(OWN), 0);
 
@@ -132,7 +134,8 @@ class SyncGroupTest {
     void lowerPriorityAdvert_onOneMember_announcesAllAddresses() {
         becomeMasters();
 
-        List<GroupEffect> effects = group.on("inside", received(50, LOWER_ADDRESS, 9 * SECOND), 9 * SECOND);
+        List<GroupEffect> effects =
+                group.on("inside", received(50, LOWER_ADDRESS, 9 * SECOND), 9 * SECOND);
 
         assertThat(of("inside", effects)).contains(new Effect.Announce(List.of(VIP), 5));
         assertThat(of("outside", effects))
@@ -188,7 +191,10 @@ class SyncGroupTest {
         assertStatesOfMembers(State.FAULT);
     }
 
-    /** The new member comes first in the group, the position from which the group's state is normally read. */
+    /**
+     * The new member comes first in the group, the position from which the group's state is
+     * normally read.
+     */
     @Test
     void addedMember_waiting_leavesMastersUnchanged() {
         VirtualRouter added = watching();
@@ -327,7 +333,8 @@ class SyncGroupTest {
                 .toList();
     }
 
-    private static VirtualRouter router(String name, ElectionOptions election, List<TrackedItem> tracked) {
+    private static VirtualRouter router(
+            String name, ElectionOptions election, List<TrackedItem> tracked) {
         return new VirtualRouter(
                 RouterConfig.of(name, 51, VrrpVersion.V3, List.of(VIP))
                         .with(election)

@@ -31,7 +31,8 @@ class VirtualRouterTest {
     private static final RouterConfig CONFIG = config(VrrpVersion.V3, 100);
     private static final long SKEW = 156 * SECOND / 256;
     private static final long DOWN = 3 * SECOND + SKEW;
-    private static final VirtualAddress OTHER = VirtualAddress.of(RouterFixtures.address("192.168.1.101"));
+    private static final VirtualAddress OTHER =
+            VirtualAddress.of(RouterFixtures.address("192.168.1.101"));
 
     @Test
     void linkDown_ofAMaster_resignsAndRemovesAddresses() {
@@ -168,7 +169,8 @@ class VirtualRouterTest {
 
     @Test
     void preemptDelay_startsWhenALowerMasterIsHeard() {
-        VirtualRouter router = started(CONFIG.with(ElectionOptions.DEFAULT.withPreempt(true, 2 * SECOND)));
+        VirtualRouter router =
+                started(CONFIG.with(ElectionOptions.DEFAULT.withPreempt(true, 2 * SECOND)));
 
         assertThat(router.on(received(50, LOWER_ADDRESS, SECOND), SECOND))
                 .containsExactly(new Effect.SetTimer(Timer.MASTER_DOWN, SECOND + DOWN));
@@ -179,7 +181,8 @@ class VirtualRouterTest {
 
     @Test
     void preemptDelay_endsWhenABetterMasterIsHeard() {
-        VirtualRouter router = started(CONFIG.with(ElectionOptions.DEFAULT.withPreempt(true, 2 * SECOND)));
+        VirtualRouter router =
+                started(CONFIG.with(ElectionOptions.DEFAULT.withPreempt(true, 2 * SECOND)));
         router.on(received(50, LOWER_ADDRESS, SECOND), SECOND);
         router.on(received(150, HIGHER_ADDRESS, 2 * SECOND), 2 * SECOND);
 
@@ -200,7 +203,8 @@ class VirtualRouterTest {
 
     @Test
     void nopreempt_withStateMaster_isNotHonoured_asKeepalived() {
-        ElectionOptions election = new ElectionOptions(100, true, false, 5 * SECOND, 3, false, false);
+        ElectionOptions election =
+                new ElectionOptions(100, true, false, 5 * SECOND, 3, false, false);
 
         assertThat(election.effective())
                 .isEqualTo(new ElectionOptions(100, true, true, 0, 3, false, false));
@@ -447,10 +451,16 @@ class VirtualRouterTest {
         Advert quick = RouterFixtures.advert(VrrpVersion.V3, 150, new AdvertInterval(10));
         router.on(new Event.AdvertReceived(slow, LOWER_ADDRESS, SECOND), SECOND);
 
-        assertThat(router.on(new Event.AdvertReceived(quick, HIGHER_ADDRESS, SECOND + MS), SECOND + MS))
+        assertThat(
+                        router.on(
+                                new Event.AdvertReceived(quick, HIGHER_ADDRESS, SECOND + MS),
+                                SECOND + MS))
                 .isEmpty();
         assertThat(router.nextTimerNs()).isEqualTo(SECOND + 5 * DOWN);
-        assertThat(router.on(new Event.AdvertReceived(quick, LOWER_ADDRESS, 2 * SECOND), 2 * SECOND))
+        assertThat(
+                        router.on(
+                                new Event.AdvertReceived(quick, LOWER_ADDRESS, 2 * SECOND),
+                                2 * SECOND))
                 .as("the Master itself may have become quicker")
                 .containsExactly(new Effect.SetTimer(Timer.MASTER_DOWN, 2 * SECOND + DOWN / 10));
     }
@@ -478,6 +488,7 @@ class VirtualRouterTest {
     }
 
     private static int splitBrains(VirtualRouter router, long nowNs) {
-        return only(router.on(received(99, LOWER_ADDRESS, nowNs), nowNs), Effect.Report.class).size();
+        return only(router.on(received(99, LOWER_ADDRESS, nowNs), nowNs), Effect.Report.class)
+                .size();
     }
 }

@@ -5,7 +5,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Randomized election simulation that runs thousands of seeded schedules on a virtual clock. A failure prints its seed. {@code APLOMB_VRRP_SEED} runs a single seed, and {@code APLOMB_VRRP_SEEDS} sets the number of seeds. */
+/**
+ * Randomized election simulation that runs thousands of seeded schedules on a virtual clock. A
+ * failure prints its seed. {@code APLOMB_VRRP_SEED} runs a single seed, and {@code
+ * APLOMB_VRRP_SEEDS} sets the number of seeds.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class ElectionSimulationTest {
     private static final long SEEDS =

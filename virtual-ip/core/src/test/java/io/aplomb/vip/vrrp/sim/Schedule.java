@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Simulation run for one seed. Two to five machines undergo random faults and converge, then lose their Master by a crash and by a shutdown. All timings derive from the seed. */
+/**
+ * Simulation run for one seed. Two to five machines undergo random faults and converge, then lose
+ * their Master by a crash and by a shutdown. All timings derive from the seed.
+ */
 final class Schedule {
     private static final String SCRIPT = "script";
     private static final int DOWN_ADVERTS = 3;
@@ -116,7 +119,10 @@ final class Schedule {
         repaired.start();
     }
 
-    /** Runs until the election has converged: packets in flight arrive, a lower-priority Master times out or its preempt delay elapses, and the best router's timer expires. */
+    /**
+     * Runs until the election has converged: packets in flight arrive, a lower-priority Master
+     * times out or its preempt delay elapses, and the best router's timer expires.
+     */
     private void converge() {
         long slowestNs =
                 Intervals.masterDownNs(version, ElectionOptions.DEFAULT.priority(), longestNs, 3)
@@ -129,7 +135,8 @@ final class Schedule {
         if (preempt) {
             assertThat(priority(master))
                     .as("priority of the Master with preemption")
-                    .isEqualTo(eligible().stream().mapToInt(Schedule::priority).max().orElseThrow());
+                    .isEqualTo(
+                            eligible().stream().mapToInt(Schedule::priority).max().orElseThrow());
         }
         expectStable(master);
     }
@@ -170,7 +177,10 @@ final class Schedule {
         expectSuccessor(skewNs, "after a resignation");
     }
 
-    /** Checks that after a handover another machine takes and keeps the addresses, whatever its priority. */
+    /**
+     * Checks that after a handover another machine takes and keeps the addresses, whatever its
+     * priority.
+     */
     private void handOver() {
         SimulatedMachine former = master();
         boolean alone = eligible().size() == 1;

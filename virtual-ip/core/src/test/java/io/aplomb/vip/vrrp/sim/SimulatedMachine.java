@@ -29,7 +29,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Simulated machine that executes effects, with one virtual router per segment; several routers form a sync group. It applies state-changing effects twice, fires timers late and sometimes twice, and checks its invariants after every event. */
+/**
+ * Simulated machine that executes effects, with one virtual router per segment; several routers
+ * form a sync group. It applies state-changing effects twice, fires timers late and sometimes
+ * twice, and checks its invariants after every event.
+ */
 final class SimulatedMachine {
 
     /** Recorded state transition. */
@@ -159,7 +163,8 @@ final class SimulatedMachine {
         if (!alive || !linkUp[segment] || !joined[segment]) {
             return;
         }
-        AdvertResult result = AdvertReader.read(datagram, configs.get(segment).policy(source(segment)));
+        AdvertResult result =
+                AdvertReader.read(datagram, configs.get(segment).policy(source(segment)));
         switch (result) {
             case AdvertResult.Discarded refused -> throw new AssertionError(refused);
             case AdvertResult.Accepted accepted ->
@@ -204,7 +209,10 @@ final class SimulatedMachine {
         check();
     }
 
-    /** Checks the invariants. Runs after every event, so it avoids the overhead of the assertion library. */
+    /**
+     * Checks the invariants. Runs after every event, so it avoids the overhead of the assertion
+     * library.
+     */
     private void check() {
         State common = router().state();
         for (int segment = 0; segment < configs.size(); segment++) {
@@ -285,7 +293,9 @@ final class SimulatedMachine {
                     // Occasionally deliver a stale expiry, which the router must ignore.
                     Long dueNs = timers.get(segment).get(timer);
                     boolean due = dueNs != null && dueNs <= network.nowNs();
-                    if (timerGeneration != generation || !alive || !due && network.random.nextInt(4) != 0) {
+                    if (timerGeneration != generation
+                            || !alive
+                            || !due && network.random.nextInt(4) != 0) {
                         return;
                     }
                     if (due) {

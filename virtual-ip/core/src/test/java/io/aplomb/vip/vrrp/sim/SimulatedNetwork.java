@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Random;
 
-/** Simulated clock and network. Each segment is a separate link, on which machines reach each other if they are in the same partition. Datagrams are lost, delayed, reordered and duplicated. */
+/**
+ * Simulated clock and network. Each segment is a separate link, on which machines reach each other
+ * if they are in the same partition. Datagrams are lost, delayed, reordered and duplicated.
+ */
 final class SimulatedNetwork {
 
     /** More events than any schedule needs; stops an advert storm. */
@@ -85,7 +88,8 @@ final class SimulatedNetwork {
     void send(int from, int segment, Datagram datagram) {
         for (SimulatedMachine machine : machines) {
             boolean reachable =
-                    machine.index != from && partitions[segment][machine.index] == partitions[segment][from];
+                    machine.index != from
+                            && partitions[segment][machine.index] == partitions[segment][from];
             if (reachable && random.nextInt(100) >= lostPercent) {
                 deliverLater(from, machine, segment, datagram);
                 if (random.nextInt(100) < duplicatePercent) {

@@ -10,10 +10,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests of keepalived's weights. Values marked as observed come from the log of keepalived 2.2.7. */
+/**
+ * Tests of keepalived's weights. Values marked as observed come from the log of keepalived 2.2.7.
+ */
 class TrackingTest {
 
-    /** Observed in the log line "Changing effective priority from 100 to ...", or in its absence. */
+    /**
+     * Observed in the log line "Changing effective priority from 100 to ...", or in its absence.
+     */
     @ParameterizedTest
     @CsvSource({
         "2,    false, true,  102",
@@ -72,14 +76,16 @@ class TrackingTest {
         List<TrackedItem> items =
                 List.of(TrackedItem.script("up", 10), TrackedItem.script("down", -10));
 
-        assertThat(evaluate(100, items, Map.of())).isEqualTo(new TrackingResult(100, List.of(), List.of()));
+        assertThat(evaluate(100, items, Map.of()))
+                .isEqualTo(new TrackingResult(100, List.of(), List.of()));
     }
 
     @Test
     void weightZero_isAFaultWhileDown_andAwaitedWhileUnknown() {
         List<TrackedItem> items = List.of(TrackedItem.script("s", 0));
 
-        assertThat(evaluate(100, items, Map.of("s", TrackStatus.DOWN)).faults()).containsExactly("s");
+        assertThat(evaluate(100, items, Map.of("s", TrackStatus.DOWN)).faults())
+                .containsExactly("s");
         assertThat(evaluate(100, items, Map.of("s", TrackStatus.UP)).faults()).isEmpty();
         assertThat(evaluate(100, items, Map.of()).unknown()).containsExactly("s");
     }
@@ -98,7 +104,8 @@ class TrackingTest {
                 List.of(TrackedItem.script("w", -50), TrackedItem.script("zero", 0));
         var down = Map.of("w", TrackStatus.DOWN, "zero", TrackStatus.DOWN);
 
-        assertThat(evaluate(255, items, down)).isEqualTo(new TrackingResult(255, List.of("zero"), List.of()));
+        assertThat(evaluate(255, items, down))
+                .isEqualTo(new TrackingResult(255, List.of("zero"), List.of()));
     }
 
     @Test
@@ -127,7 +134,8 @@ class TrackingTest {
             int weight, boolean reverse, int number, int priority, boolean fault) {
         TrackedItem file = new TrackedItem(Kind.FILE, "f", weight, reverse);
 
-        TrackingResult result = evaluate(100, List.of(file), Map.of("f", new TrackStatus.Value(number)));
+        TrackingResult result =
+                evaluate(100, List.of(file), Map.of("f", new TrackStatus.Value(number)));
 
         assertThat(result.priority()).isEqualTo(priority);
         assertThat(result.faults()).isEqualTo(fault ? List.of("f") : List.of());

@@ -116,7 +116,8 @@ class AdvertReaderTest {
                 .isInstanceOfSatisfying(
                         Accepted.class,
                         accepted ->
-                                assertThat(accepted.warnings()).containsExactly(AdvertWarning.TWO_OWNERS));
+                                assertThat(accepted.warnings())
+                                        .containsExactly(AdvertWarning.TWO_OWNERS));
     }
 
     @Test
@@ -153,7 +154,8 @@ class AdvertReaderTest {
                 .isInstanceOfSatisfying(
                         Accepted.class,
                         accepted -> {
-                            assertThat(accepted.warnings()).containsExactly(AdvertWarning.INTERVAL_DIFFERS);
+                            assertThat(accepted.warnings())
+                                    .containsExactly(AdvertWarning.INTERVAL_DIFFERS);
                             assertThat(accepted.advert().interval().ns())
                                     .isEqualTo(40_950_000_000L);
                         });
@@ -260,7 +262,8 @@ class AdvertReaderTest {
         IpAddress peer = address("192.168.1.2");
         byte[] bytes = AdvertWriter.write(V3, SOURCE, peer, ChecksumStyle.PSEUDO_HEADER);
 
-        assertThat(refusal(multicast, unicast(policy(V3), false))).isEqualTo(DiscardReason.DESTINATION);
+        assertThat(refusal(multicast, unicast(policy(V3), false)))
+                .isEqualTo(DiscardReason.DESTINATION);
         assertThat(refusal(new Datagram(SOURCE, peer, 255, bytes), policy(V3)))
                 .isEqualTo(DiscardReason.DESTINATION);
     }
@@ -272,7 +275,8 @@ class AdvertReaderTest {
         byte[] bytes = AdvertWriter.write(V3, stranger, peer, ChecksumStyle.MESSAGE);
         Datagram datagram = new Datagram(stranger, peer, 255, bytes);
 
-        assertThat(refusal(datagram, unicast(policy(V3), true))).isEqualTo(DiscardReason.SOURCE_NOT_PEER);
+        assertThat(refusal(datagram, unicast(policy(V3), true)))
+                .isEqualTo(DiscardReason.SOURCE_NOT_PEER);
         assertThat(AdvertReader.read(datagram, unicast(policy(V3), false)))
                 .isInstanceOf(Accepted.class);
     }

@@ -8,7 +8,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 
-/** Frames that keepalived 2.2.7 sent on a bridge in a network namespace, captured with tcpdump, each with the advert that its configuration implies. */
+/**
+ * Frames that keepalived 2.2.7 sent on a bridge in a network namespace, captured with tcpdump, each
+ * with the advert that its configuration implies.
+ */
 enum CapturedAdvert {
     /** {@code auth_type PASS}, {@code auth_pass secret123}; two addresses. */
     V2_PASSWORD(
