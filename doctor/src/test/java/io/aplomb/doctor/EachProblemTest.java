@@ -38,7 +38,7 @@ final class EachProblemTest {
 
     @Test
     void everyProblem_isInBothPages() throws IOException {
-        for (String page : List.of("doctor.md", "fr/doctor.md")) {
+        for (String page : List.of("guides/doctor.md", "fr/doctor.md")) {
             String text = Files.readString(ProjectDirectory.root().resolve("docs").resolve(page));
             for (Problem problem : Problem.values()) {
                 if (problem != Problem.HEALTHY) {

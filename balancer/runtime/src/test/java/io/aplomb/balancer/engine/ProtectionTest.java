@@ -50,7 +50,7 @@ class ProtectionTest {
         proxy =
                 ServerUnderTest.start(
                         Recipe.of(
-                                "protection.md",
+                                "guides/protection.md",
                                 "protected.cfg",
                                 Map.of(
                                         "bind :80",

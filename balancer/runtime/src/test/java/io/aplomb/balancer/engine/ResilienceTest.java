@@ -341,7 +341,7 @@ class ResilienceTest {
                         stable,
                         "server next 192.0.2.9:8080",
                         canary);
-        try (var _ = ServerUnderTest.start(Recipe.of("resilience.md", "canary.cfg", here))) {
+        try (var _ = ServerUnderTest.start(Recipe.of("guides/resilience.md", "canary.cfg", here))) {
             String few = responders(port, 100);
             assertThat(count(few, 'c')).isBetween(1L, 10L);
             assertThat(RuntimeClient.send(socket, "set map " + shares + " web 25")).isBlank();

@@ -21,7 +21,7 @@ public final class CompatibilityPage {
 
             An unlisted directive is rejected too, and the closest one is suggested. Mon silently skips
             lines outside a record, such as a `service` after a blank line; here they are
-            errors. [monitoring.md](monitoring.md) describes how to use the program.
+            errors. [monitoring.md](../guides/monitoring.md) describes how to use the program.
             """;
 
     private CompatibilityPage() {}
