@@ -8,7 +8,7 @@
     <packaging>pom</packaging>
 
     <name>Aplomb</name>
-    <description>One program that keeps a service standing.</description>
+    <description>A high-availability platform for Linux.</description>
 
     <licenses>
         <license>
@@ -47,6 +47,9 @@
         <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
         <warnings.fatal>-Werror</warnings.fatal>
+        <aplomb.systemTests>false</aplomb.systemTests>
+        <!-- Most test JVMs end before the optimizing compiler pays off. Modules with long simulations override this. -->
+        <test.jvm.options>-XX:TieredStopAtLevel=1</test.jvm.options>
 
         <acme4j.version>3.5.1</acme4j.version>
         <hash4j.version>0.25.0</hash4j.version>
@@ -76,6 +79,7 @@
         <snmp4j.version>3.9.6</snmp4j.version>
         <uplot.version>1.6.30</uplot.version>
 
+        <exec-maven-plugin.version>3.5.0</exec-maven-plugin.version>
         <forbiddenapis.version>3.11</forbiddenapis.version>
         <checkstyle.version>14.4.0</checkstyle.version>
         <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
@@ -382,7 +386,7 @@
                                     <message>Build with ./mvnw, which finds a JDK 25.</message>
                                 </requireJavaVersion>
                                 <banDuplicatePomDependencyVersions/>
-                                <!-- A library older than another one needs it fails only when the program runs. -->
+                                <!-- A dependency older than another library requires would fail only at run time. -->
                                 <requireUpperBoundDeps/>
                             </rules>
                         </configuration>
@@ -445,7 +449,7 @@
                 </configuration>
                 <executions>
                     <execution>
-                        <!-- Tests: what Error Prone calls an error, and nulls; its matters of taste only in the product. -->
+                        <!-- Tests get Error Prone's errors and NullAway, but not the style warnings. -->
                         <id>default-testCompile</id>
                         <configuration>
                             <compilerArgs combine.self="override">
@@ -492,19 +496,22 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>${maven-surefire-plugin.version}</version>
                 <configuration>
-                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:TieredStopAtLevel=1</argLine>
+                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto ${test.jvm.options}</argLine>
+                    <systemPropertyVariables>
+                        <aplomb.systemTests>${aplomb.systemTests}</aplomb.systemTests>
+                        <aplomb.skipFile>${maven.multiModuleProjectDirectory}/target/skipped-tests/${project.artifactId}.tsv</aplomb.skipFile>
+                    </systemPropertyVariables>
                     <environmentVariables>
-                        <!-- What tests break is not in the timeline of the machine. -->
+                        <!-- Failures that tests cause stay out of the machine's event journal. -->
                         <APLOMB_EVENTS>off</APLOMB_EVENTS>
-                        <!-- Nor are its processes among those that a console finds. -->
+                        <!-- Test processes stay invisible to the machine's console. -->
                         <APLOMB_RUN>off</APLOMB_RUN>
-                        <!-- They live for seconds: what the second compiler costs is never earned back. -->
+                        <!-- These processes run for seconds, too briefly for the optimizing compiler to pay off. -->
                         <APLOMB_JAVA_OPTS>-XX:TieredStopAtLevel=1</APLOMB_JAVA_OPTS>
                     </environmentVariables>
                     <trimStackTrace>false</trimStackTrace>
                     <runOrder>alphabetical</runOrder>
-                    <!-- One after the other, but for classes that say that they may run beside others. What needs the
-                         machine for itself is @Isolated. -->
+                    <!-- Tests run sequentially unless they are annotated with @Execution(CONCURRENT). -->
                     <properties>
                         <configurationParameters>
                             junit.jupiter.execution.parallel.enabled = true
@@ -543,13 +550,34 @@
                     <artifactId>maven-shade-plugin</artifactId>
                     <version>${maven-shade-plugin.version}</version>
                 </plugin>
+                <plugin>
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>exec-maven-plugin</artifactId>
+                    <version>${exec-maven-plugin.version}</version>
+                </plugin>
             </plugins>
         </pluginManagement>
     </build>
 
     <profiles>
         <profile>
-            <!-- The inner loop: compile and test; warnings are shown, formatting is not checked. -->
+            <!-- Adds the tests annotated with @SystemTest, which need root, namespaces or peer programs. -->
+            <id>system</id>
+            <properties>
+                <aplomb.systemTests>true</aplomb.systemTests>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Used by .ci/run after "verify": runs more tests on the classes that are already built and checked. -->
+            <id>prebuilt</id>
+            <properties>
+                <enforcer.skip>true</enforcer.skip>
+                <maven.main.skip>true</maven.main.skip>
+                <maven.resources.skip>true</maven.resources.skip>
+            </properties>
+        </profile>
+        <profile>
+            <!-- For development: compile and test. Warnings are not fatal, and formatting is not checked. -->
             <id>quick</id>
             <properties>
                 <checkstyle.skip>true</checkstyle.skip>
@@ -571,7 +599,7 @@
             </build>
         </profile>
         <profile>
-            <!-- What ./aplomb builds the first time: the jar and nothing else; the checks are the developer's. -->
+            <!-- Used by ./aplomb: builds the jar, without tests or checks. -->
             <id>jar</id>
             <properties>
                 <enforcer.skip>true</enforcer.skip>

@@ -9,10 +9,10 @@
     </parent>
 
     <artifactId>aplomb-app</artifactId>
-    <description>The program: command line and wiring, the one jar.</description>
+    <description>The entry point, the command table and the executable jar.</description>
 
     <properties>
-        <!-- The launcher builds under another name and renames. -->
+        <!-- The launcher overrides this, and renames the jar when it is complete. -->
         <aplomb.jar>aplomb.jar</aplomb.jar>
     </properties>
 
@@ -95,7 +95,7 @@
                                 <filter>
                                     <artifact>org.webjars.npm:*</artifact>
                                     <includes>
-                                        <!-- Those that io.aplomb.console.pages.Pages names. -->
+                                        <!-- The files that io.aplomb.console.pages.Pages serves. -->
                                         <include>META-INF/resources/webjars/*/*/LICENSE</include>
                                         <include>META-INF/resources/webjars/lit-html/*/lit-html.js</include>
                                         <include>META-INF/resources/webjars/uplot/*/dist/uPlot.esm.js</include>
@@ -117,7 +117,7 @@
                                         <exclude>META-INF/native/*.jnilib</exclude>
                                         <exclude>META-INF/native/*.dylib</exclude>
                                         <exclude>META-INF/io.netty.versions.properties</exclude>
-                                        <!-- Ratis's own Netty does without its natives: the store's traffic is small. -->
+                                        <!-- Ratis's shaded Netty runs without native libraries: the store has little traffic. -->
                                         <exclude>META-INF/native/liborg_apache_ratis_*</exclude>
                                         <exclude>META-INF/native/org_apache_ratis_*</exclude>
                                         <exclude>module-info.class</exclude>
@@ -134,7 +134,7 @@
 
     <profiles>
         <profile>
-            <!-- The launcher has the jar built under another name, and trains the cache itself. -->
+            <!-- Inactive under the launcher, which creates the start-up cache itself. -->
             <id>start-up-cache</id>
             <activation>
                 <os>
@@ -149,7 +149,6 @@
                     <plugin>
                         <groupId>org.codehaus.mojo</groupId>
                         <artifactId>exec-maven-plugin</artifactId>
-                        <version>3.5.0</version>
                         <executions>
                             <execution>
                                 <id>train</id>

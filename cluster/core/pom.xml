@@ -12,6 +12,11 @@
     <artifactId>aplomb-cluster-core</artifactId>
     <description>Cluster: scheduler, replicated state machine, leases, fencing decisions, pcs grammar.</description>
 
+    <properties>
+        <!-- The simulations run long enough to gain from the optimizing compiler. -->
+        <test.jvm.options>-XX:+UseParallelGC -Xms1g</test.jvm.options>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.aplomb</groupId>

@@ -11,7 +11,7 @@
 
     <artifactId>aplomb-progres</artifactId>
     <packaging>war</packaging>
-    <description>An application to keep standing: registrations of students. With the servers it runs on, and its load.</description>
+    <description>The demo's application (student registration), with its servers and its load generator.</description>
 
     <properties>
         <tomcat.version>11.0.24</tomcat.version>

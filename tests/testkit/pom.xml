@@ -10,7 +10,7 @@
     </parent>
 
     <artifactId>aplomb-testkit</artifactId>
-    <description>What tests share: virtual clock, seeded forAll, scripted clients and servers. Never shipped.</description>
+    <description>Code that tests share: scripted clients and servers, polling, prerequisites. Not shipped.</description>
 
     <dependencies>
         <dependency>
@@ -28,6 +28,12 @@
         <dependency>
             <groupId>org.seleniumhq.selenium</groupId>
             <artifactId>selenium-support</artifactId>
+        </dependency>
+        <dependency>
+            <!-- For SkipRecorder. Surefire supplies it to the tests of the other modules. -->
+            <groupId>org.junit.platform</groupId>
+            <artifactId>junit-platform-launcher</artifactId>
+            <optional>true</optional>
         </dependency>
     </dependencies>
 </project>

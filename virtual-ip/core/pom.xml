@@ -12,6 +12,11 @@
     <artifactId>aplomb-virtual-ip-core</artifactId>
     <description>Virtual IP: VRRP state machine, virtual server planning, keepalived.conf compiler.</description>
 
+    <properties>
+        <!-- The simulations run long enough to gain from the optimizing compiler. -->
+        <test.jvm.options>-XX:+UseParallelGC -Xms1g</test.jvm.options>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.aplomb</groupId>

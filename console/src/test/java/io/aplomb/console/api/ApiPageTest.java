@@ -2,6 +2,7 @@ package io.aplomb.console.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.aplomb.console.RunningConsole;
@@ -70,6 +71,7 @@ class ApiPageTest {
     }
 
     @Test
+    @SystemTest
     void examples_doWhatThePageShows() throws Exception {
         RequiredTool.path("curl");
         RequiredTool.path("jq");

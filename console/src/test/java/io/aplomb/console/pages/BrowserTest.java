@@ -2,6 +2,7 @@ package io.aplomb.console.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import com.google.gson.Gson;
 import io.aplomb.console.Console;
 import io.aplomb.console.RunningConsole;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** Tests the web pages in a real browser against a fake platform. */
+@SystemTest
 class BrowserTest {
 
     private static final List<String> PAGES =

@@ -2,6 +2,7 @@ package io.aplomb.console.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.console.RunningConsole;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.demo.FakePlatform;
@@ -22,17 +23,14 @@ import javax.imageio.ImageIO;
 import javax.imageio.ImageWriteParam;
 import javax.imageio.ImageWriter;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Regenerates the screenshots of docs/guides/console.md: {@code APLOMB_PICTURES=docs/pictures
- * ./mvnw test -pl console -am -Dtest=PicturesTest -Dsurefire.failIfNoSpecifiedTests=false}.
+ * Takes the screenshots of docs/guides/console.md and checks their size. They go to the module's
+ * target directory. To replace the published ones, run {@code APLOMB_PICTURES=docs/pictures ./mvnw
+ * -Psystem test -pl console -am -Dtest=PicturesTest -Dsurefire.failIfNoSpecifiedTests=false}.
  */
-@EnabledIfEnvironmentVariable(
-        named = "APLOMB_PICTURES",
-        matches = ".+",
-        disabledReason = "only who changes the pages needs new pictures")
+@SystemTest
 class PicturesTest {
 
     private static final int MAX_BYTES = 150_000;
@@ -90,7 +88,7 @@ class PicturesTest {
     private void save(Chromium browser, String name) throws IOException {
         Path shot = directory.resolve(name + ".png");
         browser.screenshot(shot);
-        String wanted = System.getenv().getOrDefault("APLOMB_PICTURES", "");
+        String wanted = System.getenv().getOrDefault("APLOMB_PICTURES", "console/target/pictures");
         Path target = ProjectDirectory.root().resolve(wanted).resolve(name + ".png").normalize();
         var _ = Files.createDirectories(target.getParent());
         write(toPalette(ImageIO.read(new ByteArrayInputStream(Files.readAllBytes(shot)))), target);

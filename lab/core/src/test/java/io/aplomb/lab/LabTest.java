@@ -3,6 +3,7 @@ package io.aplomb.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.Lab.Settings;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.topology.Topologies;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests lab machines and fault injection. */
 @Timeout(240)
+@SystemTest
 final class LabTest {
     private static final String TWO =
             """

@@ -3,6 +3,7 @@ package io.aplomb.system;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import com.google.gson.Gson;
 import io.aplomb.system.machine.Browser;
 import io.aplomb.system.machine.Browser.Page;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * balancer with two web servers and a monitor that watches them.
  */
 @Timeout(180)
+@SystemTest
 class AdministratorsDayTest {
 
     private static final int LIMIT_S = 60;

@@ -2,6 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.HookReceiver;
@@ -13,14 +14,13 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the alerts when machines fail: a script is called once per event, from whichever machine,
  * and a webhook once per root cause.
  */
-@EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
+@SystemTest
 class ClusterAlertTest {
     private static final String SCRIPT = "/run/alert.sh";
     private static final String CALLS = "/run/alerts/calls";

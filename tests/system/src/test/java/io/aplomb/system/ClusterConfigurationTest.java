@@ -1,5 +1,6 @@
 package io.aplomb.system;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.ConfiguredCluster;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * checked. Each step waits for an observable condition, so timing affects coverage but not
  * correctness.
  */
+@SystemTest
 class ClusterConfigurationTest {
     @TempDir private Path directory;
 

@@ -1,5 +1,6 @@
 package io.aplomb.system;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.ClusterUnderLoad;
@@ -8,11 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a cluster under load with faults in its environment: wrong clocks and full disks. */
-@EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
+@SystemTest
 class ClusterEnvironmentTest {
     private static final long DAY_S = 86_400;
 

@@ -1,5 +1,6 @@
 package io.aplomb.system;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.system.cluster.ClusterLab;
@@ -12,15 +13,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Applies a series of failures to one three-machine cluster under load. After each, every resource
  * must be active exactly once and no change may be lost.
  */
-@EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
 @TestInstance(Lifecycle.PER_CLASS)
+@SystemTest
 class ClusterFailureTest {
     @TempDir private static Path directory;
 

@@ -2,6 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.cluster.ClusterLab;
@@ -11,14 +12,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests machines that join by themselves, networks that are added and removed, and recovery after
  * losing the majority.
  */
-@EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
+@SystemTest
 class ClusterMembersTest {
     @TempDir private Path directory;
 

@@ -3,6 +3,7 @@ package io.aplomb.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.cluster.ClusterLab;
@@ -15,14 +16,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the unmodified scripts from the courses and the thesis, through links named like the
  * programs they call, on machines with the same names.
  */
-@EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
+@SystemTest
 class ClusterSeedTest {
     private static final Path SEEDS =
             ProjectDirectory.root().resolveSibling("shared").resolve("seed-configs");

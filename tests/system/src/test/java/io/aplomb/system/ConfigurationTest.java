@@ -2,6 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ProjectDirectory;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * page.
  */
 @Timeout(240)
+@SystemTest
 class ConfigurationTest {
     private static final String PAGE = "docs/guides/configuration.md";
     private static final String PORT = "8080";

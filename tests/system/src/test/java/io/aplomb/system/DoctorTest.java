@@ -2,6 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and /etc.
  */
 @Timeout(200)
+@SystemTest
 class DoctorTest {
     private static final String PAGE = "docs/guides/doctor.md";
     private static final int LIMIT_S = 180;

@@ -2,6 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Ports;
 import java.io.IOException;
 import java.net.URI;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * applications nor clients may see a difference from HAProxy.
  */
 @Timeout(120)
+@SystemTest
 class FastCgiTest {
 
     private static final String PAGE = "docs/guides/load-balancer.md";

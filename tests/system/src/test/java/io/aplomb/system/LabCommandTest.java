@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Tests {@code aplomb lab} as described in docs/getting-started/lab.md. */
 @Timeout(300)
 @Execution(ExecutionMode.CONCURRENT)
+@SystemTest
 class LabCommandTest {
     private static final String PAGE = "docs/getting-started/lab.md";
     private static final int LIMIT_S = 180;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
@@ -88,6 +89,7 @@ class MasterModeTest {
     }
 
     @Test
+    @SystemTest
     void reload_asAnotherUserWithoutMaster_keepsTheCertificatesThatOnlyRootReads()
             throws Exception {
         assumeTrue(Files.getAttribute(directory, "unix:uid").equals(0), "needs root");

@@ -2,6 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.MachineStatus;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * commands on them.
  */
 @Timeout(300)
+@SystemTest
 class PlatformTest {
 
     private static final int CONSOLE_PORT = 8404;

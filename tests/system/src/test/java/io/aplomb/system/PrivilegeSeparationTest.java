@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.linux.PathTrustCheck;
 import io.aplomb.linux.DescriptorPassing;
 import io.aplomb.linux.Descriptors;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * what it refuses.
  */
 @Timeout(300)
+@SystemTest
 class PrivilegeSeparationTest {
     private static final int USER = 65_534;
     private static final int OTHERS_ENTER = 01;

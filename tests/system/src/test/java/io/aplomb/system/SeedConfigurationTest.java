@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.machine.Browser.Page;
 import io.aplomb.testkit.ProjectDirectory;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
+@SystemTest
 class SeedConfigurationTest {
 
     private static final Path SEEDS =

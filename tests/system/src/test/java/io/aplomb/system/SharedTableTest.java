@@ -3,6 +3,7 @@ package io.aplomb.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedServer;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that Aplomb and HAProxy share a stick table, using the documented configuration. */
 @Timeout(240)
+@SystemTest
 class SharedTableTest {
     private static final String PAGE = "docs/guides/load-balancer.md";
     private static final String NAME = "lb1 and lb2: /etc/haproxy/haproxy.cfg";

@@ -4,6 +4,7 @@ import static io.aplomb.system.VirtualIp.ADDRESS;
 import static io.aplomb.system.VirtualIp.FAST;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.balancer.expr.convert.JsonTree;
 import io.aplomb.balancer.expr.convert.JsonTree.Items;
 import io.aplomb.balancer.expr.convert.JsonTree.Members;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The first machine is unplugged, then a web server is killed, and the timeline must report both.
  */
 @Timeout(120)
+@SystemTest
 class TimelineTest {
 
     private static final String CUT = "the cable of the first machine is cut";

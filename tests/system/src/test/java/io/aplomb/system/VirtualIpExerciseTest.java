@@ -2,6 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.testkit.RequiredTool;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Runs the course exercises with the files and steps of docs/guides/vrrp.md. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
+@SystemTest
 class VirtualIpExerciseTest {
     private static final String PAGE = "docs/guides/vrrp.md";
     private static final String WEB = "10.5.1.110";

@@ -7,6 +7,7 @@ import static io.aplomb.system.VirtualIp.router;
 import static io.aplomb.system.VirtualIp.routerV6;
 import static io.aplomb.system.VirtualIp.unicast;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Tests interoperability between Aplomb on machine 1 and the real keepalived on machine 2. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
+@SystemTest
 class VirtualIpKeepalivedTest {
 
     @TempDir private Path directory;

@@ -5,6 +5,7 @@ import static io.aplomb.system.VirtualIp.FAST;
 import static io.aplomb.system.VirtualIp.router;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.testkit.RequiredTool;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
+@SystemTest
 class VirtualIpOptionsTest {
 
     private static final int OURS = 171;

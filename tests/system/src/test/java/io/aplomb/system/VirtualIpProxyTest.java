@@ -5,6 +5,7 @@ import static io.aplomb.system.VirtualIp.FAST;
 import static io.aplomb.system.VirtualIp.router;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Tests {@code --watch-proxy}, which keeps the virtual IP on a machine whose proxy is serving. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
+@SystemTest
 class VirtualIpProxyTest {
 
     @TempDir private Path directory;

@@ -6,6 +6,7 @@ import static io.aplomb.system.VirtualIp.instance;
 import static io.aplomb.system.VirtualIp.router;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Tests SIGHUP: unchanged parts keep running, and the rest follows the new file. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
+@SystemTest
 class VirtualIpReloadTest {
     private static final String RELOADED = "configuration reloaded";
     private static final String ADDED = "192.168.1.101";

@@ -10,6 +10,7 @@ import static io.aplomb.system.VirtualIp.routerV6;
 import static io.aplomb.system.VirtualIp.unicast;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the virtual IP between machines that all run Aplomb. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
+@SystemTest
 class VirtualIpTest {
     private static final String MAC_1 = "02:00:00:00:00:01";
     private static final String MAC_2 = "02:00:00:00:00:02";

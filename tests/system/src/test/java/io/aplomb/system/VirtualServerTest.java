@@ -2,6 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.testkit.RequiredTool;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
+@SystemTest
 class VirtualServerTest {
     private static final int DIRECTOR = 1;
     private static final int CLIENT = 2;

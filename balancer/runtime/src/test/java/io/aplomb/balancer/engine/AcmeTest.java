@@ -2,6 +2,7 @@ package io.aplomb.balancer.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.balancer.upstream.dns.SmallNameServer;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests issuance and renewal of ACME certificates. */
 @Timeout(120)
+@SystemTest
 class AcmeTest {
 
     @TempDir private Path folder;

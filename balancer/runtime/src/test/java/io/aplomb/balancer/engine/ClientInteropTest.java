@@ -3,6 +3,7 @@ package io.aplomb.balancer.engine;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Interoperability tests with curl and nghttp2's h2load, which share no code with the proxy. */
+@SystemTest
 class ClientInteropTest {
     private final EchoOrigin origin = new EchoOrigin();
     private final int port = Ports.free();

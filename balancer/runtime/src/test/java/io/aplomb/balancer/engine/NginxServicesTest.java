@@ -2,6 +2,7 @@ package io.aplomb.balancer.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedClient;
@@ -69,6 +70,7 @@ class NginxServicesTest {
     }
 
     @Test
+    @SystemTest
     void stream_choosesByTheNameInTheHello_andByTheAddress() throws Exception {
         try (ServerUnderTest _ =
                 ServerUnderTest.ofNginx(
@@ -98,6 +100,7 @@ class NginxServicesTest {
     }
 
     @Test
+    @SystemTest
     void grpcPass_speaksHttp2_withHeadersOfItsOwn() throws Exception {
         try (ServerUnderTest _ =
                 ServerUnderTest.ofNginx(
@@ -125,6 +128,7 @@ class NginxServicesTest {
         "grpc, grpcs, other.test, 502",
         "proxy, https, a.test, HTTP/1.1 a.test"
     })
+    @SystemTest
     void sslName_isSentAndVerified_alsoInsideOfAnIf(
             String kind, String scheme, String name, String response) throws Exception {
         try (var _ =
@@ -307,6 +311,7 @@ class NginxServicesTest {
     }
 
     @Test
+    @SystemTest
     void revocationList_rejectsRevokedClients() throws Exception {
         try (var _ =
                 tlsServer(
@@ -317,6 +322,7 @@ class NginxServicesTest {
     }
 
     @Test
+    @SystemTest
     void optionalNoCa_unknownClient_isAdmittedAndIdentified() throws Exception {
         String pem = Files.readString(Path.of(PKI, "self.pem")).split("-----BEGIN PRIVATE", 2)[0];
         try (var _ =
@@ -340,6 +346,7 @@ class NginxServicesTest {
         "a.test, 1, on, reached",
         "other.test, 1, on, 502"
     })
+    @SystemTest
     void proxySslVerify_checksNameAndDepth(String name, int depth, String sni, String response)
             throws Exception {
         try (var _ =

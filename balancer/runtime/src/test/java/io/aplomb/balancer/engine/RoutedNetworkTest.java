@@ -3,6 +3,7 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredPrivileges;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a balancer and a server in two network namespaces, where the server routes to clients
  * through the balancer.
  */
+@SystemTest
 class RoutedNetworkTest {
     private static final String GET =
             "PROXY TCP4 198.51.100.7 192.0.2.1 4321 80\r\nGET / HTTP/1.1\r\nhost: a\r\n\r\n";

@@ -3,6 +3,7 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.balancer.transport.SocketTransfer;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
@@ -119,6 +120,7 @@ class SocketHandoverTest {
     }
 
     @Test
+    @SystemTest
     void takingOver_fromHaproxyThenFromItselfUnderLoad_losesNoRequest() throws Exception {
         Path file = Files.writeString(directory.resolve("haproxy.cfg"), configuration("haproxy"));
         Process haproxy =

@@ -40,7 +40,11 @@ class ProxyHeaderFuzzTest {
         header(Files.readAllBytes(file));
     }
 
-    @EnabledIfEnvironmentVariable(named = "JAZZER_FUZZ", matches = "1")
+    @EnabledIfEnvironmentVariable(
+            named = "JAZZER_FUZZ",
+            matches = "1",
+            disabledReason =
+                    "only the committed inputs ran; set JAZZER_FUZZ=1 to search for new ones")
     @FuzzTest(maxDuration = "60s")
     void header(byte[] input) {
         if (input.length < 2) {

@@ -2,6 +2,7 @@ package io.aplomb.balancer.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * client address it sees, in a network namespace that routes 198.51.100.0/24 to itself without
  * owning any of those addresses.
  */
+@SystemTest
 class TransparentProxyTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nhost: a\r\n\r\n";

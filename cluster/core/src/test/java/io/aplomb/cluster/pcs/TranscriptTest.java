@@ -2,6 +2,7 @@ package io.aplomb.cluster.pcs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.testkit.GoldenFiles;
 import java.io.IOException;
@@ -66,6 +67,7 @@ final class TranscriptTest {
     @ParameterizedTest
     @MethodSource("transcripts")
     @Execution(ExecutionMode.CONCURRENT)
+    @SystemTest
     void run_commandLines_matchRealPcs(Transcript transcript, @TempDir Path directory)
             throws IOException, InterruptedException {
         String unavailableReason = RealPcs.unavailableReason(directory);

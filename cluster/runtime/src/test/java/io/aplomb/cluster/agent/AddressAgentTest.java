@@ -2,6 +2,7 @@ package io.aplomb.cluster.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.watchdog.LeasedResource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests {@code aplomb:IPaddr2} against the real kernel. */
 @Timeout(90)
+@SystemTest
 class AddressAgentTest {
 
     private static final AgentName NAME = new AgentName("aplomb", null, "IPaddr2");

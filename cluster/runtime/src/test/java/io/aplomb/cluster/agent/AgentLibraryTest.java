@@ -2,6 +2,7 @@ package io.aplomb.cluster.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.testkit.RequiredTool;
 import java.io.StringReader;
@@ -114,6 +115,7 @@ class AgentLibraryTest {
     }
 
     @Test
+    @SystemTest
     void debiansAgents_describeThemselves() throws Exception {
         var _ = RequiredTool.path("ocf-tester");
         var _ = RequiredTool.path("fence_virsh");

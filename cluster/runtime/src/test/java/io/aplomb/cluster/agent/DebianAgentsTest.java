@@ -2,6 +2,7 @@ package io.aplomb.cluster.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.lab.fixture.NetworkThread;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the unmodified agents of Debian's resource-agents package. */
 @Timeout(180)
+@SystemTest
 class DebianAgentsTest {
 
     private static final Path ROOT = Path.of("/usr/lib/ocf");

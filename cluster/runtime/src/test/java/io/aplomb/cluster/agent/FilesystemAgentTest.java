@@ -2,6 +2,7 @@ package io.aplomb.cluster.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.testkit.RequiredPrivileges;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code aplomb:Filesystem} with in-memory file systems. */
 @Timeout(120)
+@SystemTest
 class FilesystemAgentTest {
 
     private static final AgentName NAME = new AgentName("aplomb", null, "Filesystem");

@@ -2,6 +2,7 @@ package io.aplomb.cluster.fenceagent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.OperationResult.Status;
 import io.aplomb.cluster.fence.FenceAgentResult;
@@ -73,6 +74,7 @@ class FencerTest {
     }
 
     @Test
+    @SystemTest
     void fenceDummy_ofTheDistribution_switchesOff_andOn() throws Exception {
         var _ = RequiredTool.path("fence_dummy");
         Path status = directory.resolve("status");
@@ -105,6 +107,7 @@ class FencerTest {
                 "fence_virsh",
                 "fence_sbd",
             })
+    @SystemTest
     void metadataOfTheDistribution_isUnderstood(String agent) throws Exception {
         var _ = RequiredTool.path(agent);
         FenceAgentResult result =

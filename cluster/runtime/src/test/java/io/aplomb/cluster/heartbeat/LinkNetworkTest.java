@@ -2,6 +2,7 @@ package io.aplomb.cluster.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.lab.fixture.NetworkThread;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
+@SystemTest
 class LinkNetworkTest {
     private static final int PORT = 5405;
     private static final String HERE = "192.0.2.1,2001:db8::1";

@@ -5,6 +5,7 @@ import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
 import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ class ScriptAlertsTest {
     }
 
     @Test
+    @SystemTest
     void pacemakersSampleScript_producesTheSameOutput() throws Exception {
         Assumptions.assumeTrue(Files.isReadable(SAMPLE), "it comes with Pacemaker");
         Path script = executable(Files.copy(SAMPLE, directory.resolve("alert_file.sh")));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,6 +111,7 @@ class StoreDiskTest {
     }
 
     @Test
+    @SystemTest
     void diskFull_nodeStopsAndReportsIt_theOthersContinue(@TempDir Path root) throws Exception {
         assumeTrue(
                 "root".equals(System.getProperty("user.name")),

@@ -2,6 +2,7 @@ package io.aplomb.cluster.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import io.aplomb.cluster.controller.LeaseExpiryPolicy;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * in their own network namespace.
  */
 @Timeout(180)
+@SystemTest
 class LeaseWatchdogProcessTest {
     private static final String ADDRESS = "192.0.2.50";
     private static final long LONG_MS = 3_600_000;

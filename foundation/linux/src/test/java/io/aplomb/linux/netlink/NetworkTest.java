@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.HostAddress;
 import io.aplomb.linux.Namespaces;
 import io.aplomb.linux.Poller;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests against the real kernel, each in its own network namespace. */
 @Timeout(60)
+@SystemTest
 class NetworkTest {
     private static final int OURS = 186;
 

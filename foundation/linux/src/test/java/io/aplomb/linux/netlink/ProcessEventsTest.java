@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.linux.Namespaces;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.SystemCallException;
@@ -71,6 +72,7 @@ class ProcessEventsTest {
     }
 
     @Test
+    @SystemTest
     void process_startAndExit_areReported() throws Exception {
         RequiredPrivileges.root();
         try (ProcessEvents events = openOrSkip();
@@ -103,6 +105,7 @@ class ProcessEventsTest {
     }
 
     @Test
+    @SystemTest
     void open_inAnotherNetwork_isRefused() {
         RequiredPrivileges.root();
         FutureTask<ProcessEvents> task =

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.linux.Namespaces;
 import io.aplomb.linux.SystemCallException;
 import io.aplomb.testkit.RequiredPrivileges;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests against the real kernel, each in its own network namespace, verified with nft(8). */
 @Timeout(60)
+@SystemTest
 class NfTablesTest {
 
     @BeforeEach

@@ -2,6 +2,7 @@ package io.aplomb.lab.net;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests the isolation of network namespaces. */
 @Timeout(120)
+@SystemTest
 final class NetworkNamespaceTest {
 
     private static final int PORT = 7;

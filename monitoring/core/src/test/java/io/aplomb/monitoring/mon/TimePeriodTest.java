@@ -3,6 +3,7 @@ package io.aplomb.monitoring.mon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.monitoring.model.TimePeriod;
@@ -55,6 +56,7 @@ final class TimePeriodTest {
      * uses.
      */
     @Test
+    @SystemTest
     void period_anyInstant_matchesPerl() throws IOException, InvalidLineException {
         var _ = RequiredTool.path("mon");
         Random random = new Random(7);

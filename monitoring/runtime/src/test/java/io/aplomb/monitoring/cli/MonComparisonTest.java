@@ -2,6 +2,7 @@ package io.aplomb.monitoring.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.LeftoverProcesses;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Differential test that runs the same mon.cf under Mon and under Aplomb. */
+@SystemTest
 final class MonComparisonTest {
 
     private static final String WATCHES =

@@ -3,6 +3,7 @@ package io.aplomb.monitoring.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.monitoring.probe.Probe.Result;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import io.aplomb.testkit.Ports;
@@ -230,6 +231,7 @@ final class ProbesTest {
     }
 
     @Test
+    @SystemTest
     void certificate_expiringSoon_fails(@TempDir Path directory) throws Exception {
         String openssl = RequiredTool.path("openssl").toString();
         Process made =

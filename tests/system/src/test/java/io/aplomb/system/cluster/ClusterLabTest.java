@@ -2,6 +2,7 @@ package io.aplomb.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.lab.machine.Signal;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the lab itself: that fault injection works and that the observers detect violations. */
+@SystemTest
 class ClusterLabTest {
     private static final String AGENT = "/usr/lib/ocf/resource.d/aplomb/Marker";
     private static final String ADDRESS = "192.168.1.100";

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.nftables.Batch;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests of {@code no_accept} against the real kernel. */
 @Timeout(150)
+@SystemTest
 class AcceptFilterTest {
 
     private static final String TABLE = "aplomb";

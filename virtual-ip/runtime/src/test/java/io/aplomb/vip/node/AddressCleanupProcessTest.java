@@ -2,6 +2,7 @@ package io.aplomb.vip.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.HostAddress;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.netlink.AddressOptions;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests of address cleanup after a clean exit, a crash and a killed predecessor. */
 @Timeout(90)
+@SystemTest
 class AddressCleanupProcessTest {
     private static final HostAddress KEPT = host("192.0.2.50/24");
 

@@ -3,6 +3,7 @@ package io.aplomb.vip.node;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.FrameSocket;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests with two network namespaces connected by a veth pair. */
 @Timeout(90)
+@SystemTest
 class AdvertSocketTest {
     private static final int ROUTER = 51;
     private static final IpAddress GROUP_V4 = ip("224.0.0.18");

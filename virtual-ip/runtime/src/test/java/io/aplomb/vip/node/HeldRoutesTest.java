@@ -3,6 +3,7 @@ package io.aplomb.vip.node;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpNetwork;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.Poller;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests of virtual routes against the real kernel. */
 @Timeout(90)
+@SystemTest
 class HeldRoutesTest {
 
     private static final String OURS = "route show table all proto " + HeldRoutes.PROTOCOL;

@@ -3,6 +3,7 @@ package io.aplomb.vip.node;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.Poller;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests of the adverts that the other machine receives when this process dies. */
 @Timeout(90)
+@SystemTest
 class ResignOnCrashTest {
     private static final int ROUTER = 51;
     private static final IpAddress GROUP = ip("224.0.0.18");

@@ -2,6 +2,7 @@ package io.aplomb.vip.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.vip.model.Script;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that run as root. The results were compared manually with keepalived 2.2.7 -t. */
+@SystemTest
 class ScriptPolicyTest {
 
     private static final ScriptUser ROOT = new ScriptUser("root", null);

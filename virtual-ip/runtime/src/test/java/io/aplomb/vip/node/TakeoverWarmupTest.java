@@ -2,6 +2,7 @@ package io.aplomb.vip.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.FrameSocket;
@@ -45,6 +46,7 @@ class TakeoverWarmupTest {
     }
 
     @Test
+    @SystemTest
     void kernelCalls_changeNothing() throws Exception {
         RequiredPrivileges.root();
         try (NetworkThread machine = new NetworkThread()) {

@@ -81,7 +81,11 @@ class FramingFuzzTest {
         check(Files.readAllBytes(file));
     }
 
-    @EnabledIfEnvironmentVariable(named = "JAZZER_FUZZ", matches = "1")
+    @EnabledIfEnvironmentVariable(
+            named = "JAZZER_FUZZ",
+            matches = "1",
+            disabledReason =
+                    "only the committed inputs ran; set JAZZER_FUZZ=1 to search for new ones")
     @FuzzTest(maxDuration = "60s")
     void frames(byte[] input) throws Exception {
         try (var _ = BugDetectors.allowNetworkConnections()) {

@@ -2,6 +2,7 @@ package io.aplomb.vip.keepalived.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.Severity;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.vip.keepalived.TestConfigs;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * which must agree on their validity. keepalived's check fails on any complaint, so warnings count
  * as failures here too.
  */
+@SystemTest
 final class KeepalivedComparisonTest {
 
     /** Settings that allow missing interfaces and run scripts as a permitted user. */
