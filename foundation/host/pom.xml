@@ -19,6 +19,10 @@
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-http</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
             <artifactId>aplomb-linux</artifactId>
         </dependency>
         <dependency>
@@ -32,6 +36,14 @@
         <dependency>
             <groupId>io.github.java-diff-utils</groupId>
             <artifactId>java-diff-utils</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-buffer</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-dns</artifactId>
         </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>

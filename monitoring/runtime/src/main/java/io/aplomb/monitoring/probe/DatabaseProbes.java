@@ -1,5 +1,6 @@
 package io.aplomb.monitoring.probe;
 
+import io.aplomb.host.probe.Endpoint;
 import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import java.io.IOException;
@@ -55,7 +56,7 @@ final class DatabaseProbes {
 
     /** Reads the server's greeting, which contains its version or an error. */
     private static String mysql(String host, int port, int timeoutMs) throws IOException {
-        try (Socket socket = ProbeSockets.connect(host, port, timeoutMs)) {
+        try (Socket socket = Endpoint.of(host, port, timeoutMs).connect()) {
             InputStream in = socket.getInputStream();
             byte[] head = ProbeSockets.readFully(in, 4);
             int length = (head[0] & 0xff) | (head[1] & 0xff) << 8 | (head[2] & 0xff) << 16;
@@ -96,7 +97,7 @@ final class DatabaseProbes {
                 "user\0aplomb\0database\0postgres\0\0".getBytes(StandardCharsets.US_ASCII);
         ByteBuffer startup = ByteBuffer.allocate(8 + arguments.length);
         startup.putInt(startup.capacity()).putInt(PROTOCOL_3).put(arguments);
-        try (Socket socket = ProbeSockets.connect(host, port, timeoutMs)) {
+        try (Socket socket = Endpoint.of(host, port, timeoutMs).connect()) {
             socket.getOutputStream().write(startup.array());
             InputStream in = socket.getInputStream();
             int kind = in.read();

@@ -1,8 +1,9 @@
 package io.aplomb.monitoring.probe;
 
+import io.aplomb.host.probe.Endpoint;
 import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
-import io.aplomb.monitoring.probe.Probe.Result;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
+import io.aplomb.monitoring.probe.Probe.Result;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -75,7 +76,7 @@ final class NetworkProbes {
                 ParallelHostCheck.check(
                         hosts,
                         host -> {
-                            try (Socket _ = ProbeSockets.connect(host, port, timeoutMs)) {
+                            try (Socket _ = Endpoint.of(host, port, timeoutMs).connect()) {
                                 return "port %d is open".formatted(port);
                             }
                         });
@@ -101,7 +102,7 @@ final class NetworkProbes {
      */
     private static String greeting(String host, int port, int timeoutMs, String ready)
             throws IOException {
-        try (Socket socket = ProbeSockets.connect(host, port, timeoutMs)) {
+        try (Socket socket = Endpoint.of(host, port, timeoutMs).connect()) {
             InputStream in = socket.getInputStream();
             String greeting = ProbeSockets.readLine(in);
             String last = greeting;

@@ -3,29 +3,14 @@ package io.aplomb.monitoring.probe;
 import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Socket operations for probes, all bounded by timeouts. */
+/** Read operations for probes of line-based and binary protocols. */
 final class ProbeSockets {
 
     private static final int MAX_LINE_CHARS = 4096;
 
     private ProbeSockets() {}
-
-    /** Connects. The timeout also applies to each later read. */
-    static Socket connect(String host, int port, int timeoutMs) throws IOException {
-        Socket socket = new Socket();
-        try {
-            socket.connect(new InetSocketAddress(host, port), timeoutMs);
-            socket.setSoTimeout(timeoutMs);
-            return socket;
-        } catch (IOException | RuntimeException e) {
-            socket.close();
-            throw e;
-        }
-    }
 
     /** Reads a line, without its terminator. */
     static String readLine(InputStream in) throws IOException {

@@ -1,13 +1,14 @@
 package io.aplomb.monitoring.probe;
 
-import io.aplomb.host.security.InsecureTrustManager;
+import io.aplomb.host.probe.Endpoint;
+import io.aplomb.host.probe.HttpProbe;
+import io.aplomb.host.probe.TlsProbe;
 import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,14 +18,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** Monitors for HTTP pages and TLS certificates. */
@@ -32,8 +29,6 @@ final class WebProbes {
 
     private static final int HTTP = 80;
     private static final int HTTPS = 443;
-    private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
-    private static final Pattern STATUS = Pattern.compile("HTTP/[\\d.]+ (\\d{3})");
 
     /** Status codes that Mon accepts. */
     private static final String GOOD_STATUS = "200|30[12]|401";
@@ -89,9 +84,10 @@ final class WebProbes {
     private static String all(String host, Pages pages) throws IOException {
         StringBuilder details = new StringBuilder();
         for (String path : pages.paths()) {
-            String response = get(host, path, pages);
-            Matcher status = STATUS.matcher(response);
-            if (!status.lookingAt() || !pages.status().matcher(status.group(1)).matches()) {
+            HttpProbe.Response received = get(host, path, pages);
+            String response = new String(received.content().toArray(), StandardCharsets.UTF_8);
+            String status = Integer.toString(received.status());
+            if (received.status() == 0 || !pages.status().matcher(status).matches()) {
                 String first = response.lines().findFirst().orElse("nothing");
                 throw new UnexpectedResponseException(
                         "%s: unexpected response %s".formatted(path, first));
@@ -101,40 +97,31 @@ final class WebProbes {
                         "%s: '%s' not found in the response".formatted(path, pages.content()));
             }
             details.append(details.isEmpty() ? "" : ", ").append(path).append(' ');
-            details.append(status.group(1));
+            details.append(status);
         }
         return details.toString();
     }
 
-    private static String get(String host, String path, Pages pages) throws IOException {
+    private static HttpProbe.Response get(String host, String path, Pages pages)
+            throws IOException {
         String named = Objects.requireNonNullElse(pages.host(), host);
-        try (Socket plain = ProbeSockets.connect(host, pages.port(), pages.timeoutMs());
-                Socket socket = pages.tls() ? tls(plain, named, pages.port()) : plain) {
+        try (Socket plain = Endpoint.of(host, pages.port(), pages.timeoutMs()).connect();
+                Socket socket = pages.tls() ? tls(plain, named) : plain) {
             String request =
                     "GET %s HTTP/1.0\r\nHost: %s\r\nUser-Agent: %s\r\nConnection: close\r\n\r\n"
                             .formatted(path, named, pages.agent());
-            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-            byte[] response = socket.getInputStream().readNBytes(MAX_RESPONSE_BYTES);
-            return new String(response, StandardCharsets.UTF_8);
+            return HttpProbe.fetchAll(socket, request);
         }
     }
 
     /**
      * Performs a handshake without verifying the certificate, which is the job of sslcert.monitor.
      */
-    private static SSLSocket tls(Socket plain, String name, int port) throws IOException {
+    private static SSLSocket tls(Socket plain, String name) throws IOException {
+        boolean isName = name.matches(".*[a-zA-Z].*") && name.indexOf(':') < 0;
         try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new InsecureTrustManager()}, new SecureRandom());
-            SSLSocket socket =
-                    (SSLSocket) context.getSocketFactory().createSocket(plain, name, port, true);
-            SSLParameters parameters = socket.getSSLParameters();
-            boolean isName = name.matches(".*[a-zA-Z].*") && name.indexOf(':') < 0;
-            parameters.setServerNames(isName ? List.of(new SNIHostName(name)) : List.of());
-            socket.setSSLParameters(parameters);
-            socket.startHandshake();
-            return socket;
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            return TlsProbe.handshake(plain, isName ? new SNIHostName(name) : null);
+        } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
@@ -156,8 +143,8 @@ final class WebProbes {
 
     private static String certificate(String host, int port, int timeoutMs, Duration expiryWarning)
             throws IOException {
-        try (Socket plain = ProbeSockets.connect(host, port, timeoutMs);
-                SSLSocket socket = tls(plain, host, port)) {
+        try (Socket plain = Endpoint.of(host, port, timeoutMs).connect();
+                SSLSocket socket = tls(plain, host)) {
             X509Certificate own = (X509Certificate) socket.getSession().getPeerCertificates()[0];
             Instant notBefore = own.getNotBefore().toInstant();
             Instant notAfter = own.getNotAfter().toInstant();

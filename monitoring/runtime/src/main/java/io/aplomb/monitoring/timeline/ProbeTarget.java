@@ -1,8 +1,8 @@
 package io.aplomb.monitoring.timeline;
 
+import io.aplomb.host.probe.Endpoint;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -62,9 +62,7 @@ record ProbeTarget(String name, String host, int port, boolean tls, Optional<Str
      * read @return the reason for failure; empty on success
      */
     Optional<String> probe(int timeoutMs) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, port), timeoutMs);
-            socket.setSoTimeout(timeoutMs);
+        try (Socket socket = Endpoint.of(host, port, timeoutMs).connect()) {
             return path.isEmpty() ? Optional.empty() : page(socket, path.get());
         } catch (IOException failed) {
             return Optional.of(String.valueOf(failed.getMessage()));

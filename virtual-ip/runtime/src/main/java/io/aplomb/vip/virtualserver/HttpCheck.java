@@ -1,13 +1,15 @@
 package io.aplomb.vip.virtualserver;
 
+import io.aplomb.host.probe.HttpProbe;
+import io.aplomb.host.probe.TlsProbe;
 import io.aplomb.vip.model.Checker;
 import io.aplomb.vip.model.Checker.HttpVersion;
 import io.aplomb.vip.model.Checker.Page;
 import io.aplomb.vip.model.Checker.Target;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import javax.net.ssl.SNIHostName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,16 +34,26 @@ record HttpCheck(Checker.Http config) implements RealServerCheck {
     }
 
     private PageResponse get(Page page) throws IOException {
-        try (Socket plain = CheckConnections.open(config.target());
-                Socket socket = config.tls() ? tls(plain, page) : plain) {
-            socket.getOutputStream().write(request(page).getBytes(StandardCharsets.UTF_8));
-            return PageResponse.read(socket.getInputStream());
+        try (Socket plain = RealServerCheck.endpoint(config.target()).connect();
+                Socket socket =
+                        config.tls() ? TlsProbe.handshake(plain, serverName(page)) : plain) {
+            HttpProbe.Response response = HttpProbe.fetchBody(socket, request(page));
+            return new PageResponse(response.status(), response.content());
         }
     }
 
-    private Socket tls(Socket plain, Page page) throws IOException {
+    /** Returns the page's virtual host without any port, or null if no SNI name is to be sent. */
+    private @Nullable SNIHostName serverName(Page page) throws IOException {
         String host = config.serverName() ? page.virtualHost() : null;
-        return TrustingTls.over(plain, host, config.target());
+        if (host == null) {
+            return null;
+        }
+        int colon = host.lastIndexOf(':');
+        try {
+            return new SNIHostName(colon < 0 ? host : host.substring(0, colon));
+        } catch (IllegalArgumentException e) {
+            throw new IOException("enable_sni: invalid host name: " + host, e);
+        }
     }
 
     /** Returns the same request as keepalived sends, because servers may match on it. */

@@ -9,7 +9,7 @@ record TcpCheck(Checker.Tcp config) implements RealServerCheck {
 
     @Override
     public Result run() throws IOException {
-        try (Socket socket = CheckConnections.open(config.target())) {
+        try (Socket socket = RealServerCheck.endpoint(config.target()).connect()) {
             // Close with a reset, so that no connection state lingers on the server.
             socket.setSoLinger(true, 0);
             return Result.passed("connected");
