@@ -1,15 +1,10 @@
 package io.aplomb.doctor;
 
+import io.aplomb.base.text.Messages;
 import io.aplomb.doctor.check.DetectedProblem;
 import io.aplomb.doctor.check.Problem;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,19 +12,10 @@ import java.util.regex.Pattern;
 final class DoctorMessages {
     private static final Pattern VALUE = Pattern.compile("\\{(\\w+)}");
 
-    private final Properties texts = new Properties();
+    private final Messages messages;
 
     DoctorMessages(boolean french) {
-        String file = french ? "fr.properties" : "en.properties";
-        try (Reader reader =
-                new InputStreamReader(
-                        Objects.requireNonNull(
-                                DoctorMessages.class.getResourceAsStream(file), file),
-                        StandardCharsets.UTF_8)) {
-            texts.load(reader);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        messages = Messages.of(DoctorMessages.class, french);
     }
 
     /** Formats a message. Every placeholder must have a value. */
@@ -45,7 +31,7 @@ final class DoctorMessages {
 
     /** Returns a message template, with placeholders in braces. */
     String raw(String name) {
-        return Objects.requireNonNull(texts.getProperty(name), name);
+        return messages.get(name);
     }
 
     /** Returns the localized finding for a problem on a machine. */

@@ -1,5 +1,7 @@
 package io.aplomb.console.pages;
 
+import com.google.gson.Gson;
+import io.aplomb.base.text.Messages;
 import io.aplomb.console.http.Gzip;
 import io.aplomb.console.http.HttpStatusException;
 import io.aplomb.console.http.Reply;
@@ -9,6 +11,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
@@ -20,7 +23,8 @@ import java.util.regex.Pattern;
 
 /**
  * Serves static files from the class path directory {@code io/aplomb/console/web}, and two
- * JavaScript libraries under {@code /lib/}. Thread-safe.
+ * JavaScript libraries under {@code /lib/}. Serves the message bundle of this package as {@code
+ * /en.json} and {@code /fr.json}. Thread-safe.
  *
  * <p>Browsers revalidate their cached copies on every use. This costs one empty response and
  * ensures that no stale pages are shown after an upgrade.
@@ -98,6 +102,9 @@ public final class StaticPages {
         if (cached != null) {
             return cached;
         }
+        if (path.equals("en.json") || path.equals("fr.json")) {
+            return pages.computeIfAbsent(path, _ -> messages(path.equals("fr.json")));
+        }
         String type = TYPES.get(path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
         URL file =
                 type == null || !PATH.matcher(path).matches()
@@ -118,19 +125,28 @@ public final class StaticPages {
         return page;
     }
 
+    private static Page messages(boolean french) {
+        String json = new Gson().toJson(Messages.of(StaticPages.class, french).all());
+        return pageOf("application/json", json.getBytes(StandardCharsets.UTF_8));
+    }
+
     private static Page read(URL file, String type) {
         try {
             URLConnection connection = file.openConnection();
             connection.setUseCaches(false);
-            byte[] plain;
             try (InputStream stream = connection.getInputStream()) {
-                plain = stream.readAllBytes();
+                return pageOf(type, stream.readAllBytes());
             }
+        } catch (IOException broken) {
+            throw new UncheckedIOException("cannot read the bundled file " + file, broken);
+        }
+    }
+
+    private static Page pageOf(String type, byte[] plain) {
+        try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(plain);
             String tag = "\"" + HexFormat.of().formatHex(hash, 0, TAG_BYTES) + "\"";
             return new Page(type, tag, plain, Gzip.compress(plain));
-        } catch (IOException broken) {
-            throw new UncheckedIOException("cannot read the bundled file " + file, broken);
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException("every JVM provides SHA-256", impossible);
         }

@@ -5,7 +5,7 @@ import {callApi, path} from './api.js';
 import {confirm} from './dialog.js';
 import {whenLoaded, when} from './parts.js';
 import {redraw} from './store.js';
-import {known, t} from './words.js';
+import {known, t} from './messages.js';
 
 const LINES = 200;
 const ROLES = ['viewer', 'operator', 'admin'];

@@ -5,7 +5,7 @@ import {callApi, path} from './api.js';
 import {confirm} from './dialog.js';
 import {duration, listed, formatTime} from './format.js';
 import {may, state} from './store.js';
-import {many, t} from './words.js';
+import {many, t} from './messages.js';
 
 const BY_NODE_STATE = {
   ONLINE: ['standby', 'maintenance', 'stop', 'fence'],

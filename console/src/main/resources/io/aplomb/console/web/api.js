@@ -1,7 +1,7 @@
 // Client for the console's API.
 
 import {change} from './store.js';
-import {t} from './words.js';
+import {t} from './messages.js';
 
 /** A failed API call, with a message and advice for the user. */
 export class ApiError extends Error {

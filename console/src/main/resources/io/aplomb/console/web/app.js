@@ -8,7 +8,7 @@ import {mark, whenLoaded, when} from './parts.js';
 import {platformPage} from './platform.js';
 import {change, setRenderer, may, redraw, state} from './store.js';
 import {survey} from './survey.js';
-import {language, preferredLanguage, setLanguage, t} from './words.js';
+import {language, preferredLanguage, setLanguage, t} from './messages.js';
 
 // All pages except the first are loaded on demand.
 const PAGES = {

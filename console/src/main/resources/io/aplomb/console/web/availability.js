@@ -7,7 +7,7 @@ import {choice, mark, whenLoaded, when} from './parts.js';
 import {opener} from './sheets.js';
 import {redraw, state} from './store.js';
 import {survey} from './survey.js';
-import {known, t} from './words.js';
+import {known, t} from './messages.js';
 
 const SPANS = ['24h', '7d', '30d', '365d'];
 const view = {since: '30d', response: null, requested: false};

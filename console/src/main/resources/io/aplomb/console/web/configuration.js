@@ -6,7 +6,7 @@ import {confirm} from './dialog.js';
 import {difference} from './diff.js';
 import {mark, whenLoaded, when} from './parts.js';
 import {may, redraw, state} from './store.js';
-import {t} from './words.js';
+import {t} from './messages.js';
 
 const FULL_VERSIONS = 12;
 

@@ -2,7 +2,7 @@
 
 import {html, nothing, render} from './lib/lit-html.js';
 import {mark} from './parts.js';
-import {t} from './words.js';
+import {t} from './messages.js';
 
 let content = null;
 let focusNext = false;

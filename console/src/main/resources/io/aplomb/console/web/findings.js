@@ -4,7 +4,7 @@ import {html, nothing} from './lib/lit-html.js';
 import {callApi} from './api.js';
 import {mark, whenLoaded} from './parts.js';
 import {redraw, state} from './store.js';
-import {many, t} from './words.js';
+import {many, t} from './messages.js';
 
 const POLL_MS = 3_000;
 const SHAPES = {error: 'down', warning: 'failing', advice: 'idle'};

@@ -1,6 +1,6 @@
 // Formats numbers, times and durations in the user's language and time zone.
 
-import {language, t} from './words.js';
+import {language, t} from './messages.js';
 
 const SECOND = 1_000;
 const MINUTE = 60 * SECOND;

@@ -5,7 +5,7 @@ import {callApi} from './api.js';
 import {duration} from './format.js';
 import {choice, mark, whenLoaded, save, when} from './parts.js';
 import {change, redraw, state} from './store.js';
-import {known, language, many, t} from './words.js';
+import {known, language, many, t} from './messages.js';
 
 const SPANS = ['24h', '7d', '30d'];
 const FULL_INCIDENTS = 20; // a flapping server can produce hundreds overnight

@@ -4,7 +4,7 @@ import {html} from './lib/lit-html.js';
 import {callApi, path} from './api.js';
 import {whenLoaded} from './parts.js';
 import {redraw, state} from './store.js';
-import {many, t} from './words.js';
+import {many, t} from './messages.js';
 
 const LINES = 500;
 const REFRESH_MS = 2_000;

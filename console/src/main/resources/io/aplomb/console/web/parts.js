@@ -2,7 +2,7 @@
 
 import {html, nothing, svg} from './lib/lit-html.js';
 import {iso, formatTime} from './format.js';
-import {known, t} from './words.js';
+import {known, t} from './messages.js';
 
 // Each state has its own shape, so that none depends on colour.
 const SHAPES = {

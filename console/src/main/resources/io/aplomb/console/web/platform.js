@@ -8,7 +8,7 @@ import {open, opener} from './sheets.js';
 import {state} from './store.js';
 import {resourceState, survey} from './survey.js';
 import {drawWires} from './wires.js';
-import {known, many, t} from './words.js';
+import {known, many, t} from './messages.js';
 
 const FULL_SERVERS = 8; // per backend; beyond this, each server is a small cell
 const FULL_POOLS = 4; // beyond this, each healthy backend gets one line

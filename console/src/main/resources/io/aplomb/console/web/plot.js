@@ -1,7 +1,7 @@
 // Time series plots with uPlot, which is loaded on first use.
 
 import {html} from './lib/lit-html.js';
-import {language, t} from './words.js';
+import {language, t} from './messages.js';
 
 const HEIGHT = 150;
 const DASHES = [[], [7, 3], [2, 3], [9, 3, 2, 3], [1, 5], [14, 4]]; // keeps lines distinguishable without colour

@@ -7,7 +7,7 @@ import {bytes, count, duration, number} from './format.js';
 import {facts, statusLabel, tag, when} from './parts.js';
 import {state} from './store.js';
 import {resourceState, serverState, survey} from './survey.js';
-import {known, t} from './words.js';
+import {known, t} from './messages.js';
 
 const SHEETS = {machine, server, resource, address, monitor};
 

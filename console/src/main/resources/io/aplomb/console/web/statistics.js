@@ -8,7 +8,7 @@ import {plot} from './plot.js';
 import {open} from './sheets.js';
 import {redraw, state} from './store.js';
 import {serverState} from './survey.js';
-import {many, t} from './words.js';
+import {many, t} from './messages.js';
 
 const SECONDS = 3600;
 const REFRESH_MS = 10_000; // sufficient for a one-hour plot

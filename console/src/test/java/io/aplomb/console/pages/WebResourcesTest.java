@@ -3,7 +3,7 @@ package io.aplomb.console.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
-import com.google.gson.reflect.TypeToken;
+import io.aplomb.base.text.Messages;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,9 +32,8 @@ class WebResourcesTest {
     /** The size budget, which matters on a slow connection. */
     private static final int MAX_BYTES = 150_000;
 
-    private static Map<String, String> dictionary(String language) throws IOException {
-        String json = Files.readString(DIRECTORY.resolve(language + ".json"));
-        return new Gson().fromJson(json, new TypeToken<TreeMap<String, String>>() {}.getType());
+    private static Map<String, String> dictionary(String language) {
+        return Messages.of(StaticPages.class, language.equals("fr")).all();
     }
 
     private static List<Path> files() throws IOException {
@@ -45,7 +43,7 @@ class WebResourcesTest {
     }
 
     @Test
-    void languages_haveTheSameKeys() throws IOException {
+    void languages_haveTheSameKeys() {
         Map<String, String> english = dictionary("en");
         Map<String, String> french = dictionary("fr");
         assertThat(french.keySet()).isEqualTo(english.keySet());
@@ -97,6 +95,13 @@ class WebResourcesTest {
         long bytes = 0;
         for (Path file : files()) {
             bytes += zipped(Files.readAllBytes(file));
+        }
+        for (String language : List.of("en", "fr")) {
+            bytes +=
+                    zipped(
+                            new Gson()
+                                    .toJson(dictionary(language))
+                                    .getBytes(StandardCharsets.UTF_8));
         }
         for (String library : StaticPages.LIBRARIES.values()) {
             try (var stream = StaticPages.class.getClassLoader().getResourceAsStream(library)) {

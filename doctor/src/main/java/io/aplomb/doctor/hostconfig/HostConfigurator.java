@@ -1,6 +1,7 @@
 package io.aplomb.doctor.hostconfig;
 
 import io.aplomb.base.Diagnostics;
+import io.aplomb.base.text.Messages;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.doctor.gather.FactGatherer;
 import io.aplomb.doctor.gather.RunningCluster;
@@ -67,11 +68,11 @@ public final class HostConfigurator {
      * operator
      */
     public synchronized String handle(List<String> arguments) throws IOException {
-        boolean french = arguments.contains(FRENCH);
+        Messages messages = Messages.of(HostConfigurator.class, arguments.contains(FRENCH));
         return switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
-            case DIFF -> diff(french);
-            case APPLY -> apply(french);
-            case UNDO -> undo(french);
+            case DIFF -> diff(messages);
+            case APPLY -> apply(messages);
+            case UNDO -> undo(messages);
             default -> throw new IOException("write: aplomb system diff, apply or undo");
         };
     }
@@ -142,35 +143,35 @@ public final class HostConfigurator {
         return overrides;
     }
 
-    private String diff(boolean french) throws IOException {
+    private String diff(Messages messages) throws IOException {
         DesiredHostState.Result desired = desired();
-        return HostChange.diff(changes.plan(desired.texts())) + manualSteps(desired, french);
+        return HostChange.diff(changes.plan(desired.texts())) + manualSteps(desired, messages);
     }
 
-    private String apply(boolean french) throws IOException {
+    private String apply(Messages messages) throws IOException {
         DesiredHostState.Result desired = desired();
         List<HostChange> plan = changes.plan(desired.texts());
         if (plan.isEmpty()) {
-            return manualSteps(desired, french) + SystemMessage.NOTHING_TO_CHANGE.in(french) + "\n";
+            return manualSteps(desired, messages) + messages.get("nothingToChange") + "\n";
         }
         changes.apply(plan, now());
         return HostChange.diff(plan)
-                + manualSteps(desired, french)
-                + SystemMessage.DONE.in(french)
+                + manualSteps(desired, messages)
+                + messages.get("applied")
                 + "\n";
     }
 
-    private String undo(boolean french) throws IOException {
+    private String undo(Messages messages) throws IOException {
         Optional<SystemChanges.UndoResult> undone = changes.undo();
         if (undone.isEmpty()) {
-            return SystemMessage.NOTHING_TO_UNDO.in(french) + "\n";
+            return messages.get("nothingToUndo") + "\n";
         }
         StringBuilder text = new StringBuilder(HostChange.diff(undone.get().changes()));
         undone.get()
                 .kept()
                 .forEach(
                         item ->
-                                text.append(SystemMessage.KEPT.in(french))
+                                text.append(messages.get("kept"))
                                         .append(item.label())
                                         .append('\n'));
         if (!undone.get().refused().isEmpty()) {
@@ -178,22 +179,18 @@ public final class HostConfigurator {
                     "%snot everything could be undone; fix this and run undo again:%n%s"
                             .formatted(text, String.join("\n", undone.get().refused())));
         }
-        return text.append(SystemMessage.UNDONE.in(french)).append('\n').toString();
+        return text.append(messages.get("undone")).append('\n').toString();
     }
 
     /** Returns the steps that the operator must perform manually. */
-    private static String manualSteps(DesiredHostState.Result desired, boolean french) {
+    private static String manualSteps(DesiredHostState.Result desired, Messages messages) {
         StringBuilder text = new StringBuilder();
         desired.manualSteps()
-                .forEach(
-                        each ->
-                                text.append(SystemMessage.BY_HAND.in(french))
-                                        .append(each)
-                                        .append('\n'));
+                .forEach(each -> text.append(messages.get("manualStep")).append(each).append('\n'));
         desired.missingAddresses()
                 .forEach(
                         each ->
-                                text.append(SystemMessage.ADDRESS.in(french))
+                                text.append(messages.get("missingAddress"))
                                         .append(each)
                                         .append('\n'));
         return text.toString();

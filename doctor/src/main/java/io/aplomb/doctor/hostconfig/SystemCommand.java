@@ -1,5 +1,6 @@
 package io.aplomb.doctor.hostconfig;
 
+import io.aplomb.base.text.Messages;
 import io.aplomb.doctor.RemoteMachines;
 import io.aplomb.host.text.CliOptions;
 import java.io.BufferedReader;
@@ -139,7 +140,8 @@ public final class SystemCommand {
         if (confirmed) {
             return true;
         }
-        err.print(SystemMessage.QUESTION.in(french));
+        Messages messages = Messages.of(SystemCommand.class, french);
+        err.print(messages.get("question"));
         err.flush();
         try {
             String answer =
@@ -151,7 +153,7 @@ public final class SystemCommand {
         } catch (IOException unreadable) {
             // Treat an error as a no.
         }
-        err.println(SystemMessage.LEFT.in(french));
+        err.println(messages.get("declined"));
         return false;
     }
 

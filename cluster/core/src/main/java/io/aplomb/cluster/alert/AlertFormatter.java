@@ -1,5 +1,6 @@
 package io.aplomb.cluster.alert;
 
+import io.aplomb.base.text.Messages;
 import io.aplomb.cluster.alert.AlertEvent.AttributeChanged;
 import io.aplomb.cluster.alert.AlertEvent.Fenced;
 import io.aplomb.cluster.alert.AlertEvent.NodeChanged;
@@ -12,7 +13,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -29,32 +29,12 @@ public final class AlertFormatter {
     private static final long MINUTE_MS = 60 * SECOND_MS;
     private static final long HOUR_MS = 60 * MINUTE_MS;
 
-    /** French translations of the causes that the controller records when a node leaves. */
-    private static final Map<String, String> FRENCH =
-            Map.of(
-                    "it is not responding",
-                    "il se tait",
-                    "its process is dead",
-                    "son processus est mort",
-                    "it announced its shutdown",
-                    "il a dit au revoir",
-                    "it shut down cleanly",
-                    "comme demandé",
-                    "it is scheduled for fencing",
-                    "il doit être isolé",
-                    "it was fenced",
-                    "il a été isolé",
-                    "it restarted",
-                    "il a redémarré",
-                    "it stopped its resources because its lease expired",
-                    "son bail étant échu, il a arrêté ses ressources lui-même");
-
-    private final Language language;
+    private final Messages messages;
     private final ZoneId zone;
 
     /** Creates a formatter. @param zone the time zone for timestamps */
     public AlertFormatter(Language language, ZoneId zone) {
-        this.language = language;
+        this.messages = Messages.of(AlertFormatter.class, language == Language.FRENCH);
         this.zone = zone;
     }
 
@@ -68,34 +48,19 @@ public final class AlertFormatter {
                 : Language.ENGLISH;
     }
 
-    private boolean isFrench() {
-        return language == Language.FRENCH;
-    }
-
-    private String localize(String english, String french, Object... values) {
-        return (isFrench() ? french : english).formatted(values);
-    }
-
     /** Returns the one-line summary of a message. */
     public String subject(AlertMessage message) {
         String line = line(message.mainRecord());
         long more = message.records().size() - 1L;
         boolean several = message.status() == Status.NOTICE && more > 0;
-        return status(message.status())
-                + (isFrench() ? " : " : ": ")
-                + line
-                + (several ? localize(" (and %d more)", " (et %d autres)", more) : "");
+        return labelled(
+                status(message.status()),
+                several ? messages.format("subject.more", line, more) : line);
     }
 
     /** Returns the localized label of a status. */
     String status(Status status) {
-        return switch (status) {
-            case ALARM -> localize("ALARM", "ALERTE");
-            case UPDATE -> localize("update", "suite");
-            case RESTORED -> localize("restored", "service rétabli");
-            case RECOVERED -> localize("recovered", "fin d'alerte");
-            case NOTICE -> localize("notice", "information");
-        };
+        return messages.get("status." + status);
     }
 
     /**
@@ -117,22 +82,14 @@ public final class AlertFormatter {
                 exclusiveResources(message.records().getFirst().event());
         if (message.status() == Status.ALARM && !exclusiveResources.isEmpty()) {
             text.append('\n')
-                    .append(
-                            localize(
-                                    "Resources that ran only on this node: %s",
-                                    "Ce qui tournait là et nulle part ailleurs : %s",
-                                    names(exclusiveResources)))
+                    .append(messages.format("exclusiveResources", names(exclusiveResources)))
                     .append('\n');
         }
         text.append('\n');
         if (message.incident() > 0) {
-            text.append(localize("Incident %d. ", "Incident %d. ", message.incident()));
+            text.append(messages.format("incident", message.incident())).append(' ');
         }
-        text.append(
-                        localize(
-                                "Cluster %s, reported by %s.",
-                                "Grappe %s, annoncé par %s.", cluster, by))
-                .append('\n');
+        text.append(messages.format("footer", cluster, by)).append('\n');
         return text.toString();
     }
 
@@ -160,8 +117,9 @@ public final class AlertFormatter {
         TreeSet<String> names = new TreeSet<>();
         for (ActiveResource active : all) {
             names.add(
-                    active.resource()
-                            + (active.promoted() ? localize(" (promoted)", " (promue)") : ""));
+                    active.promoted()
+                            ? messages.format("promoted", active.resource())
+                            : active.resource());
         }
         return String.join(", ", names);
     }
@@ -174,14 +132,10 @@ public final class AlertFormatter {
             case OperationFinished operated -> operation(operated);
             case AttributeChanged attribute ->
                     attribute.value().isEmpty()
-                            ? localize(
-                                    "%2$s: attribute %1$s was deleted",
-                                    "%2$s : l'attribut %1$s a disparu",
-                                    attribute.name(),
-                                    attribute.node())
-                            : localize(
-                                    "%2$s: attribute %1$s is now %3$s",
-                                    "%2$s : l'attribut %1$s vaut maintenant %3$s",
+                            ? messages.format(
+                                    "attribute.deleted", attribute.name(), attribute.node())
+                            : messages.format(
+                                    "attribute.changed",
                                     attribute.name(),
                                     attribute.node(),
                                     attribute.value());
@@ -191,33 +145,23 @@ public final class AlertFormatter {
 
     private String node(NodeChanged node) {
         if (node.online()) {
-            return localize("node %s is online", "le nœud %s est là", node.node());
+            return messages.format("node.online", node.node());
         }
-        String why = isFrench() ? FRENCH.getOrDefault(node.cause(), node.cause()) : node.cause();
+        String why = messages.find("cause." + node.cause().replace(' ', '-')).orElse(node.cause());
         String cause = why.isEmpty() ? "" : " (" + why + ')';
-        return node.cleanShutdown()
-                ? localize("node %s has left", "le nœud %s est parti", node.node()) + cause
-                : localize("node %s is lost", "le nœud %s est perdu", node.node()) + cause;
+        return messages.format(node.cleanShutdown() ? "node.left" : "node.lost", node.node())
+                + cause;
     }
 
     private String fencing(Fenced fenced) {
         if (!fenced.succeeded()) {
-            return localize(
-                            "fencing of node %s (%s) failed",
-                            "échec de l'isolation du nœud %s (%s)",
-                            fenced.target(),
-                            fenced.action())
-                    + (fenced.detail().isEmpty()
-                            ? ""
-                            : (isFrench() ? " : " : ": ") + fenced.detail());
+            String failure = messages.format("fencing.failed", fenced.target(), fenced.action());
+            return fenced.detail().isEmpty() ? failure : labelled(failure, fenced.detail());
         }
         return fenced.device().equals(Fenced.HUMAN)
-                ? localize(
-                        "an operator confirmed that node %s is down",
-                        "une personne dit que le nœud %s est arrêté", fenced.target())
-                : localize(
-                        "node %s was fenced (%s) by %s, requested by %s",
-                        "le nœud %s a été isolé (%s) par %s, à la demande de %s",
+                ? messages.format("fencing.confirmed", fenced.target())
+                : messages.format(
+                        "fencing.done",
                         fenced.target(),
                         fenced.action(),
                         fenced.device(),
@@ -225,15 +169,12 @@ public final class AlertFormatter {
     }
 
     private String operation(OperationFinished operated) {
-        String where = operated.resource() + (isFrench() ? " : " : ": ") + operated.operation();
+        String where = labelled(operated.resource(), operated.operation());
         if (operated.succeeded()) {
-            return localize(
-                    "%s on %s done in %d ms",
-                    "%s sur %s fait en %d ms", where, operated.node(), operated.executedMs());
+            return messages.format("operation.done", where, operated.node(), operated.executedMs());
         }
-        return localize("%s on %s failed", "%s sur %s en échec", where, operated.node())
-                + (isFrench() ? " : " : ": ")
-                + EventFields.outcome(operated)
+        return messages.format(
+                        "operation.failed", where, operated.node(), EventFields.outcome(operated))
                 + (operated.reason().isEmpty() ? "" : " (" + operated.reason() + ')');
     }
 
@@ -241,41 +182,20 @@ public final class AlertFormatter {
         String after = duration(atMs - transition.sinceMs());
         String subject = transition.subject();
         return switch (transition.outcome()) {
-            case RESTORED ->
-                    localize(
-                            "all resources that ran only on %s are running elsewhere, after %s",
-                            "tout ce qui tournait sur %s seul tourne ailleurs, après %s",
-                            subject,
-                            after);
-            case RECOVERED ->
-                    switch (transition.kind()) {
-                        case NODE ->
-                                localize(
-                                        "node %s is back online, after %s",
-                                        "le nœud %s est de retour, après %s", subject, after);
-                        case RESOURCE ->
-                                localize(
-                                        "%s has recovered, after %s",
-                                        "%s est de nouveau en état, après %s", subject, after);
-                        case FENCING ->
-                                localize(
-                                        "fencing of node %s no longer fails, after %s",
-                                        "l'isolation du nœud %s n'échoue plus, après %s",
-                                        subject,
-                                        after);
-                    };
-            case DROPPED ->
-                    localize(
-                            "%s is no longer required, after %s",
-                            "%s n'est plus demandé, après %s", subject, after);
+            case RESTORED -> messages.format("restored", subject, after);
+            case RECOVERED -> messages.format("recovered." + transition.kind(), subject, after);
+            case DROPPED -> messages.format("dropped", subject, after);
         };
+    }
+
+    private String labelled(String label, String text) {
+        return messages.format("labelled", label, text);
     }
 
     private String duration(long ms) {
         long positive = Math.max(0, ms);
         if (positive < MINUTE_MS) {
-            String seconds = "%d.%03d s".formatted(positive / SECOND_MS, positive % SECOND_MS);
-            return isFrench() ? seconds.replace('.', ',') : seconds;
+            return String.format(messages.locale(), "%.3f s", (double) positive / SECOND_MS);
         }
         return positive < HOUR_MS
                 ? "%d min %d s".formatted(positive / MINUTE_MS, positive % MINUTE_MS / SECOND_MS)

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.explain;
 
+import io.aplomb.base.text.Messages;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.rules.Scores;
 import io.aplomb.cluster.schedule.PlacementTrace;
@@ -26,14 +27,16 @@ public final class Explanation {
     private final Element cib;
     private final OffsetDateTime now;
     private final Decision decision;
-    private final Language language;
+    private final Messages messages;
+    private final PlacementReasons reasons;
     private final StringBuilder text = new StringBuilder();
 
     private Explanation(Element cib, OffsetDateTime now, Language language) {
         this.cib = cib;
         this.now = now;
         this.decision = Scheduler.decide(cib, now);
-        this.language = language;
+        this.messages = Messages.of(Explanation.class, language == Language.FRENCH);
+        this.reasons = new PlacementReasons(messages);
     }
 
     /** Returns the explanation for a resource or node, or empty if there is none with that name. */
@@ -54,84 +57,56 @@ public final class Explanation {
         return Optional.empty();
     }
 
-    private void line(String indent, String english, String french) {
-        text.append(indent).append(new BilingualText(english, french).in(language)).append('\n');
+    private void line(String line) {
+        text.append(line).append('\n');
     }
 
     private void resource(String name, PlacementTrace trace) {
-        appendPlacement(name, trace);
+        line(placement(name, trace));
         if (!decision.hasQuorum()) {
-            line("", "The cluster has no quorum.", "Le cluster n'a pas le quorum.");
+            line(messages.get("noQuorum"));
         }
         if (trace.disabled()) {
-            line(
-                    "",
-                    "It is configured to be stopped (target-role).",
-                    "Elle doit être arrêtée (target-role).");
+            line(messages.get("resource.disabled"));
         }
         if (!trace.managed()) {
-            line(
-                    "",
-                    "It is not managed: the cluster leaves it as it is.",
-                    "Elle n'est pas gérée : le cluster la laisse comme elle est.");
+            line(messages.get("resource.unmanaged"));
         }
         if (trace.blocked()) {
-            line(
-                    "",
-                    "It is blocked after a failure: no action is taken until the failure"
-                            + " is cleaned up.",
-                    "Elle est bloquée : après un échec, rien n'est fait avant un nettoyage.");
+            line(messages.get("resource.blocked"));
         }
         trace.nodeScores().forEach(nodeScore -> appendNodeScore(trace, nodeScore));
         changes(name, trace);
     }
 
-    private static String list(List<String> nodes) {
-        return String.join(", ", nodes);
+    private static String list(List<String> items) {
+        return String.join(", ", items);
     }
 
-    private void appendPlacement(String name, PlacementTrace trace) {
+    private String placement(String name, PlacementTrace trace) {
         String next = list(trace.next());
-        String now = list(trace.now());
         if (trace.next().isEmpty()) {
-            line("", name + " is not running on any node.", name + " ne s'exécute nulle part.");
-        } else if (trace.next().equals(trace.now())) {
-            line(
-                    "",
-                    name + " is on " + next + " and stays there.",
-                    name + " est sur " + next + " et y reste.");
-        } else if (trace.now().isEmpty()) {
-            line("", name + " starts on " + next + ".", name + " démarre sur " + next + ".");
-        } else {
-            line(
-                    "",
-                    name + " moves from " + now + " to " + next + ".",
-                    name + " va de " + now + " à " + next + ".");
+            return messages.format("placement.none", name);
         }
+        if (trace.next().equals(trace.now())) {
+            return messages.format("placement.stays", name, next);
+        }
+        return trace.now().isEmpty()
+                ? messages.format("placement.starts", name, next)
+                : messages.format("placement.moves", name, list(trace.now()), next);
     }
 
     private void appendNodeScore(PlacementTrace trace, PlacementTrace.NodeScore nodeScore) {
         boolean chosen = trace.next().contains(nodeScore.node().name());
         boolean possible = nodeScore.node().available() && nodeScore.score() >= 0;
-        BilingualText verdict =
-                chosen
-                        ? new BilingualText("chosen", "choisi")
-                        : possible
-                                ? new BilingualText("possible, not chosen", "possible, non choisi")
-                                : new BilingualText("not possible", "impossible");
-        String score = Scores.print(nodeScore.score());
-        line(
-                "  ",
-                nodeScore.node().name() + ": " + verdict.english() + ", score " + score,
-                nodeScore.node().name() + " : " + verdict.french() + ", score " + score);
-        for (BilingualText reason : PlacementReasons.of(nodeScore)) {
-            line("    - ", reason.english(), reason.french());
-        }
+        String key = chosen ? "score.chosen" : possible ? "score.possible" : "score.impossible";
+        line("  " + messages.format(key, nodeScore.node().name(), Scores.print(nodeScore.score())));
+        reasons.of(nodeScore).forEach(reason -> line("    - " + reason));
     }
 
     /** Simulates each candidate change and prints those that alter the placement. */
     private void changes(String name, PlacementTrace trace) {
-        List<BilingualText> outcomes = new ArrayList<>();
+        List<String> outcomes = new ArrayList<>();
         for (SuggestedChange change : candidateChanges(name, trace).values()) {
             Optional<PlacementTrace> then =
                     Scheduler.decide(change.effect().apply(cib), now).placementTrace(name);
@@ -141,21 +116,16 @@ public final class Explanation {
         if (outcomes.isEmpty()) {
             return;
         }
-        line("", "What would change it:", "Ce qui y changerait quelque chose :");
-        outcomes.forEach(each -> line("  - ", each.english(), each.french()));
+        line(messages.get("changes"));
+        outcomes.forEach(each -> line("  - " + each));
     }
 
-    private static BilingualText outcome(SuggestedChange change, PlacementTrace after) {
-        String next = list(after.next());
-        return new BilingualText(
-                change.description().english()
-                        + (next.isEmpty() ? " it would stop" : " it would be on " + next)
-                        + ": "
-                        + change.command(),
-                change.description().french()
-                        + (next.isEmpty() ? " elle s'arrêterait" : " elle serait sur " + next)
-                        + " : "
-                        + change.command());
+    private String outcome(SuggestedChange change, PlacementTrace after) {
+        return messages.format(
+                after.next().isEmpty() ? "outcome.stops" : "outcome.runs",
+                messages.format(change.messageKey(), change.arguments().toArray()),
+                change.command(),
+                list(after.next()));
     }
 
     /** Returns the candidate changes, keyed by command to remove duplicates. */
@@ -201,18 +171,13 @@ public final class Explanation {
 
     private void node(PlacementTrace.NodeState machine) {
         String name = machine.name();
-        List<BilingualText> state = PlacementReasons.ofNode(machine);
-        if (state.isEmpty()) {
-            line("", name + " is online.", name + " est en ligne.");
-        } else {
-            BilingualText all = BilingualText.joined(", ", state);
-            line("", name + ": " + all.english() + ".", name + " : " + all.french() + ".");
-        }
+        List<String> state = reasons.ofNode(machine);
+        line(
+                state.isEmpty()
+                        ? messages.format("node.online", name)
+                        : messages.format("labelled", name, list(state)) + ".");
         if (!machine.fencingReason().isEmpty()) {
-            line(
-                    "",
-                    "It is fenced: " + machine.fencingReason() + ".",
-                    "Il est isolé (fencing) : " + machine.fencingReason() + ".");
+            line(messages.format("node.fenced", machine.fencingReason()));
         }
         for (PlacementTrace trace : decision.placementTraces()) {
             for (PlacementTrace.NodeScore nodeScore : trace.nodeScores()) {
@@ -226,23 +191,16 @@ public final class Explanation {
     private void onNode(PlacementTrace trace, PlacementTrace.NodeScore nodeScore) {
         boolean now = trace.now().contains(nodeScore.node().name());
         boolean next = trace.next().contains(nodeScore.node().name());
-        BilingualText what =
-                next
-                        ? now
-                                ? new BilingualText("stays here", "reste ici")
-                                : new BilingualText("moves here", "vient ici")
-                        : now
-                                ? new BilingualText("leaves", "part d'ici")
-                                : nodeScore.score() < 0
-                                        ? new BilingualText("cannot run here", "ne peut être ici")
-                                        : new BilingualText("is elsewhere", "est ailleurs");
-        List<BilingualText> reasons = new ArrayList<>(PlacementReasons.of(nodeScore));
-        reasons.removeAll(PlacementReasons.ofNode(nodeScore.node()));
-        BilingualText why = BilingualText.joined("; ", reasons);
-        boolean noReasons = reasons.isEmpty();
-        line(
-                "  ",
-                trace.id() + " " + what.english() + (noReasons ? "" : ": " + why.english()),
-                trace.id() + " " + what.french() + (noReasons ? "" : " : " + why.french()));
+        String key;
+        if (next) {
+            key = now ? "onNode.stays" : "onNode.arrives";
+        } else if (now) {
+            key = "onNode.leaves";
+        } else {
+            key = nodeScore.score() < 0 ? "onNode.excluded" : "onNode.elsewhere";
+        }
+        String what = messages.format(key, trace.id());
+        String why = String.join("; ", reasons.contributions(nodeScore));
+        line("  " + (why.isEmpty() ? what : messages.format("labelled", what, why)));
     }
 }

@@ -1,46 +1,49 @@
 package io.aplomb.cluster.explain;
 
 import io.aplomb.cluster.model.Element;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * An action that an operator could take, and its effect on the CIB. @param description the
- * description, as the first half of a sentence @param command the equivalent command on a Pacemaker
- * cluster
+ * An action that an operator could take, and its effect on the CIB.
+ *
+ * @param messageKey the key of the description, which is the first half of a sentence
+ * @param arguments the arguments of the description
+ * @param command the equivalent command on a Pacemaker cluster
  */
-record SuggestedChange(BilingualText description, String command, UnaryOperator<Element> effect) {
+record SuggestedChange(
+        String messageKey, List<String> arguments, String command, UnaryOperator<Element> effect) {
 
     static SuggestedChange unstandby(String node) {
         return new SuggestedChange(
-                new BilingualText(
-                        "with " + node + " out of standby", "avec " + node + " sorti de veille"),
+                "change.unstandby",
+                List.of(node),
                 "crm_standby -N " + node + " -D",
                 cib -> withoutPairs(cib, node, "standby"));
     }
 
     static SuggestedChange endMaintenance(String node) {
         return new SuggestedChange(
-                new BilingualText(
-                        "with " + node + " out of maintenance",
-                        "avec " + node + " sorti de maintenance"),
+                "change.endMaintenance",
+                List.of(node),
                 "crm_attribute -N " + node + " -n maintenance -D",
                 cib -> withoutPairs(cib, node, "maintenance"));
     }
 
     static SuggestedChange cleanup(String resource, String node) {
         return new SuggestedChange(
-                new BilingualText(
-                        "with the failures of " + resource + " on " + node + " cleaned up",
-                        "avec les échecs de " + resource + " sur " + node + " effacés"),
+                "change.cleanup",
+                List.of(resource, node),
                 "crm_resource --cleanup -r " + resource + " -N " + node,
                 cib -> cleaned(cib, resource, node));
     }
 
     static SuggestedChange withoutConstraint(String id) {
         return new SuggestedChange(
-                new BilingualText("without the constraint " + id, "sans la contrainte " + id),
+                "change.withoutConstraint",
+                List.of(id),
                 "cibadmin -D --xpath \"//constraints/*[@id='" + id + "']\"",
                 cib ->
                         inside(
@@ -52,7 +55,8 @@ record SuggestedChange(BilingualText description, String command, UnaryOperator<
 
     static SuggestedChange granted(String ticket) {
         return new SuggestedChange(
-                new BilingualText("with the ticket " + ticket, "avec le ticket " + ticket),
+                "change.granted",
+                List.of(ticket),
                 "crm_ticket -t " + ticket + " --grant --force",
                 cib -> {
                     Element state =
@@ -68,19 +72,18 @@ record SuggestedChange(BilingualText description, String command, UnaryOperator<
     }
 
     static SuggestedChange started(String resource) {
-        return meta(new BilingualText("started", "démarrée"), resource, "target-role", "Started");
+        return meta("change.started", resource, "target-role", "Started");
     }
 
     static SuggestedChange managed(String resource) {
-        return meta(new BilingualText("managed", "gérée"), resource, "is-managed", "true");
+        return meta("change.managed", resource, "is-managed", "true");
     }
 
     private static SuggestedChange meta(
-            BilingualText how, String resource, String name, String value) {
+            String messageKey, String resource, String name, String value) {
         return new SuggestedChange(
-                new BilingualText(
-                        "with " + name + "=" + value + " (" + how.english() + ")",
-                        "avec " + name + "=" + value + " (" + how.french() + ")"),
+                messageKey,
+                List.of(name, value),
                 "crm_resource -r " + resource + " --meta -p " + name + " -v " + value,
                 cib ->
                         inside(

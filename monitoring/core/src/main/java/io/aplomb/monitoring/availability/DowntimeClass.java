@@ -6,19 +6,19 @@ import java.util.Optional;
 /** Availability classes, each of which allows a tenth of the previous one's downtime. */
 public enum DowntimeClass {
     /** 90 %. */
-    UNMANAGED(0.9, "Unmanaged", "Non géré"),
+    UNMANAGED(0.9),
     /** 99 %. */
-    MANAGED(0.99, "Managed", "Géré"),
+    MANAGED(0.99),
     /** 99.9 %. */
-    WELL_MANAGED(0.999, "Well managed", "Bien géré"),
+    WELL_MANAGED(0.999),
     /** 99.99 %. */
-    FAULT_TOLERANT(0.9999, "Fault-tolerant", "Tolérant les fautes"),
+    FAULT_TOLERANT(0.9999),
     /** 99.999 %. */
-    HIGH(0.99999, "High availability", "Haute disponibilité"),
+    HIGH(0.99999),
     /** 99.9999 %. */
-    VERY_HIGH(0.999999, "Very high availability", "Très haute disponibilité"),
+    VERY_HIGH(0.999999),
     /** 99.99999 %. */
-    ULTRA_HIGH(0.9999999, "Ultra high availability", "Ultra haute disponibilité");
+    ULTRA_HIGH(0.9999999);
 
     private static final long YEAR_MS = 365L * 24 * 3_600_000;
     private static final int MONTHS = 12;
@@ -27,13 +27,9 @@ public enum DowntimeClass {
     private static final double ROUNDING = 1e-12;
 
     private final double availability;
-    private final String english;
-    private final String french;
 
-    DowntimeClass(double availability, String english, String french) {
+    DowntimeClass(double availability) {
         this.availability = availability;
-        this.english = english;
-        this.french = french;
     }
 
     /** Returns the class number, starting at 1. */
@@ -44,11 +40,6 @@ public enum DowntimeClass {
     /** Returns the minimum availability of the class. */
     public double availability() {
         return availability;
-    }
-
-    /** Returns the display name. */
-    public String title(boolean inFrench) {
-        return inFrench ? french : english;
     }
 
     /** Returns the allowed downtime per year of 365 days. */

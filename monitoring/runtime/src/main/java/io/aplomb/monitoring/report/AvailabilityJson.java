@@ -2,6 +2,7 @@ package io.aplomb.monitoring.report;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.aplomb.base.text.Messages;
 import io.aplomb.monitoring.availability.AvailabilityReport;
 import io.aplomb.monitoring.availability.AvailabilityReport.Row;
 import io.aplomb.monitoring.availability.DowntimeClass;
@@ -11,6 +12,7 @@ import java.util.Locale;
 
 /** JSON formatter for availability reports. Values that were not measured are omitted. */
 final class AvailabilityJson {
+    private static final Messages ENGLISH = Messages.of(AvailabilityJson.class, false);
 
     private AvailabilityJson() {}
 
@@ -52,7 +54,7 @@ final class AvailabilityJson {
                 .ifPresent(
                         each -> {
                             json.addProperty("class", each.number());
-                            json.addProperty("className", each.title(false));
+                            json.addProperty("className", AvailabilityText.title(each, ENGLISH));
                         });
         double target = row.expectation().target();
         if (target > 0) {
@@ -76,7 +78,7 @@ final class AvailabilityJson {
     private static JsonObject of(DowntimeClass of) {
         JsonObject json = new JsonObject();
         json.addProperty("number", of.number());
-        json.addProperty("name", of.title(false));
+        json.addProperty("name", AvailabilityText.title(of, ENGLISH));
         json.addProperty("availability", of.availability());
         json.addProperty("downtimePerYearMs", of.downtimePerYearMs());
         json.addProperty("downtimePerMonthMs", of.downtimePerMonthMs());

@@ -1,11 +1,13 @@
 package io.aplomb.monitoring.report;
 
+import io.aplomb.base.text.Messages;
 import io.aplomb.monitoring.availability.AvailabilityReport;
 import io.aplomb.monitoring.availability.AvailabilityReport.Row;
 import io.aplomb.monitoring.availability.DowntimeClass;
 import io.aplomb.monitoring.availability.AvailabilityMetrics;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.text.DecimalFormatSymbols;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -25,33 +27,34 @@ final class AvailabilityText {
     private static final long HOUR_MS = 60 * MINUTE_MS;
     private static final long DAY_MS = 24 * HOUR_MS;
 
-    private final boolean french;
+    private final Messages messages;
     private final ZoneId zone;
 
     AvailabilityText(boolean french, ZoneId zone) {
-        this.french = french;
+        this.messages = Messages.of(AvailabilityText.class, french);
         this.zone = zone;
     }
 
-    private String localized(String english, String inFrench) {
-        return french ? inFrench : english;
+    /** Returns the display name of an availability class. */
+    static String title(DowntimeClass downtimeClass, Messages messages) {
+        return messages.get("class." + downtimeClass);
     }
 
     String of(AvailabilityReport report) {
         if (report.services().isEmpty()) {
-            return localized(
-                    "Nothing was measured in that time: aplomb mon measures what a mon.cf names.\n",
-                    "Rien n'a été mesuré pendant ce temps : aplomb mon mesure ce que nomme un"
-                            + " mon.cf.\n");
+            return messages.get("empty") + "\n";
         }
         List<List<String>> rows = new ArrayList<>();
-        rows.add(headings(localized("service", "service")));
+        rows.add(headings(messages.get("column.service")));
         report.services().forEach(row -> rows.add(cells(row.group() + ":" + row.name(), row)));
         List<List<String>> layers = new ArrayList<>();
-        layers.add(headings(localized("layer", "couche")));
+        layers.add(headings(messages.get("column.layer")));
         report.layers().forEach(row -> layers.add(cells(row.name(), row)));
-        return localized("From %s to %s\n\n%s\n%s", "Du %s au %s\n\n%s\n%s")
-                .formatted(time(report.fromMs()), time(report.toMs()), table(rows), table(layers));
+        return messages.format("period", time(report.fromMs()), time(report.toMs()))
+                + "\n\n"
+                + table(rows)
+                + "\n"
+                + table(layers);
     }
 
     private String time(long ms) {
@@ -61,14 +64,14 @@ final class AvailabilityText {
     private List<String> headings(String first) {
         return List.of(
                 first,
-                localized("available", "disponible"),
-                localized("class", "classe"),
-                localized("down", "en panne"),
-                localized("outages", "pannes"),
+                messages.get("column.available"),
+                messages.get("column.class"),
+                messages.get("column.down"),
+                messages.get("column.outages"),
                 "MTBF",
                 "MTTR",
-                localized("may still fail", "panne permise"),
-                localized("not watched", "sans mesure"));
+                messages.get("column.budget"),
+                messages.get("column.unmeasured"));
     }
 
     private List<String> cells(String name, Row row) {
@@ -80,7 +83,7 @@ final class AvailabilityText {
                         ? percent(metrics.availability().getAsDouble())
                         : "-",
                 row.downtimeClass()
-                        .map(each -> each.number() + " " + each.title(french))
+                        .map(each -> each.number() + " " + title(each, messages))
                         .orElse("-"),
                 duration(metrics.downMs()),
                 Integer.toString(metrics.outages()),
@@ -95,14 +98,14 @@ final class AvailabilityText {
         List<List<String>> rows = new ArrayList<>();
         rows.add(
                 List.of(
-                        localized("class", "classe"),
-                        localized("available", "disponible"),
-                        localized("down in a year", "panne par an"),
-                        localized("down in a month", "panne par mois")));
+                        messages.get("column.class"),
+                        messages.get("column.available"),
+                        messages.get("column.perYear"),
+                        messages.get("column.perMonth")));
         for (DowntimeClass each : DowntimeClass.values()) {
             rows.add(
                     List.of(
-                            each.number() + " " + each.title(french),
+                            each.number() + " " + title(each, messages),
                             percent(each.availability()),
                             duration(each.downtimePerYearMs()),
                             duration(each.downtimePerMonthMs())));
@@ -118,7 +121,8 @@ final class AvailabilityText {
                         .setScale(DIGITS, RoundingMode.DOWN)
                         .stripTrailingZeros()
                         .toPlainString();
-        return (french ? digits.replace('.', ',') : digits) + " %";
+        char separator = DecimalFormatSymbols.getInstance(messages.locale()).getDecimalSeparator();
+        return digits.replace('.', separator) + " %";
     }
 
     private String duration(OptionalLong ms) {
@@ -130,7 +134,7 @@ final class AvailabilityText {
         if (ms < 0) {
             return "-" + duration(-ms);
         }
-        String day = localized("d", "j");
+        String day = messages.get("unit.day");
         if (ms >= DAY_MS) {
             return twoUnits(ms, DAY_MS, day, HOUR_MS, "h");
         }
@@ -140,8 +144,7 @@ final class AvailabilityText {
         if (ms >= MINUTE_MS) {
             return twoUnits(ms, MINUTE_MS, "min", SECOND_MS, "s");
         }
-        Locale locale = french ? Locale.FRENCH : Locale.ENGLISH;
-        return ms == 0 ? "0" : String.format(locale, "%.1f s", (double) ms / SECOND_MS);
+        return ms == 0 ? "0" : String.format(messages.locale(), "%.1f s", (double) ms / SECOND_MS);
     }
 
     private static String twoUnits(long ms, long unitMs, String unit, long smallMs, String small) {

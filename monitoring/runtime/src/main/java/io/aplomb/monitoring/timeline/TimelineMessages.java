@@ -4,15 +4,11 @@ import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
 import io.aplomb.api.event.Measurement;
 import io.aplomb.api.event.Phase;
+import io.aplomb.base.text.Messages;
 import io.aplomb.monitoring.incident.Timeline;
 import io.aplomb.monitoring.incident.Timeline.Absence;
 import io.aplomb.monitoring.incident.Timeline.Outage;
 import io.aplomb.monitoring.incident.Timeline.Step;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -21,9 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.stream.Collectors;
 
 /** The localized texts for timelines in one language. */
@@ -45,33 +39,21 @@ final class TimelineMessages {
     private static final DateTimeFormatter CLOCK =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT);
 
-    private final Locale locale;
+    private final Messages messages;
     private final ZoneId zone;
-    private final Properties templates = new Properties();
 
     TimelineMessages(boolean french, ZoneId zone) {
-        this.locale = french ? Locale.FRENCH : Locale.ENGLISH;
+        this.messages = Messages.of(TimelineMessages.class, french);
         this.zone = zone;
-        String file = locale.getLanguage() + ".properties";
-        try (Reader reader =
-                new InputStreamReader(
-                        Objects.requireNonNull(
-                                TimelineMessages.class.getResourceAsStream(file), file),
-                        StandardCharsets.UTF_8)) {
-            templates.load(reader);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 
     String language() {
-        return locale.getLanguage();
+        return messages.locale().getLanguage();
     }
 
     /** Formats the message with the given key. */
     String format(String name, Object... values) {
-        String template = Objects.requireNonNull(templates.getProperty(name), name);
-        return values.length == 0 ? template : String.format(locale, template, values);
+        return messages.format(name, values);
     }
 
     String phase(Phase phase) {
@@ -220,13 +202,13 @@ final class TimelineMessages {
             return "0 ms";
         }
         if (ms < TENTHS_BELOW_MS) {
-            return String.format(locale, "%.1f ms", ms);
+            return String.format(messages.locale(), "%.1f ms", ms);
         }
         if (ms < SECONDS_FROM_MS) {
-            return String.format(locale, "%.0f ms", ms);
+            return String.format(messages.locale(), "%.0f ms", ms);
         }
         if (ms < MINUTES_FROM_MS) {
-            return String.format(locale, "%.1f s", ms / 1000);
+            return String.format(messages.locale(), "%.1f s", ms / 1000);
         }
         long seconds = Math.round(ms / 1000);
         return "%d min %d s".formatted(seconds / 60, seconds % 60);

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.cli.simulate;
 
+import io.aplomb.base.text.Messages;
 import io.aplomb.cluster.simulate.LossPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,24 +8,26 @@ import java.util.List;
 /** Formats a node-loss plan as a human-readable table. */
 final class PlanTable {
     private static final String GAP = "  ";
+    private static final List<String> COLUMNS =
+            List.of("lost", "quorum", "fencing", "stopped", "overloaded", "twice");
 
     /** Maximum cell width. Longer lists wrap to the next line. */
     private static final int MAX_CELL_CHARS = 36;
 
-    private final PlanMessages messages;
+    private final Messages messages;
 
-    private PlanTable(PlanMessages messages) {
+    private PlanTable(Messages messages) {
         this.messages = messages;
     }
 
     static String of(LossPlan.Plan plan, boolean french) {
-        return new PlanTable(french ? PlanMessages.FRENCH : PlanMessages.ENGLISH).text(plan);
+        return new PlanTable(Messages.of(PlanTable.class, french)).text(plan);
     }
 
     private String text(LossPlan.Plan plan) {
         List<List<List<String>>> rows = new ArrayList<>();
         List<List<String>> titles = new ArrayList<>();
-        messages.titles().forEach(title -> titles.add(List.of(title)));
+        COLUMNS.forEach(column -> titles.add(List.of(messages.get("column." + column))));
         rows.add(titles);
         plan.losses().forEach(loss -> rows.add(row(loss)));
         int[] widths = new int[titles.size()];
@@ -44,28 +47,31 @@ final class PlanTable {
         append(rule, widths, text);
         rows.subList(1, rows.size()).forEach(row -> append(row, widths, text));
         text.append('\n').append(summary(plan)).append('\n');
-        messages.notes(plan.byUtilization()).forEach(note -> text.append(note).append('\n'));
+        for (String note :
+                List.of("quorum", plan.byUtilization() ? "utilization" : "count", "twice")) {
+            text.append(messages.get("note." + note)).append('\n');
+        }
         return text.toString();
     }
 
     private String summary(LossPlan.Plan plan) {
         long harmless = plan.losses().stream().filter(LossPlan.Loss::isHarmless).count();
-        return messages.summary().formatted(harmless, plan.losses().size());
+        return messages.format("summary", harmless, plan.losses().size());
     }
 
     private List<List<String>> row(LossPlan.Loss loss) {
         List<String> overloads = loss.overloads().stream().map(this::overload).toList();
         return List.of(
                 List.of(String.join(" + ", loss.lost())),
-                List.of(loss.quorumLost() ? messages.lost() : messages.kept()),
-                List.of(messages.fencing(loss.fencing())),
+                List.of(messages.get(loss.quorumLost() ? "quorum.lost" : "quorum.kept")),
+                List.of(messages.get("fencing." + loss.fencing())),
                 cell(loss.stopped()),
                 cell(overloads),
                 cell(loss.twice()));
     }
 
     private String overload(LossPlan.Overload overload) {
-        String kind = overload.kind().isEmpty() ? messages.resources() : overload.kind();
+        String kind = overload.kind().isEmpty() ? messages.get("resources") : overload.kind();
         return "%s: %s %d > %d".formatted(overload.node(), kind, overload.used(), overload.limit());
     }
 

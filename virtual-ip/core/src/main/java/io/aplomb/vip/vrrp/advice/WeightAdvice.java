@@ -1,6 +1,7 @@
 package io.aplomb.vip.vrrp.advice;
 
 import io.aplomb.base.Severity;
+import io.aplomb.base.text.Messages;
 import io.aplomb.vip.vrrp.advice.Advice.Topic;
 import io.aplomb.vip.vrrp.router.ElectionOptions;
 import io.aplomb.vip.vrrp.router.RouterConfig;
@@ -55,19 +56,14 @@ public final class WeightAdvice {
 
     /** Returns the advice for a configuration that sets {@code max_auto_priority}. */
     public static Advice forAutoPriority(int maxAutoPriority) {
+        Topic topic = Topic.AUTO_PRIORITY;
         return new Advice(
-                Topic.AUTO_PRIORITY,
+                topic,
                 Severity.NOTICE,
                 "",
                 "",
-                "max_auto_priority "
-                        + maxAutoPriority
-                        + " raises the CPU scheduling priority of the process; it does not"
-                        + " change any VRRP priority",
-                "max_auto_priority "
-                        + maxAutoPriority
-                        + " fait passer le processus avant les autres sur un processeur chargé ;"
-                        + " aucune priorité VRRP n'en est changée");
+                text(false, topic.name(), maxAutoPriority),
+                text(true, topic.name(), maxAutoPriority));
     }
 
     private List<Advice> all() {
@@ -116,42 +112,18 @@ public final class WeightAdvice {
                     Topic.FAILURE_KEEPS_MASTER,
                     Severity.WARNING,
                     item.name(),
-                    "when '%s' fails the priority goes from %d to %d and the next router has %d:"
-                                    .formatted(item.name(), healthy, failed, peer)
-                            + " the addresses stay here. Weight %d, or 0 for a fault, moves them"
-                                    .formatted(enough),
-                    "quand « %s » échoue, la priorité passe de %d à %d et le routeur suivant a %d :"
-                                    .formatted(item.name(), healthy, failed, peer)
-                            + " les adresses restent ici. Le poids %d, ou 0 pour une panne, les"
-                                    .formatted(enough)
-                            + " déplace");
-        } else if (failed == peer) {
-            add(
-                    Topic.FAILURE_TIES,
-                    Severity.WARNING,
                     item.name(),
-                    "when '%s' fails the priority is %d, as that of the next router: a Master of"
-                                    .formatted(item.name(), failed)
-                            + " equal priority is not replaced, so the addresses stay here",
-                    "quand « %s » échoue, la priorité est de %d, comme celle du routeur suivant : un"
-                                    .formatted(item.name(), failed)
-                            + " maître de même priorité n'est pas remplacé, les adresses restent"
-                            + " ici");
+                    healthy,
+                    failed,
+                    peer,
+                    enough);
+        } else if (failed == peer) {
+            add(Topic.FAILURE_TIES, Severity.WARNING, item.name(), item.name(), failed);
         }
     }
 
     private void neverPreferred(int healthy, int peer) {
-        add(
-                Topic.NEVER_PREFERRED,
-                Severity.NOTICE,
-                "",
-                ("with all tracked items up the priority is %d and another router has"
-                                        + " %d: weights here")
-                                .formatted(healthy, peer)
-                        + " only matter when that router fails",
-                "quand tout va bien, la priorité est de %d et un autre routeur a %d : les poids d'ici"
-                                .formatted(healthy, peer)
-                        + " ne comptent que si celui-là tombe");
+        add(Topic.NEVER_PREFERRED, Severity.NOTICE, "", healthy, peer);
     }
 
     private void clamped(List<TrackedItem> weighted) {
@@ -166,98 +138,36 @@ public final class WeightAdvice {
             lowest += Math.min(gain, 0);
         }
         if (highest > Tracking.MAX_PRIORITY || lowest < Tracking.MIN_PRIORITY) {
-            add(
-                    Topic.CLAMPED,
-                    Severity.WARNING,
-                    "",
-                    ("the weights give priorities from %d to %d, which are clamped to 1 to"
-                                            + " 254: beyond")
-                                    .formatted(lowest, highest)
-                            + " those limits a further failure has no effect",
-                    "les poids donnent des priorités de %d à %d, ramenées entre 1 et 254 : au-delà,"
-                                    .formatted(lowest, highest)
-                            + " une panne de plus ne change rien");
+            add(Topic.CLAMPED, Severity.WARNING, "", lowest, highest);
         }
     }
 
     private void nopreempt(TrackedItem item) {
-        add(
-                Topic.NOPREEMPT_FIGHTS_WEIGHTS,
-                Severity.WARNING,
-                item.name(),
-                "'%s' has a weight and this router has nopreempt: a Backup with nopreempt never"
-                                .formatted(item.name())
-                        + " replaces a live Master, however low its priority. Remove nopreempt,"
-                        + " or use weight 0, which makes the Master resign",
-                "« %s » a un poids et ce routeur a nopreempt : un secours avec nopreempt laisse en"
-                                .formatted(item.name())
-                        + " place tout maître vivant, si basse que soit sa priorité. Retirez"
-                        + " nopreempt, ou prenez le poids 0, par lequel le maître se retire");
+        add(Topic.NOPREEMPT_FIGHTS_WEIGHTS, Severity.WARNING, item.name(), item.name());
     }
 
     private void weightZero(TrackedItem item) {
-        String english = item.reverse() ? "while '%s' is up" : "when '%s' fails";
-        String french = item.reverse() ? "tant que « %s » fonctionne" : "quand « %s » échoue";
-        add(
-                Topic.WEIGHT_ZERO,
-                Severity.NOTICE,
-                item.name(),
-                english.formatted(item.name())
-                        + " this router gives the addresses up at once (weight 0 is a fault); if it"
-                        + " fails on every router, none holds them",
-                french.formatted(item.name())
-                        + ", ce routeur rend aussitôt les adresses (le poids 0 est une panne) ; si"
-                        + " cela arrive sur tous les routeurs, aucun ne les porte");
+        String key = Topic.WEIGHT_ZERO + (item.reverse() ? ".reverse" : "");
+        addWithKey(Topic.WEIGHT_ZERO, Severity.NOTICE, item.name(), key, item.name());
     }
 
     private void ownerIgnores(TrackedItem item) {
-        add(
-                Topic.OWNER_IGNORES_WEIGHTS,
-                Severity.WARNING,
-                item.name(),
-                "priority 255 is that of the owner of the addresses and never changes: the weight"
-                        + " of '%s' has no effect. Use 254 or less, or weight 0"
-                                .formatted(item.name()),
-                "la priorité 255 est celle du propriétaire des adresses et ne change jamais : le"
-                        + " poids de « %s » est sans effet. Prenez 254 ou moins, ou le poids 0"
-                                .formatted(item.name()));
+        add(Topic.OWNER_IGNORES_WEIGHTS, Severity.WARNING, item.name(), item.name());
     }
 
     private void groupIgnores(TrackedItem item) {
-        add(
-                Topic.GROUP_IGNORES_WEIGHTS,
-                Severity.WARNING,
-                item.name(),
-                "members of a sync group must agree, so the weight of '%s' has no effect. Track it"
-                                .formatted(item.name())
-                        + " in the group, use weight 0, or set sync_group_tracking_weight",
-                "les membres d'un groupe doivent s'accorder, donc le poids de « %s » est sans effet."
-                                .formatted(item.name())
-                        + " Suivez-le dans le groupe, prenez le poids 0, ou activez"
-                        + " sync_group_tracking_weight");
+        add(Topic.GROUP_IGNORES_WEIGHTS, Severity.WARNING, item.name(), item.name());
     }
 
     private void preemption() {
         ElectionOptions honoured = election.effective();
         if (!election.preempt() && honoured.preempt()) {
             String why = election.startAsMaster() ? "state MASTER" : "priority 255";
-            add(
-                    Topic.NOPREEMPT_WITHOUT_EFFECT,
-                    Severity.WARNING,
-                    "",
-                    "nopreempt has no effect with " + why + "; write state BACKUP on every router",
-                    "nopreempt est sans effet avec "
-                            + why
-                            + " ; écrivez state BACKUP sur chaque routeur");
+            add(Topic.NOPREEMPT_WITHOUT_EFFECT, Severity.WARNING, "", why);
         }
         if (election.preemptDelayNs() > 0 && honoured.preemptDelayNs() == 0) {
             String why = election.startAsMaster() ? "state MASTER" : "nopreempt";
-            add(
-                    Topic.DELAY_WITHOUT_EFFECT,
-                    Severity.WARNING,
-                    "",
-                    "preempt_delay has no effect with " + why,
-                    "preempt_delay est sans effet avec " + why);
+            add(Topic.DELAY_WITHOUT_EFFECT, Severity.WARNING, "", why);
         }
     }
 
@@ -275,7 +185,24 @@ public final class WeightAdvice {
         return verdict.priority();
     }
 
-    private void add(Topic topic, Severity severity, String item, String english, String french) {
-        found.add(new Advice(topic, severity, config.name(), item, english, french));
+    /** Adds the advice whose message key is the name of the topic. */
+    private void add(Topic topic, Severity severity, String item, Object... arguments) {
+        addWithKey(topic, severity, item, topic.name(), arguments);
+    }
+
+    private void addWithKey(
+            Topic topic, Severity severity, String item, String key, Object... arguments) {
+        found.add(
+                new Advice(
+                        topic,
+                        severity,
+                        config.name(),
+                        item,
+                        text(false, key, arguments),
+                        text(true, key, arguments)));
+    }
+
+    private static String text(boolean french, String key, Object... arguments) {
+        return Messages.of(WeightAdvice.class, french).format(key, arguments);
     }
 }

@@ -1,0 +1,5 @@
+/** Text for users: localized messages. */
+@NullMarked
+package io.aplomb.base.text;
+
+import org.jspecify.annotations.NullMarked;
