@@ -49,9 +49,7 @@ public final class PrivateFiles {
         return channel;
     }
 
-    /**
-     * Replaces a file atomically: after a power failure it has either the old or the new content.
-     */
+    /** Replaces a file atomically and durably. */
     static void write(Path file, String text) throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(next);
@@ -65,5 +63,11 @@ public final class PrivateFiles {
             channel.force(true);
         }
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        // The rename is durable only after the directory has been synced (fsync(2)).
+        try (FileChannel directory =
+                FileChannel.open(
+                        file.toAbsolutePath().resolveSibling(""), StandardOpenOption.READ)) {
+            directory.force(true);
+        }
     }
 }

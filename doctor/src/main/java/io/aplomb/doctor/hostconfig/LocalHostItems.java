@@ -3,20 +3,19 @@ package io.aplomb.doctor.hostconfig;
 import io.aplomb.doctor.facts.Firewall;
 import io.aplomb.doctor.facts.Firewall.Chain;
 import io.aplomb.doctor.facts.Firewall.Rule;
-import io.aplomb.doctor.gather.SysctlReader;
 import io.aplomb.doctor.gather.RunningFirewall;
+import io.aplomb.doctor.gather.SysctlReader;
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.AtomicFile.Mode;
+import io.aplomb.host.file.AtomicFile.Option;
 import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -127,47 +126,27 @@ final class LocalHostItems implements HostItems {
             throw new IOException(file + " names no file");
         }
         Path _ = Files.createDirectories(directory);
-        Path temporary = directory.resolve("." + file.getFileName() + ".aplomb");
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-        write(temporary, bytes);
-        Path real = Files.exists(file) ? file.toRealPath() : file;
-        if (Files.exists(real)) {
-            for (String attribute : Set.of("unix:mode", "unix:uid", "unix:gid")) {
-                Path _ =
-                        Files.setAttribute(
-                                temporary, attribute, Files.getAttribute(real, attribute));
-            }
-        } else {
-            Path _ =
-                    Files.setPosixFilePermissions(
-                            temporary, PosixFilePermissions.fromString("rw-r--r--"));
-        }
         try {
-            Path _ =
-                    Files.move(
-                            temporary,
-                            real,
-                            StandardCopyOption.ATOMIC_MOVE,
-                            StandardCopyOption.REPLACE_EXISTING);
-        } catch (FileSystemException mounted) {
-            // In containers, /etc/hosts is a mount point and cannot be replaced.
-            Files.delete(temporary);
-            write(real, bytes);
-        }
-    }
-
-    private static void write(Path file, byte[] bytes) throws IOException {
-        try (FileChannel channel =
-                FileChannel.open(
-                        file,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.TRUNCATE_EXISTING)) {
-            ByteBuffer rest = ByteBuffer.wrap(bytes);
-            while (rest.hasRemaining()) {
-                int _ = channel.write(rest);
+            AtomicFile.write(
+                    file,
+                    bytes,
+                    Mode.READABLE,
+                    Option.FOLLOW_LINK,
+                    Option.KEEP_MODE,
+                    Option.KEEP_OWNER);
+        } catch (FileSystemException refused) {
+            if (refused.getOtherFile() == null) {
+                throw refused;
             }
-            channel.force(true);
+            // The rename failed. In containers, /etc/hosts is a mount point and cannot be replaced.
+            Path _ =
+                    Files.write(
+                            file,
+                            bytes,
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.TRUNCATE_EXISTING,
+                            StandardOpenOption.SYNC);
         }
     }
 

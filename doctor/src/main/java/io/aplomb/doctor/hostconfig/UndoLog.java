@@ -3,7 +3,7 @@ package io.aplomb.doctor.hostconfig;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
-import io.aplomb.host.security.SecretFile;
+import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ final class UndoLog {
                         : new Entry(last.map(Entry::number).orElse(0) + 1, false, at, changes);
         write(entry);
         for (int old = entry.number() - KEPT; old > 0 && Files.exists(file(old)); old--) {
-            SecretFile.delete(file(old));
+            AtomicFile.delete(file(old));
         }
         return entry;
     }
@@ -83,11 +83,12 @@ final class UndoLog {
     }
 
     void write(Entry entry) throws IOException {
-        SecretFile.write(file(entry.number()), GSON.toJson(entry).getBytes(StandardCharsets.UTF_8));
+        AtomicFile.writeSecret(
+                file(entry.number()), GSON.toJson(entry).getBytes(StandardCharsets.UTF_8));
     }
 
     void remove(Entry entry) throws IOException {
-        SecretFile.delete(file(entry.number()));
+        AtomicFile.delete(file(entry.number()));
     }
 
     /** Returns the latest run that has not been undone. */

@@ -14,10 +14,14 @@ import io.aplomb.balancer.model.TlsTuning;
 import io.aplomb.balancer.transport.TlsContexts;
 import io.aplomb.base.Check;
 import io.aplomb.base.SourcePosition;
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.AtomicFile.Mode;
+import io.aplomb.host.file.AtomicFile.Option;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -367,7 +371,12 @@ public final class LoadedTlsContexts implements TlsContexts {
      */
     public void renew(String file, String pem) throws IOException, GeneralSecurityException {
         PemBundle renewed = PemBundle.parse(pem).checked(file);
-        SecretFile.write(Path.of(file), pem);
+        AtomicFile.write(
+                Path.of(file),
+                pem.getBytes(StandardCharsets.US_ASCII),
+                Mode.PRIVATE,
+                Option.FOLLOW_LINK,
+                Option.NO_DIRECTORY_SYNC);
         change(now -> now.withCertificate(file, renewed));
     }
 

@@ -1,5 +1,8 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.AtomicFile.Mode;
+import io.aplomb.host.file.AtomicFile.Option;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.DirectoryEvents;
 import io.aplomb.linux.Poller;
@@ -10,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,14 +104,12 @@ public final class AgentSpool implements Closeable {
             }
             shim = new String(text.readAllBytes(), StandardCharsets.UTF_8);
         }
-        Path temporary = paths.tools().resolve(".agent-tool");
-        Files.writeString(
-                temporary,
+        String script =
                 shim.replace("@SPOOL@", quoted(paths.spool()))
-                        .replace("@PROGRAM@", quoted(program)));
-        Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
+                        .replace("@PROGRAM@", quoted(program));
         Path tool = paths.tools().resolve("agent-tool");
-        Path _ = Files.move(temporary, tool, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.write(
+                tool, script.getBytes(StandardCharsets.UTF_8), Mode.EXECUTABLE, Option.NO_SYNC);
         List<String> names = new ArrayList<>(AgentTools.NAMES);
         names.addAll(
                 List.of(

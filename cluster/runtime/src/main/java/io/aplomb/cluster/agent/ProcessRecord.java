@@ -1,11 +1,14 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.AtomicFile.Mode;
+import io.aplomb.host.file.AtomicFile.Option;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,9 +45,8 @@ final class ProcessRecord {
 
     void write(ProcessStatus process) throws IOException {
         Files.createDirectories(file.getParent());
-        Path temporary = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(temporary, process.pid() + "\n" + process.startTicks() + "\n");
-        Path _ = Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        String text = process.pid() + "\n" + process.startTicks() + "\n";
+        AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8), Mode.DEFAULT, Option.NO_SYNC);
     }
 
     void delete() throws IOException {

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.join;
 
-import io.aplomb.host.security.SecretFile;
+import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -152,12 +152,12 @@ public final class EnrolTokens {
 
     private void write(List<OneTime> all) throws IOException {
         if (all.isEmpty()) {
-            SecretFile.delete(oneTimeFile());
+            AtomicFile.delete(oneTimeFile());
             return;
         }
         StringBuilder text = new StringBuilder();
         all.forEach(one -> text.append(one.line()));
-        SecretFile.write(oneTimeFile(), text.toString().getBytes(StandardCharsets.UTF_8));
+        AtomicFile.writeSecret(oneTimeFile(), text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     private Path oneTimeFile() {

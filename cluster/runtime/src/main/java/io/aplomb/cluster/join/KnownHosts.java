@@ -2,7 +2,7 @@ package io.aplomb.cluster.join;
 
 import io.aplomb.base.Check;
 import io.aplomb.cluster.pki.NodeSubject;
-import io.aplomb.host.security.SecretFile;
+import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -88,6 +88,6 @@ public final class KnownHosts {
     private void write(Map<String, String> hosts) throws IOException {
         StringBuilder text = new StringBuilder();
         hosts.forEach((name, print) -> text.append(name).append(' ').append(print).append('\n'));
-        SecretFile.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
+        AtomicFile.writeSecret(file, text.toString().getBytes(StandardCharsets.UTF_8));
     }
 }

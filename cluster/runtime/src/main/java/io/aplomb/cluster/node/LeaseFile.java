@@ -1,7 +1,7 @@
 package io.aplomb.cluster.node;
 
 import io.aplomb.cluster.controller.LeaseSettings;
-import io.aplomb.host.security.SecretFile;
+import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -98,9 +98,9 @@ final class LeaseFile {
 
     private void write(int ms) throws IOException {
         if (ms <= DEFAULT_MS) {
-            SecretFile.delete(file);
+            AtomicFile.delete(file);
         } else {
-            SecretFile.write(file, Integer.toString(ms).getBytes(StandardCharsets.US_ASCII));
+            AtomicFile.writeSecret(file, Integer.toString(ms).getBytes(StandardCharsets.US_ASCII));
         }
     }
 }

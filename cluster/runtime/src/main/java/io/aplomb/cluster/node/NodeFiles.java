@@ -3,7 +3,7 @@ package io.aplomb.cluster.node;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.MembershipCodec;
 import io.aplomb.cluster.watchdog.LeaseWatchdogLog;
-import io.aplomb.host.security.SecretFile;
+import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ public final class NodeFiles {
 
     /** Saves the membership. */
     public void write(Membership membership) throws IOException {
-        SecretFile.write(membershipFile(), MembershipCodec.encode(membership));
+        AtomicFile.writeSecret(membershipFile(), MembershipCodec.encode(membership));
     }
 
     /** Returns the identity with which the store was initialized, or empty if it has not been. */
@@ -77,7 +77,8 @@ public final class NodeFiles {
      */
     void markInitialized(String identity) throws IOException {
         if (!initializedIdentity().equals(Optional.of(identity))) {
-            SecretFile.write(initializedFile(), (identity + "\n").getBytes(StandardCharsets.UTF_8));
+            AtomicFile.writeSecret(
+                    initializedFile(), (identity + "\n").getBytes(StandardCharsets.UTF_8));
         }
     }
 
@@ -86,20 +87,20 @@ public final class NodeFiles {
      * vote.
      */
     void clearInitialized() throws IOException {
-        SecretFile.delete(initializedFile());
+        AtomicFile.delete(initializedFile());
     }
 
     /**
      * Records, for the next start only, that an operator has made this node start a new generation.
      */
     void markRecovered() throws IOException {
-        SecretFile.write(state.resolve(RECOVERED), new byte[0]);
+        AtomicFile.writeSecret(state.resolve(RECOVERED), new byte[0]);
     }
 
     /** Returns whether a recovery was recorded, and clears the record. */
     boolean takeRecovered() throws IOException {
         boolean recovered = Files.exists(state.resolve(RECOVERED));
-        SecretFile.delete(state.resolve(RECOVERED));
+        AtomicFile.delete(state.resolve(RECOVERED));
         return recovered;
     }
 
@@ -108,6 +109,6 @@ public final class NodeFiles {
      * deleted separately.
      */
     public void deleteMembership() throws IOException {
-        SecretFile.delete(membershipFile());
+        AtomicFile.delete(membershipFile());
     }
 }

@@ -1,7 +1,7 @@
 package io.aplomb.cluster.pki;
 
 import io.aplomb.base.Check;
-import io.aplomb.host.security.SecretFile;
+import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -104,7 +104,7 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
     /** Saves the CA in a state directory, readable only by its owner. */
     public void save(Path state) throws IOException {
         try {
-            SecretFile.write(
+            AtomicFile.writeSecret(
                     state.resolve(FILE),
                     (Pem.of(key) + Pem.of(certificate)).getBytes(StandardCharsets.US_ASCII));
         } catch (CertificateException unencodable) {

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.pki;
 
-import io.aplomb.host.security.SecretFile;
+import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -77,10 +77,10 @@ public record ClusterIdentity(
     /** Saves the identity in a state directory, readable only by its owner. */
     public void save(Path state) throws IOException {
         try {
-            SecretFile.write(
+            AtomicFile.writeSecret(
                     state.resolve(AUTHORITY_FILE),
                     Pem.of(authority).getBytes(StandardCharsets.US_ASCII));
-            SecretFile.write(
+            AtomicFile.writeSecret(
                     state.resolve(FILE),
                     (Pem.of(key) + Pem.of(certificate)).getBytes(StandardCharsets.US_ASCII));
         } catch (CertificateException unencodable) {
@@ -90,9 +90,9 @@ public record ClusterIdentity(
 
     /** Deletes the identity and the CA from a state directory. */
     public static void delete(Path state) throws IOException {
-        SecretFile.delete(state.resolve(FILE));
-        SecretFile.delete(state.resolve(AUTHORITY_FILE));
-        SecretFile.delete(state.resolve("pki/ca-key.pem"));
+        AtomicFile.delete(state.resolve(FILE));
+        AtomicFile.delete(state.resolve(AUTHORITY_FILE));
+        AtomicFile.delete(state.resolve("pki/ca-key.pem"));
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.pki;
 
-import io.aplomb.host.security.SecretFile;
+import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
                 return new HostIdentity(Pem.privateKey(text), Pem.certificate(text));
             }
             HostIdentity created = create();
-            SecretFile.write(
+            AtomicFile.writeSecret(
                     file,
                     (Pem.of(created.key) + Pem.of(created.certificate))
                             .getBytes(StandardCharsets.US_ASCII));

@@ -1,5 +1,7 @@
 package io.aplomb.cluster.store;
 
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.AtomicFile.Mode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -198,8 +200,10 @@ final class RatisStateMachine extends BaseStateMachine {
         TermIndex last = getLastAppliedTermIndex();
         File file = snapshots.getSnapshotFile(last.getTerm(), last.getIndex());
         try {
-            DurableFiles.replace(
-                    file.toPath(), new Snapshot(sessions.encode(), machine.snapshot()).encode());
+            AtomicFile.write(
+                    file.toPath(),
+                    new Snapshot(sessions.encode(), machine.snapshot()).encode(),
+                    Mode.DEFAULT);
             FileInfo info = new FileInfo(file.toPath(), MD5FileUtil.computeAndSaveMd5ForFile(file));
             snapshots.updateLatestSnapshot(new SingleFileSnapshotInfo(info, last));
         } catch (IOException | IllegalStateException unwritten) {

@@ -1,11 +1,14 @@
 package io.aplomb.cluster.store;
 
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.AtomicFile.Mode;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -110,30 +113,36 @@ final class StoreDirectory {
     /** Creates the directory for a generation and, as the last step, writes the identity file. */
     void create(Marker marker, Optional<Seed> seed) throws IOException {
         StoreIdentity identity = marker.identity();
-        DurableFiles.deleteTree(group(identity)); // left by an interrupted attempt
+        deleteTree(group(identity)); // left by an interrupted attempt
         Files.createDirectories(log(identity));
         Files.createDirectories(snapshots(identity));
         if (seed.isPresent()) {
             Path file =
                     snapshots(identity)
                             .resolve("snapshot." + seed.get().term() + "_" + seed.get().index());
-            DurableFiles.replace(file, seed.get().snapshot());
+            AtomicFile.write(file, seed.get().snapshot(), Mode.DEFAULT);
             MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
         }
         String meta = "term=" + seed.map(Seed::term).orElse(0L) + "\nvotedFor=\n";
-        DurableFiles.replace(
-                log(identity).resolve(META_FILE), meta.getBytes(StandardCharsets.ISO_8859_1));
-        DurableFiles.replace(
+        AtomicFile.write(
+                log(identity).resolve(META_FILE),
+                meta.getBytes(StandardCharsets.ISO_8859_1),
+                Mode.DEFAULT);
+        AtomicFile.write(
                 log(identity).resolve(MEMBERS_FILE),
                 RatisConversions.entry(
                                 seed.map(Seed::term).orElse(0L),
                                 seed.map(Seed::index).orElse(0L),
                                 marker.initialMembers())
-                        .toByteArray());
+                        .toByteArray(),
+                Mode.DEFAULT);
         for (Path directory : List.of(snapshots(identity), group(identity), raft(), root)) {
-            DurableFiles.syncDirectory(directory);
+            AtomicFile.syncDirectory(directory);
         }
-        DurableFiles.replace(root.resolve(IDENTITY), text(marker).getBytes(StandardCharsets.UTF_8));
+        AtomicFile.write(
+                root.resolve(IDENTITY),
+                text(marker).getBytes(StandardCharsets.UTF_8),
+                Mode.DEFAULT);
         archiveOtherGroups(identity);
     }
 
@@ -151,7 +160,7 @@ final class StoreDirectory {
             return;
         }
         Path old = root.resolve("old");
-        DurableFiles.deleteTree(old);
+        deleteTree(old);
         Files.createDirectories(old);
         for (Path other : others) {
             Files.move(other, old.resolve(other.getFileName()));
@@ -161,8 +170,22 @@ final class StoreDirectory {
     /** Deletes the identity and the data, so that the node can be initialized again. */
     void clear() throws IOException {
         Files.deleteIfExists(root.resolve(IDENTITY));
-        DurableFiles.syncDirectory(root);
-        DurableFiles.deleteTree(raft());
+        AtomicFile.syncDirectory(root);
+        deleteTree(raft());
+    }
+
+    /** Deletes a directory and its contents, if it exists. */
+    static void deleteTree(Path root) throws IOException {
+        if (!Files.exists(root)) {
+            return;
+        }
+        List<Path> deepestFirst;
+        try (var paths = Files.walk(root)) {
+            deepestFirst = paths.sorted(Comparator.reverseOrder()).toList();
+        }
+        for (Path path : deepestFirst) {
+            Files.deleteIfExists(path);
+        }
     }
 
     private static String text(Marker marker) {

@@ -87,7 +87,7 @@ class StoreDiskTest {
         try (StoreCluster cluster = StoreCluster.of(root, 1)) {
             StoreNode node = cluster.leader();
             node.close();
-            DurableFiles.deleteTree(node.directory().resolve("raft"));
+            StoreDirectory.deleteTree(node.directory().resolve("raft"));
             Files.createDirectories(node.directory().resolve("raft"));
             assertThatThrownBy(node::open)
                     .isInstanceOf(StoreDamagedException.class)

@@ -1,4 +1,4 @@
-/** Files that hold secrets, and TLS trust settings. */
+/** TLS trust settings. */
 @NullMarked
 package io.aplomb.host.security;
 

@@ -1,5 +1,8 @@
 package io.aplomb.monitoring.node;
 
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.AtomicFile.Mode;
+import io.aplomb.host.file.AtomicFile.Option;
 import io.aplomb.monitoring.availability.Ledger;
 import io.aplomb.monitoring.availability.LedgerLine;
 import io.aplomb.monitoring.watch.MonitorState;
@@ -12,7 +15,6 @@ import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
@@ -134,25 +136,11 @@ public final class MonitorFiles implements Closeable {
 
     /** Replaces a file atomically. */
     private void replace(String name, String text) throws IOException {
-        Path draft = directory.resolve(name + ".new");
-        try (FileChannel out =
-                FileChannel.open(
-                        draft,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING,
-                        StandardOpenOption.WRITE)) {
-            ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-            while (bytes.hasRemaining()) {
-                int _ = out.write(bytes);
-            }
-            out.force(true);
-        }
-        var _ =
-                Files.move(
-                        draft,
-                        directory.resolve(name),
-                        StandardCopyOption.ATOMIC_MOVE,
-                        StandardCopyOption.REPLACE_EXISTING);
+        AtomicFile.write(
+                directory.resolve(name),
+                text.getBytes(StandardCharsets.UTF_8),
+                Mode.DEFAULT,
+                Option.NO_DIRECTORY_SYNC);
     }
 
     /** Returns the state saved by the previous process, or an empty state on the first start. */

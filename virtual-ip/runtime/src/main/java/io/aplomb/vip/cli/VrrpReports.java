@@ -1,5 +1,8 @@
 package io.aplomb.vip.cli;
 
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.AtomicFile.Mode;
+import io.aplomb.host.file.AtomicFile.Option;
 import io.aplomb.vip.node.VrrpNode;
 import io.aplomb.vip.report.KeepalivedData;
 import io.aplomb.vip.report.KeepalivedStats;
@@ -11,9 +14,8 @@ import io.aplomb.vip.virtualserver.Layer4Node;
 import io.aplomb.vip.virtualserver.Layer4Report;
 import io.aplomb.vip.virtualserver.Layer4Text;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.ZoneId;
 
 /** Status reports of a running {@code aplomb vrrp} process in all formats. Thread-safe. */
@@ -69,16 +71,8 @@ final class VrrpReports {
      * also never see a partial file.
      */
     private Path write(String name, String text) throws IOException {
-        Path fresh = Files.createTempFile(directory, "keepalived", ".tmp");
-        try {
-            var _ = Files.writeString(fresh, text);
-            return Files.move(
-                    fresh,
-                    directory.resolve(name),
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            boolean _ = Files.deleteIfExists(fresh);
-        }
+        Path file = directory.resolve(name);
+        AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8), Mode.PRIVATE, Option.NO_SYNC);
+        return file;
     }
 }

@@ -7,8 +7,11 @@ import io.aplomb.balancer.model.AcmeCertificate;
 import io.aplomb.balancer.model.HttpClientSettings;
 import io.aplomb.balancer.tls.KeyFile;
 import io.aplomb.balancer.tls.PemText;
-import io.aplomb.balancer.tls.SecretFile;
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.AtomicFile.Mode;
+import io.aplomb.host.file.AtomicFile.Option;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -149,7 +152,13 @@ final class CertificateOrder {
         Path file = Path.of(authority.accountKey());
         synchronized (CertificateOrder.class) { // Certificates of the same section share the file.
             if (!Files.exists(file)) {
-                SecretFile.write(file, PemText.of(newKeys(authority.keys()).getPrivate()));
+                AtomicFile.write(
+                        file,
+                        PemText.of(newKeys(authority.keys()).getPrivate())
+                                .getBytes(StandardCharsets.US_ASCII),
+                        Mode.PRIVATE,
+                        Option.FOLLOW_LINK,
+                        Option.NO_DIRECTORY_SYNC);
             }
         }
         return KeyFile.read(file);

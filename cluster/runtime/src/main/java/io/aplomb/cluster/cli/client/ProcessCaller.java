@@ -1,5 +1,8 @@
 package io.aplomb.cluster.cli.client;
 
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.AtomicFile.Mode;
+import io.aplomb.host.file.AtomicFile.Option;
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.Caller;
 import java.io.Console;
@@ -11,8 +14,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 /** {@link Caller} backed by the streams, files and terminal of the current process. */
@@ -64,26 +65,7 @@ final class ProcessCaller implements Caller {
             return;
         }
         try {
-            Path directory = target.getParent();
-            Path temporary =
-                    Files.createTempFile(
-                            directory == null ? Path.of("/") : directory, ".aplomb", ".new");
-            try {
-                Files.write(temporary, content);
-                Files.setPosixFilePermissions(
-                        temporary,
-                        Files.exists(target)
-                                ? Files.getPosixFilePermissions(target)
-                                : PosixFilePermissions.fromString("rw-r--r--"));
-                Path _ =
-                        Files.move(
-                                temporary,
-                                target,
-                                StandardCopyOption.ATOMIC_MOVE,
-                                StandardCopyOption.REPLACE_EXISTING);
-            } finally {
-                boolean _ = Files.deleteIfExists(temporary);
-            }
+            AtomicFile.write(target, content, Mode.READABLE, Option.KEEP_MODE, Option.NO_SYNC);
         } catch (FileSystemException refused) {
             throw new IOException(reason(refused), refused);
         }
