@@ -27,14 +27,6 @@
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-cluster-core</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-cluster-runtime</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.aplomb</groupId>
             <artifactId>aplomb-monitoring-core</artifactId>
         </dependency>
         <dependency>

@@ -1,9 +1,9 @@
 package io.aplomb.cluster.alert;
 
+import io.aplomb.api.notify.Notification.Status;
+import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
 import io.aplomb.cluster.alert.AlertEvent.NodeChanged;
 import io.aplomb.cluster.alert.AlertEvent.OperationFinished;
-import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
-import io.aplomb.cluster.alert.AlertMessage.Status;
 import io.aplomb.cluster.alert.AlertFilter.Category;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,13 +1,13 @@
 package io.aplomb.cluster.alert;
 
+import io.aplomb.api.notify.Notification.Status;
 import io.aplomb.base.text.Messages;
+import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
 import io.aplomb.cluster.alert.AlertEvent.AttributeChanged;
 import io.aplomb.cluster.alert.AlertEvent.Fenced;
+import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
 import io.aplomb.cluster.alert.AlertEvent.NodeChanged;
 import io.aplomb.cluster.alert.AlertEvent.OperationFinished;
-import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
-import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
-import io.aplomb.cluster.alert.AlertMessage.Status;
 import io.aplomb.cluster.explain.Language;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -1,8 +1,8 @@
 package io.aplomb.cluster.alert;
 
+import io.aplomb.api.notify.Notification.Status;
 import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * One notification to a recipient, covering one or more records. Immutable. @param incident the id
@@ -10,25 +10,6 @@ import java.util.Locale;
  * chronological order; never empty
  */
 public record AlertMessage(Status status, long incident, List<AlertRecord> records) {
-
-    /** The kind of notification. */
-    public enum Status {
-        /** A failure started an incident. */
-        ALARM,
-        /** An open incident had further consequences. */
-        UPDATE,
-        /** The resources of a lost node run elsewhere; the node is still away. */
-        RESTORED,
-        /** The incident is resolved. */
-        RECOVERED,
-        /** An event that is not a failure. */
-        NOTICE;
-
-        /** Returns the lower-case name passed to scripts and webhooks. */
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
 
     /** Copies the list and rejects an empty one. */
     public AlertMessage {

@@ -1,11 +1,11 @@
 package io.aplomb.cluster.alert;
 
+import io.aplomb.api.notify.ExitCodes;
 import io.aplomb.cluster.alert.AlertEvent.AttributeChanged;
 import io.aplomb.cluster.alert.AlertEvent.Fenced;
+import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
 import io.aplomb.cluster.alert.AlertEvent.NodeChanged;
 import io.aplomb.cluster.alert.AlertEvent.OperationFinished;
-import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
-import io.aplomb.cluster.model.ExitCodes;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;

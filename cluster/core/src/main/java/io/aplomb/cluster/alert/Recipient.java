@@ -1,11 +1,10 @@
 package io.aplomb.cluster.alert;
 
-import io.aplomb.cluster.model.AlertTransports;
+import io.aplomb.api.notify.AlertTransports;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * An alert recipient and its delivery settings. Immutable. @param key its key in the replicated
@@ -29,23 +28,6 @@ public record Recipient(
     /** Copies the options. */
     public Recipient {
         options = Collections.unmodifiableMap(new LinkedHashMap<>(options));
-    }
-
-    /**
-     * Creates a recipient for an Aplomb component outside the cluster, which does its own
-     * filtering. @param transport one of {@link AlertTransports#names}
-     */
-    public static Recipient direct(
-            String transport, String value, Map<String, String> options, long timeoutMs) {
-        return new Recipient(
-                value,
-                AlertTransports.PREFIX + transport,
-                value,
-                options,
-                new AlertFilter(Set.of(AlertFilter.Category.values()), Set.of()),
-                timeoutMs,
-                "%H:%M:%S",
-                false);
     }
 
     /** Returns the name of the built-in transport, or empty for a script. */

@@ -1,7 +1,7 @@
 package io.aplomb.cluster.alert;
 
+import io.aplomb.api.notify.AlertTransports;
 import io.aplomb.base.time.Intervals;
-import io.aplomb.cluster.model.AlertTransports;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.rules.NameValues;
 import io.aplomb.cluster.rules.RuleInput;

@@ -1,7 +1,7 @@
 package io.aplomb.cluster.pcs;
 
+import io.aplomb.api.notify.AlertTransports;
 import io.aplomb.base.Suggestions;
-import io.aplomb.cluster.model.AlertTransports;
 import io.aplomb.cluster.model.Element;
 import java.util.ArrayList;
 import java.util.List;

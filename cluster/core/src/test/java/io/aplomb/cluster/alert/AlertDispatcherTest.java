@@ -6,11 +6,11 @@ import static io.aplomb.cluster.alert.AlertCorrelatorTest.lost;
 import static io.aplomb.cluster.alert.AlertCorrelatorTest.joined;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.cluster.alert.AlertEvent.OperationFinished;
-import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
-import io.aplomb.cluster.alert.AlertMessage.Status;
-import io.aplomb.cluster.alert.AlertFilter.Category;
+import io.aplomb.api.notify.Notification.Status;
 import io.aplomb.cluster.alert.AlertDispatcher.Delivery;
+import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
+import io.aplomb.cluster.alert.AlertEvent.OperationFinished;
+import io.aplomb.cluster.alert.AlertFilter.Category;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.aplomb.cluster.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.notify.Notification.Status;
 import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
 import io.aplomb.cluster.alert.AlertEvent.IncidentOutcome;
 import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
-import io.aplomb.cluster.alert.AlertMessage.Status;
 import io.aplomb.cluster.explain.Language;
 import java.time.ZoneId;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.aplomb.cluster.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
-import io.aplomb.cluster.alert.AlertMessage.Status;
-import io.aplomb.cluster.alert.AlertFilter.Category;
+import io.aplomb.api.notify.Notification.Status;
 import io.aplomb.cluster.alert.AlertDispatcher.Delivery;
+import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
+import io.aplomb.cluster.alert.AlertFilter.Category;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

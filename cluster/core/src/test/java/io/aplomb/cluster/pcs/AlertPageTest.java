@@ -2,9 +2,9 @@ package io.aplomb.cluster.pcs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.notify.AlertTransports;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
-import io.aplomb.cluster.model.AlertTransports;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;

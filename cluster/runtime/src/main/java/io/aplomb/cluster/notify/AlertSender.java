@@ -1,8 +1,11 @@
 package io.aplomb.cluster.notify;
 
-import io.aplomb.cluster.alert.AlertMessage;
-import io.aplomb.cluster.alert.Recipient;
+import io.aplomb.api.notify.Notification;
 import io.aplomb.cluster.alert.AlertFormatter;
+import io.aplomb.cluster.alert.AlertMessage;
+import io.aplomb.cluster.alert.AlertRecord;
+import io.aplomb.cluster.alert.EventFields;
+import io.aplomb.cluster.alert.Recipient;
 import java.time.ZoneId;
 
 /**
@@ -27,8 +30,19 @@ record AlertSender(String cluster, String clusterId, String node, ZoneId zone) {
         return formatter(recipient).text(message, cluster, node);
     }
 
-    /** Returns an ID that is the same for every attempt to deliver this message, from any node. */
-    String deliveryId(AlertMessage message) {
-        return clusterId + '-' + message.incident() + '-' + message.records().getLast().number();
+    /** Converts a message to a notification in the recipient's language. */
+    Notification notification(Recipient recipient, AlertMessage message) {
+        return new Notification(
+                new Notification.Origin(cluster, clusterId, node, zone),
+                message.status(),
+                message.incident(),
+                subject(recipient, message),
+                text(recipient, message),
+                message.records().stream().map(AlertSender::entry).toList(),
+                entry(message.mainRecord()));
+    }
+
+    private static Notification.Entry entry(AlertRecord alert) {
+        return new Notification.Entry(alert.number(), alert.atMs(), EventFields.of(alert.event()));
     }
 }

@@ -1,21 +1,26 @@
 package io.aplomb.cluster.notify;
 
+import io.aplomb.api.notify.AlertTransports;
+import io.aplomb.api.notify.Notification;
+import io.aplomb.cluster.alert.AlertDispatcher;
+import io.aplomb.cluster.alert.AlertDispatcher.Delivery;
 import io.aplomb.cluster.alert.AlertLog;
 import io.aplomb.cluster.alert.AlertMessage;
 import io.aplomb.cluster.alert.Recipient;
 import io.aplomb.cluster.alert.Recipients;
-import io.aplomb.cluster.alert.AlertDispatcher;
-import io.aplomb.cluster.alert.AlertDispatcher.Delivery;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
-import io.aplomb.cluster.model.AlertTransports;
-import io.aplomb.cluster.notify.AlertChannel.UndeliveredException;
 import io.aplomb.cluster.rules.RuleInput;
+import io.aplomb.host.notify.Destination;
+import io.aplomb.host.notify.NotificationService;
+import io.aplomb.host.notify.RetryPolicy;
+import io.aplomb.host.notify.UndeliveredException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -42,18 +47,13 @@ public final class AlertService implements AutoCloseable {
     /** Delay before retrying a failed commit of the delivery progress. */
     private static final long COMMIT_RETRY_NS = 1_000_000_000;
 
-    /** Delays before successive delivery retries. */
-    static final List<Duration> RETRY_DELAYS =
-            List.of(Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofSeconds(30));
-
     private static final long SHUTDOWN_TIMEOUT_MS = 2_000;
 
     private final String self;
     private final Function<Command, CompletableFuture<?>> submit;
     private final List<Duration> retryDelays;
-    private final WebhookAlertChannel webhooks = new WebhookAlertChannel();
-    private final Map<String, AlertChannel> channels;
-    private final AlertChannel scripts;
+    private final NotificationService notifications = new NotificationService();
+    private final ScriptAlertChannel scripts;
     private final AlertDispatcher dispatcher = new AlertDispatcher();
     private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
     private final ExecutorService deliveries = Executors.newVirtualThreadPerTaskExecutor();
@@ -78,24 +78,19 @@ public final class AlertService implements AutoCloseable {
 
     /** Starts the alert thread. @param submit commits a command to the replicated log */
     public AlertService(String self, Function<Command, CompletableFuture<?>> submit) {
-        this(self, submit, new ScriptAlertChannel(), RETRY_DELAYS);
+        this(self, submit, new ScriptAlertChannel(), RetryPolicy.DEFAULT.delays());
     }
 
     /** Creates an instance with a custom script channel and retry delays, for tests. */
     AlertService(
             String self,
             Function<Command, CompletableFuture<?>> submit,
-            AlertChannel scripts,
+            ScriptAlertChannel scripts,
             List<Duration> retryDelays) {
         this.self = self;
         this.submit = submit;
         this.scripts = scripts;
         this.retryDelays = List.copyOf(retryDelays);
-        this.channels =
-                Map.of(
-                        AlertTransports.MAIL, new MailAlertChannel(),
-                        AlertTransports.WEBHOOK, webhooks,
-                        AlertTransports.SNMP, new SnmpAlertChannel());
         this.thread = Thread.ofVirtual().name("alerts-" + self).start(this::run);
     }
 
@@ -221,46 +216,52 @@ public final class AlertService implements AutoCloseable {
     /** Delivers a message, with retries. Returns false if the delivery is left to another node. */
     private boolean deliver(Recipient recipient, AlertMessage message, AlertSender sender)
             throws InterruptedException {
-        AlertChannel channel = recipient.transport().map(channels::get).orElse(scripts);
-        if (recipient.transport().isPresent()
-                && !channels.containsKey(recipient.transport().get())) {
+        Optional<String> transport = recipient.transport();
+        if (transport.isPresent() && !AlertTransports.names().contains(transport.get())) {
             LOG.warn("alert {}: unknown transport {}", recipient.key(), recipient.path());
             return true;
         }
-        int tries = 0;
-        while (true) {
-            try {
-                channel.deliver(recipient, message, sender);
-                LOG.debug("alert {}: delivered {}", recipient.key(), message);
-                return true;
-            } catch (UndeliveredException failure) {
-                boolean last = failure.isPermanent() || tries >= retries(recipient, channel);
-                LOG.warn(
-                        "alert {}: {} could not deliver \"{}\": {}; {}",
-                        recipient.key(),
-                        recipient.path(),
-                        sender.subject(recipient, message),
-                        failure.getMessage(),
-                        last ? "giving up" : "trying again");
-                if (last) {
-                    return true;
-                }
-            }
-            Duration pause = retryDelays.get(Math.min(tries, retryDelays.size() - 1));
-            boolean closed = ended.await(pause.toMillis(), TimeUnit.MILLISECONDS);
-            tries++;
-            if (closed || !isLeader) {
+        Notification notification = sender.notification(recipient, message);
+        try {
+            if (transport.isEmpty()) {
+                scripts.deliver(recipient, message, sender);
+            } else if (!send(transport.get(), recipient, notification)) {
                 return false;
             }
+            LOG.debug("alert {}: delivered {}", recipient.key(), message);
+        } catch (UndeliveredException failure) {
+            logFailure(recipient, notification, failure, "giving up");
         }
+        return true;
     }
 
-    private static int retries(Recipient recipient, AlertChannel channel) {
-        try {
-            return RecipientOptions.number(recipient, "retries", channel.retries());
-        } catch (UndeliveredException invalid) {
-            return channel.retries();
-        }
+    /** Returns false if this node stops or loses the leadership before a retry. */
+    private boolean send(String transport, Recipient recipient, Notification notification)
+            throws UndeliveredException, InterruptedException {
+        Destination destination =
+                new Destination(
+                        transport, recipient.value(), recipient.options(), recipient.timeoutMs());
+        RetryPolicy policy = new RetryPolicy(NotificationService.retries(destination), retryDelays);
+        return policy.run(
+                () -> notifications.send(destination, notification),
+                (failure, delay) -> {
+                    logFailure(recipient, notification, failure, "trying again");
+                    return !ended.await(delay.toMillis(), TimeUnit.MILLISECONDS) && isLeader;
+                });
+    }
+
+    private static void logFailure(
+            Recipient recipient,
+            Notification notification,
+            UndeliveredException failure,
+            String consequence) {
+        LOG.warn(
+                "alert {}: {} could not deliver \"{}\": {}; {}",
+                recipient.key(),
+                recipient.path(),
+                notification.subject(),
+                failure.getMessage(),
+                consequence);
     }
 
     /**
@@ -281,7 +282,7 @@ public final class AlertService implements AutoCloseable {
             Thread.currentThread().interrupt();
         } finally {
             deliveries.shutdownNow();
-            webhooks.close();
+            notifications.close();
         }
     }
 }

@@ -3,8 +3,9 @@ package io.aplomb.cluster.notify;
 import io.aplomb.cluster.alert.AlertMessage;
 import io.aplomb.cluster.alert.Recipient;
 import io.aplomb.cluster.alert.ScriptEnvironment;
-import io.aplomb.linux.UserDatabase;
+import io.aplomb.host.notify.UndeliveredException;
 import io.aplomb.linux.Processes;
+import io.aplomb.linux.UserDatabase;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * arguments and an empty standard input. A script that times out is killed together with its
  * descendants.
  */
-final class ScriptAlertChannel implements AlertChannel {
+final class ScriptAlertChannel {
     private static final Logger LOG = LoggerFactory.getLogger(ScriptAlertChannel.class);
 
     /** The user as which Pacemaker runs alert scripts. */
@@ -63,13 +64,8 @@ final class ScriptAlertChannel implements AlertChannel {
                         : List.of();
     }
 
-    @Override
-    public int retries() {
-        return 0;
-    }
-
-    @Override
-    public void deliver(Recipient recipient, AlertMessage message, AlertSender sender)
+    /** Runs the script once. Every failure is permanent. */
+    void deliver(Recipient recipient, AlertMessage message, AlertSender sender)
             throws UndeliveredException, InterruptedException {
         List<String> arguments = new ArrayList<>(switchUserCommand);
         arguments.add(recipient.path());

@@ -1,5 +1,5 @@
 /**
- * Delivery of cluster alerts through scripts, email, webhooks and SNMP traps. {@link
+ * Delivery of cluster alerts through scripts and through {@link io.aplomb.host.notify}. {@link
  * io.aplomb.cluster.alert} decides which alerts go to which recipients.
  */
 @NullMarked

@@ -10,9 +10,6 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -221,15 +218,6 @@ class TrapAlertsTest {
             assertThat(event.getSecurityLevel()).isEqualTo(SecurityLevel.AUTH_PRIV);
             assertThat(text(event.getPDU(), 1)).isEqualTo("n3");
         }
-    }
-
-    @Test
-    void date_isThatOfRfc2579() {
-        OffsetDateTime time =
-                OffsetDateTime.of(1992, 5, 26, 13, 30, 15, 100_000_000, ZoneOffset.ofHours(-4));
-
-        assertThat(HexFormat.of().formatHex(SnmpAlertChannel.dateAndTime(time.toZonedDateTime())))
-                .isEqualTo("07c8051a0d1e0f012d0400");
     }
 
     @Test

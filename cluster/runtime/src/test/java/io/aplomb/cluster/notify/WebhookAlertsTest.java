@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,6 +26,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
@@ -94,6 +97,12 @@ class WebhookAlertsTest {
         public void close() {
             server.stop(0);
         }
+    }
+
+    private static String hmacSha256(String key, String text) throws Exception {
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+        return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private void keytool(String... words) throws Exception {
@@ -179,10 +188,7 @@ class WebhookAlertsTest {
                     .containsEntry("X-Team", "ops")
                     .containsEntry("X-Aplomb-Delivery", "4711-2-2")
                     .containsEntry(
-                            "X-Aplomb-Signature",
-                            "sha256="
-                                    + WebhookAlertChannel.signature(
-                                            "key", alarm.body().getBytes(StandardCharsets.UTF_8)));
+                            "X-Aplomb-Signature", "sha256=" + hmacSha256("key", alarm.body()));
             assertThat(alarm.body())
                     .startsWith(
                             "{\"cluster\":\"shop\",\"cluster_id\":\"4711\",\"status\":\"alarm\","
@@ -193,15 +199,6 @@ class WebhookAlertsTest {
                                     + "\"at\":\"2026-11-21T21:56:58.599Z\",\"kind\":\"node\","
                                     + "\"node\":\"n3\",\"nodeid\":\"3\",\"desc\":\"lost\"}]}");
         }
-    }
-
-    @Test
-    void signature_isThatOfRfc4231() {
-        assertThat(
-                        WebhookAlertChannel.signature(
-                                "Jefe",
-                                "what do ya want for nothing?".getBytes(StandardCharsets.US_ASCII)))
-                .isEqualTo("5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.aplomb.cluster.model;
+package io.aplomb.api.notify;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Names and options of the built-in alert transports. An alert selects one with the {@code path}
- * {@code aplomb:NAME} instead of a script, and sets its options as instance attributes.
+ * Names and options of the built-in alert transports. A cluster alert selects one with the {@code
+ * path} {@code aplomb:NAME} instead of a script, and sets its options as instance attributes.
  */
 public final class AlertTransports {
     /** Prefix of a path that names a built-in transport instead of a script. */

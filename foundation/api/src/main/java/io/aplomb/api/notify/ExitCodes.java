@@ -1,4 +1,4 @@
-package io.aplomb.cluster.model;
+package io.aplomb.api.notify;
 
 /** Descriptions of resource agent exit codes, as Pacemaker's tools print them. */
 public final class ExitCodes {

@@ -1,4 +1,4 @@
-package io.aplomb.cluster.notify;
+package io.aplomb.host.notify;
 
 /**
  * Address of a recipient's server, written as {@code HOST}, {@code HOST:PORT} or {@code
@@ -9,9 +9,9 @@ record HostPort(String host, int port) {
 
     /**
      * Parses an address. @param defaultPort the port to use if the text has none @throws
-     * AlertChannel.UndeliveredException if the port is invalid
+     * UndeliveredException if the port is invalid
      */
-    static HostPort parse(String text, int defaultPort) throws AlertChannel.UndeliveredException {
+    static HostPort parse(String text, int defaultPort) throws UndeliveredException {
         int colon = text.lastIndexOf(':');
         int close = text.lastIndexOf(']');
         boolean bracketed = text.startsWith("[") && close > 0;
@@ -23,7 +23,7 @@ record HostPort(String host, int port) {
                 withPort ? port(text, text.substring(colon + 1)) : defaultPort);
     }
 
-    private static int port(String text, String digits) throws AlertChannel.UndeliveredException {
+    private static int port(String text, String digits) throws UndeliveredException {
         try {
             int port = Integer.parseUnsignedInt(digits);
             if (port >= 1 && port <= MAX_PORT) {
@@ -32,6 +32,6 @@ record HostPort(String host, int port) {
         } catch (NumberFormatException invalid) {
             // reported below
         }
-        throw new AlertChannel.UndeliveredException(text + " is not a valid HOST[:PORT]", true);
+        throw new UndeliveredException(text + " is not a valid HOST[:PORT]", true);
     }
 }

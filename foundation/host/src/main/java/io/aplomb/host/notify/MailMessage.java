@@ -1,7 +1,21 @@
 package io.aplomb.host.notify;
 
+import java.util.Map;
+
 /**
- * Subject and body of a notification e-mail. @param subject one line, to which the {@code Mailer}
- * prepends the machine's name @param text the body, enclosed in arrows as in keepalived
+ * Content of an email. Immutable.
+ *
+ * @param headers additional header fields
  */
-public record MailMessage(String subject, String text) {}
+public record MailMessage(String subject, String text, Map<String, String> headers) {
+
+    /** Copies the header fields. */
+    public MailMessage {
+        headers = Map.copyOf(headers);
+    }
+
+    /** Creates a message without additional header fields. */
+    public MailMessage(String subject, String text) {
+        this(subject, text, Map.of());
+    }
+}

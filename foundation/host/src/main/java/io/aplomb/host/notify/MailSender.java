@@ -1,97 +1,202 @@
-package io.aplomb.cluster.notify;
+package io.aplomb.host.notify;
 
-import io.aplomb.cluster.alert.AlertMessage;
-import io.aplomb.cluster.alert.Recipient;
-import io.aplomb.host.notify.MailRoute;
-import io.aplomb.host.notify.MailRoute.Encryption;
-import io.aplomb.host.notify.SmtpSender;
+import io.aplomb.api.notify.Notification;
 import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.Authenticator;
+import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
+import jakarta.mail.PasswordAuthentication;
 import jakarta.mail.SendFailedException;
+import jakarta.mail.Session;
+import jakarta.mail.Transport;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Alert channel {@code aplomb:mail}. The recipient is a comma-separated list of email addresses.
- */
-final class MailAlertChannel implements AlertChannel {
-    private static final int RETRIES = 3;
-    private static final int SMTP = 25;
-    private static final int SUBMISSION = 587;
-    private static final int SMTPS = 465;
+/** Blocking SMTP client (RFC 5321) that uses one connection per message. Thread-safe. */
+public final class MailSender {
 
-    @Override
-    public int retries() {
-        return RETRIES;
+    private static final Logger LOG = LoggerFactory.getLogger(MailSender.class);
+    private static final String SOFTWARE = "Aplomb";
+    private static final int SMTP_PORT = 25;
+    private static final int SUBMISSION_PORT = 587;
+    private static final int SMTPS_PORT = 465;
+
+    /** RFC 5322 section 3.3. */
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("EEE, d MMM yyyy HH:mm:ss Z", Locale.ENGLISH);
+
+    private MailSender() {}
+
+    /**
+     * Sends a message that the caller has formatted, and waits until the server accepts it.
+     * Rejected recipients are only logged if at least one is accepted.
+     *
+     * @param destination supplies the options and the timeout; its address is not used
+     * @param node the machine name in the default sender address
+     * @throws UndeliveredException if the message is accepted for no recipient; only invalid
+     *     options are a permanent failure
+     */
+    public static void send(
+            Destination destination, List<String> recipients, String node, MailMessage message)
+            throws UndeliveredException {
+        try {
+            transmit(destination, recipients, node, message);
+        } catch (MessagingException failure) {
+            throw new UndeliveredException(reason(failure), false);
+        }
     }
 
-    @Override
-    public void deliver(Recipient recipient, AlertMessage message, AlertSender sender)
+    /** Sends a notification. A rejected login is a permanent failure. */
+    static void send(Destination destination, Notification notification)
             throws UndeliveredException {
-        List<String> to =
-                List.of(recipient.value().split(",")).stream()
+        List<String> recipients =
+                Stream.of(destination.address().split(","))
                         .map(String::strip)
                         .filter(address -> !address.isEmpty())
                         .toList();
-        if (to.isEmpty()) {
+        if (recipients.isEmpty()) {
             throw new UndeliveredException("an alert by mail needs a recipient", true);
         }
-        String subject = "[%s] %s".formatted(sender.cluster(), sender.subject(recipient, message));
+        try {
+            transmit(destination, recipients, notification.origin().node(), format(notification));
+        } catch (MessagingException failure) {
+            throw new UndeliveredException(
+                    reason(failure), failure instanceof AuthenticationFailedException);
+        }
+    }
+
+    /** Returns this machine's host name. */
+    public static String hostName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return "localhost";
+        }
+    }
+
+    private static MailMessage format(Notification notification) {
         Map<String, String> headers = new LinkedHashMap<>();
-        headers.put("X-Aplomb-Status", message.status().label());
-        if (message.incident() > 0) {
-            String incident = sender.clusterId() + '-' + message.incident();
+        headers.put("X-Aplomb-Status", notification.status().label());
+        if (notification.incident() > 0) {
+            String incident = notification.origin().systemId() + '-' + notification.incident();
             headers.put("X-Aplomb-Incident", incident);
             // Mail clients use this header to group the messages of an incident into one thread
             // (RFC 5322, 3.6.4).
             headers.put("References", "<incident-" + incident + "@aplomb.invalid>");
         }
+        String subject =
+                "[%s] %s".formatted(notification.origin().system(), notification.subject());
+        return new MailMessage(subject, notification.text(), headers);
+    }
+
+    private static void transmit(
+            Destination destination, List<String> recipients, String node, MailMessage content)
+            throws UndeliveredException, MessagingException {
+        Session session = session(destination);
+        MimeMessage message = new MimeMessage(session);
+        message.setFrom(new InternetAddress(destination.option("from").orElse("aplomb@" + node)));
+        for (String recipient : recipients) {
+            message.addRecipient(Message.RecipientType.TO, new InternetAddress(recipient));
+        }
+        String charset = StandardCharsets.UTF_8.name();
+        message.setSubject(content.subject(), charset);
+        message.setHeader("Date", DATE.format(OffsetDateTime.now(ZoneId.systemDefault())));
+        message.setHeader("X-Mailer", SOFTWARE);
+        for (Map.Entry<String, String> header : content.headers().entrySet()) {
+            message.setHeader(header.getKey(), header.getValue());
+        }
+        message.setText(content.text(), charset);
         try {
-            SmtpSender.send(
-                    route(recipient, sender),
-                    to,
-                    new SmtpSender.Content(subject, sender.text(recipient, message), headers),
-                    TrustFile.of(recipient).map(SSLContext::getSocketFactory).orElse(null));
-        } catch (AuthenticationFailedException refused) {
-            throw new UndeliveredException(SmtpSender.reason(refused), true);
-        } catch (SendFailedException refused) {
-            throw new UndeliveredException(SmtpSender.reason(refused), false);
-        } catch (MessagingException failure) {
-            throw new UndeliveredException(SmtpSender.reason(failure), false);
+            Transport.send(message);
+        } catch (SendFailedException partial) {
+            if (partial.getValidSentAddresses() == null
+                    || partial.getValidSentAddresses().length == 0) {
+                throw partial;
+            }
+            LOG.warn(
+                    "e-mail via {}: some recipients were rejected: {}",
+                    session.getProperty("mail.smtp.host"),
+                    partial.getMessage());
         }
     }
 
-    static MailRoute route(Recipient recipient, AlertSender sender) throws UndeliveredException {
-        Optional<String> user = recipient.option("user");
-        Encryption encryption =
-                switch (recipient.option("tls").orElse(user.isPresent() ? "starttls" : "no")) {
-                    case "no" -> Encryption.NONE;
-                    case "starttls" -> Encryption.STARTTLS;
-                    case "yes" -> Encryption.TLS;
+    /** Returns the message of the root cause of a delivery failure. */
+    private static String reason(Throwable failure) {
+        Throwable cause = failure;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return String.valueOf(cause.getMessage()).strip();
+    }
+
+    private static Session session(Destination destination) throws UndeliveredException {
+        Optional<String> user = destination.option("user");
+        Properties properties = new Properties();
+        int defaultPort =
+                switch (destination.option("tls").orElse(user.isPresent() ? "starttls" : "no")) {
+                    case "no" -> SMTP_PORT;
+                    case "starttls" -> {
+                        // Mandatory upgrade after a clear-text greeting (RFC 3207).
+                        properties.put("mail.smtp.starttls.enable", "true");
+                        properties.put("mail.smtp.starttls.required", "true");
+                        yield SUBMISSION_PORT;
+                    }
+                    case "yes" -> {
+                        // Implicit TLS (RFC 8314).
+                        properties.put("mail.smtp.ssl.enable", "true");
+                        yield SMTPS_PORT;
+                    }
                     default ->
                             throw new UndeliveredException("tls must be no, starttls or yes", true);
                 };
-        int defaultPort =
-                switch (encryption) {
-                    case NONE -> SMTP;
-                    case STARTTLS -> SUBMISSION;
-                    case TLS -> SMTPS;
-                };
         HostPort server =
                 HostPort.parse(
-                        recipient.option("server").orElse("localhost"),
-                        RecipientOptions.number(recipient, "port", defaultPort));
-        return new MailRoute(
-                server.host(),
-                server.port(),
-                encryption,
-                user.orElse(null),
-                RecipientOptions.secret(recipient, "password-file").orElse(null),
-                recipient.option("from").orElse("aplomb@" + sender.node()),
-                recipient.option("helo").orElse(null),
-                recipient.timeoutMs());
+                        destination.option("server").orElse("localhost"),
+                        destination.number("port", defaultPort));
+        String password = destination.secret("password-file").orElse("");
+        String timeout = Long.toString(Math.max(1, destination.timeoutMs()));
+        properties.put("mail.transport.protocol", "smtp");
+        properties.put("mail.smtp.host", server.host());
+        properties.put("mail.smtp.port", Integer.toString(server.port()));
+        properties.put(
+                "mail.smtp.localhost", destination.option("helo").orElseGet(MailSender::hostName));
+        properties.put("mail.smtp.connectiontimeout", timeout);
+        properties.put("mail.smtp.timeout", timeout);
+        properties.put("mail.smtp.writetimeout", timeout);
+        // One rejected recipient must not prevent delivery to the others.
+        properties.put("mail.smtp.sendpartial", "true");
+        Optional<SSLContext> trust = TrustFile.of(destination);
+        if (trust.isPresent()) {
+            properties.put("mail.smtp.ssl.socketFactory", trust.get().getSocketFactory());
+        }
+        if (user.isEmpty()) {
+            return Session.getInstance(properties);
+        }
+        properties.put("mail.smtp.auth", "true");
+        PasswordAuthentication login = new PasswordAuthentication(user.get(), password);
+        return Session.getInstance(
+                properties,
+                new Authenticator() {
+                    @Override
+                    protected PasswordAuthentication getPasswordAuthentication() {
+                        return login;
+                    }
+                });
     }
 }

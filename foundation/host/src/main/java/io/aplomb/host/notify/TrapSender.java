@@ -1,11 +1,8 @@
-package io.aplomb.cluster.notify;
+package io.aplomb.host.notify;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.aplomb.cluster.alert.EventFields;
-import io.aplomb.cluster.alert.AlertMessage;
-import io.aplomb.cluster.alert.AlertRecord;
-import io.aplomb.cluster.alert.Recipient;
+import io.aplomb.api.notify.Notification;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -14,9 +11,9 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.snmp4j.CommunityTarget;
 import org.snmp4j.PDU;
-import org.snmp4j.ScopedPDU;
 import org.snmp4j.Snmp;
 import org.snmp4j.Target;
 import org.snmp4j.mp.SnmpConstants;
@@ -29,14 +26,12 @@ import org.snmp4j.smi.VariableBinding;
 import org.snmp4j.transport.DefaultUdpTransportMapping;
 
 /**
- * Alert channel {@code aplomb:snmp}. The recipient is {@code HOST[:PORT]}. Each message becomes a
- * trap of Pacemaker's MIB, with the variables in the same order as in Pacemaker's {@code
- * alert_snmp.sh}.
+ * Sends notifications as SNMP traps of Pacemaker's MIB, with the variables in the same order as in
+ * Pacemaker's {@code alert_snmp.sh}. Thread-safe.
  *
  * <p>Source: PACEMAKER-MIB; RFC 3416 section 4.2.6; RFC 2579 (DateAndTime).
  */
-final class SnmpAlertChannel implements AlertChannel {
-    private static final int RETRIES = 2;
+final class TrapSender {
     private static final int TRAP_PORT = 162;
 
     private static final OID NOTIFICATION = new OID("1.3.6.1.4.1.32723.1");
@@ -51,22 +46,18 @@ final class SnmpAlertChannel implements AlertChannel {
     private static final int CENTISECOND_MS = 10;
     private static final int TENTH_NS = 100_000_000;
 
-    @Override
-    public int retries() {
-        return RETRIES;
-    }
+    private TrapSender() {}
 
-    @Override
-    public void deliver(Recipient recipient, AlertMessage message, AlertSender sender)
+    static void send(Destination destination, Notification notification)
             throws UndeliveredException {
-        UdpAddress address = address(recipient.value());
-        boolean inform = inform(recipient);
+        UdpAddress address = address(destination.address());
+        boolean inform = inform(destination);
         try {
-            if (recipient.option("version").orElse("2c").equals("3")) {
-                TrapUser user = TrapUser.of(recipient, sender);
+            if (destination.option("version").orElse("2c").equals("3")) {
+                TrapUser user = TrapUser.of(destination, notification.origin().node());
                 try (Snmp snmp = user.open(transport(address))) {
-                    PDU trap = populate(user.pdu(), message.mainRecord(), sender);
-                    send(snmp, trap, user.target(address));
+                    PDU trap = populate(user.pdu(), notification);
+                    snmp.send(trap, user.target(address));
                 }
             } else {
                 try (Snmp snmp = new Snmp(transport(address))) {
@@ -74,14 +65,14 @@ final class SnmpAlertChannel implements AlertChannel {
                             new CommunityTarget<>(
                                     address,
                                     new OctetString(
-                                            recipient.option("community").orElse("public")));
+                                            destination.option("community").orElse("public")));
                     target.setVersion(SnmpConstants.version2c);
-                    PDU pdu = populate(new PDU(), message.mainRecord(), sender);
+                    PDU pdu = populate(new PDU(), notification);
                     if (inform) {
-                        target.setTimeout(recipient.timeoutMs());
+                        target.setTimeout(destination.timeoutMs());
                         inform(snmp, pdu, target);
                     } else {
-                        send(snmp, pdu, target);
+                        snmp.send(pdu, target);
                     }
                 }
             }
@@ -97,20 +88,16 @@ final class SnmpAlertChannel implements AlertChannel {
                 new UdpAddress(InetAddress.getByName(ipv6 ? "::" : "0.0.0.0"), 0));
     }
 
-    private static void send(Snmp snmp, PDU trap, Target<UdpAddress> target) throws IOException {
-        snmp.send(trap, target);
-    }
-
     /**
      * Returns whether to send an inform, which the receiver acknowledges (RFC 3416, section 4.2.7).
      */
-    private static boolean inform(Recipient recipient) throws UndeliveredException {
-        String wanted = recipient.option("inform").orElse("no");
+    private static boolean inform(Destination destination) throws UndeliveredException {
+        String wanted = destination.option("inform").orElse("no");
         if (!wanted.equals("yes") && !wanted.equals("no")) {
             throw new UndeliveredException("inform must be yes or no", true);
         }
         boolean inform = wanted.equals("yes");
-        if (inform && recipient.option("version").orElse("2c").equals("3")) {
+        if (inform && destination.option("version").orElse("2c").equals("3")) {
             throw new UndeliveredException("inform=yes needs version=2c", true);
         }
         return inform;
@@ -141,14 +128,15 @@ final class SnmpAlertChannel implements AlertChannel {
         }
     }
 
-    private static PDU populate(PDU trap, AlertRecord head, AlertSender sender) {
+    private static PDU populate(PDU trap, Notification notification) {
+        Notification.Entry entry = notification.mainEntry();
         trap.setType(PDU.TRAP);
         long uptimeMs = ManagementFactory.getRuntimeMXBean().getUptime();
         trap.add(
                 new VariableBinding(
                         SnmpConstants.sysUpTime, new TimeTicks(uptimeMs / CENTISECOND_MS)));
         trap.add(new VariableBinding(SnmpConstants.snmpTrapOID, TRAP));
-        Map<String, String> fields = EventFields.of(head.event());
+        Map<String, String> fields = entry.fields();
         text(trap, 1, fields.get("node"));
         text(trap, 2, fields.get("rsc"));
         text(trap, 3, fields.get("task"));
@@ -163,12 +151,12 @@ final class SnmpAlertChannel implements AlertChannel {
                         SYSTEM_DATE,
                         new OctetString(
                                 dateAndTime(
-                                        Instant.ofEpochMilli(head.atMs()).atZone(sender.zone())))));
+                                        Instant.ofEpochMilli(entry.atMs())
+                                                .atZone(notification.origin().zone())))));
         return trap;
     }
 
-    private static void text(
-            PDU trap, int object, @org.jspecify.annotations.Nullable String value) {
+    private static void text(PDU trap, int object, @Nullable String value) {
         byte[] bytes = (value == null || value.isEmpty() ? NO_TEXT : value).getBytes(UTF_8);
         trap.add(
                 new VariableBinding(
@@ -179,8 +167,7 @@ final class SnmpAlertChannel implements AlertChannel {
                                         : Arrays.copyOf(bytes, MAX_BYTES))));
     }
 
-    private static void number(
-            PDU trap, int object, @org.jspecify.annotations.Nullable String value) {
+    private static void number(PDU trap, int object, @Nullable String value) {
         trap.add(
                 new VariableBinding(
                         new OID(NOTIFICATION).append(object),
@@ -206,12 +193,5 @@ final class SnmpAlertChannel implements AlertChannel {
             (byte) (Math.abs(offsetMinutes) / 60),
             (byte) (Math.abs(offsetMinutes) % 60)
         };
-    }
-
-    /** Creates an SNMPv3 PDU. */
-    static ScopedPDU scoped(OctetString engine) {
-        ScopedPDU pdu = new ScopedPDU();
-        pdu.setContextEngineID(engine);
-        return pdu;
     }
 }

@@ -1,9 +1,7 @@
-package io.aplomb.cluster.notify;
+package io.aplomb.host.notify;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.aplomb.cluster.alert.Recipient;
-import io.aplomb.cluster.notify.AlertChannel.UndeliveredException;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.Locale;
@@ -55,30 +53,30 @@ record TrapUser(
      */
     private static final long FIRST_START_S = 1_700_000_000;
 
-    static TrapUser of(Recipient recipient, AlertSender sender) throws UndeliveredException {
-        byte[] node = sender.node().getBytes(UTF_8);
+    static TrapUser of(Destination destination, String nodeName) throws UndeliveredException {
+        byte[] node = nodeName.getBytes(UTF_8);
         byte[] engine = Arrays.copyOf(ENGINE, ENGINE.length + Math.min(node.length, MAX_NAME));
         System.arraycopy(node, 0, engine, ENGINE.length, engine.length - ENGINE.length);
-        Optional<String> name = recipient.option("user");
+        Optional<String> name = destination.option("user");
         if (name.isEmpty()) {
             throw new UndeliveredException("version=3 needs a user", true);
         }
-        Optional<String> password = RecipientOptions.secret(recipient, "auth-password-file");
-        Optional<String> key = RecipientOptions.secret(recipient, "priv-password-file");
+        Optional<String> password = destination.secret("auth-password-file");
+        Optional<String> key = destination.secret("priv-password-file");
         if (key.isPresent() && password.isEmpty()) {
             throw new UndeliveredException("priv-password-file needs auth-password-file", true);
         }
         return new TrapUser(
                 new OctetString(engine),
                 new OctetString(name.get()),
-                password.isEmpty() ? null : authentication(recipient),
+                password.isEmpty() ? null : authentication(destination),
                 password.map(OctetString::new).orElse(null),
-                key.isEmpty() ? null : privacy(recipient),
+                key.isEmpty() ? null : privacy(destination),
                 key.map(OctetString::new).orElse(null));
     }
 
-    private static OID authentication(Recipient recipient) throws UndeliveredException {
-        String wanted = recipient.option("auth-protocol").orElse("SHA").toUpperCase(Locale.ROOT);
+    private static OID authentication(Destination destination) throws UndeliveredException {
+        String wanted = destination.option("auth-protocol").orElse("SHA").toUpperCase(Locale.ROOT);
         return switch (wanted) {
             case "SHA" -> AuthSHA.ID;
             case "SHA-256" -> AuthHMAC192SHA256.ID;
@@ -89,8 +87,8 @@ record TrapUser(
         };
     }
 
-    private static OID privacy(Recipient recipient) throws UndeliveredException {
-        String wanted = recipient.option("priv-protocol").orElse("AES").toUpperCase(Locale.ROOT);
+    private static OID privacy(Destination destination) throws UndeliveredException {
+        String wanted = destination.option("priv-protocol").orElse("AES").toUpperCase(Locale.ROOT);
         return switch (wanted) {
             case "AES", "AES-128" -> PrivAES128.ID;
             case "AES-256" -> PrivAES256.ID;
@@ -117,7 +115,9 @@ record TrapUser(
     }
 
     ScopedPDU pdu() {
-        return SnmpAlertChannel.scoped(engine);
+        ScopedPDU pdu = new ScopedPDU();
+        pdu.setContextEngineID(engine);
+        return pdu;
     }
 
     Target<UdpAddress> target(UdpAddress address) {

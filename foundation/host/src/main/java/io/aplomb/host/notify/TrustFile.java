@@ -1,6 +1,5 @@
-package io.aplomb.cluster.notify;
+package io.aplomb.host.notify;
 
-import io.aplomb.cluster.alert.Recipient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,21 +25,20 @@ final class TrustFile {
     /**
      * Returns a context that trusts the PEM certificates in the file named by the option {@code
      * ca-file}. The file is read on every call, because certificates get replaced. @throws
-     * AlertChannel.UndeliveredException if the file cannot be read on this node or contains no
-     * certificate
+     * UndeliveredException if the file cannot be read on this node or contains no certificate
      */
-    static Optional<SSLContext> of(Recipient recipient) throws AlertChannel.UndeliveredException {
-        Optional<String> file = recipient.option(OPTION);
+    static Optional<SSLContext> of(Destination destination) throws UndeliveredException {
+        Optional<String> file = destination.option(OPTION);
         if (file.isEmpty()) {
             return Optional.empty();
         }
         try (InputStream in = Files.newInputStream(Path.of(file.get()))) {
             return Optional.of(context(in));
         } catch (IOException unreadable) {
-            throw new AlertChannel.UndeliveredException(
+            throw new UndeliveredException(
                     OPTION + ": cannot read " + unreadable.getMessage(), true);
         } catch (GeneralSecurityException unusable) {
-            throw new AlertChannel.UndeliveredException(
+            throw new UndeliveredException(
                     OPTION + ": " + file.get() + ": " + unusable.getMessage(), true);
         }
     }

@@ -1,13 +1,11 @@
-package io.aplomb.cluster.notify;
+package io.aplomb.host.notify;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.aplomb.cluster.alert.EventFields;
-import io.aplomb.cluster.alert.AlertMessage;
-import io.aplomb.cluster.alert.AlertRecord;
-import io.aplomb.cluster.alert.Recipient;
-import io.aplomb.cluster.model.AlertTransports;
-import io.aplomb.host.json.SimpleJsonWriter;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.aplomb.api.notify.AlertTransports;
+import io.aplomb.api.notify.Notification;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,21 +14,14 @@ import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 
-/**
- * Alert channel {@code aplomb:webhook}. The recipient is a URL to which a JSON object is posted.
- */
-final class WebhookAlertChannel implements AlertChannel, AutoCloseable {
-    private static final int RETRIES = 3;
+/** Posts notifications to a URL as JSON objects. Thread-safe. */
+final class WebhookSender implements AutoCloseable {
     private static final String HMAC = "HmacSHA256";
     private static final int REQUEST_TIMEOUT = 408;
     private static final int TOO_MANY = 429;
@@ -43,33 +34,26 @@ final class WebhookAlertChannel implements AlertChannel, AutoCloseable {
                 .followRedirects(HttpClient.Redirect.NEVER);
     }
 
-    @Override
-    public int retries() {
-        return RETRIES;
-    }
-
-    @Override
-    public void deliver(Recipient recipient, AlertMessage message, AlertSender sender)
+    void send(Destination destination, Notification notification)
             throws UndeliveredException, InterruptedException {
-        Optional<SSLContext> trust = TrustFile.of(recipient);
+        Optional<SSLContext> trust = TrustFile.of(destination);
         if (trust.isEmpty()) {
-            deliver(recipient, message, sender, client);
+            send(destination, notification, client);
             return;
         }
         try (HttpClient own = builder().sslContext(trust.get()).build()) {
-            deliver(recipient, message, sender, own);
+            send(destination, notification, own);
         }
     }
 
-    private static void deliver(
-            Recipient recipient, AlertMessage message, AlertSender sender, HttpClient client)
+    private static void send(Destination destination, Notification notification, HttpClient client)
             throws UndeliveredException, InterruptedException {
-        byte[] body = body(recipient, message, sender).getBytes(UTF_8);
+        byte[] body = body(notification).getBytes(UTF_8);
         HttpResponse<Void> response;
         try {
             response =
                     client.send(
-                            request(recipient, message, sender, body),
+                            request(destination, notification, body),
                             HttpResponse.BodyHandlers.discarding());
         } catch (IllegalArgumentException unusable) {
             throw new UndeliveredException(String.valueOf(unusable.getMessage()), true);
@@ -87,15 +71,15 @@ final class WebhookAlertChannel implements AlertChannel, AutoCloseable {
     }
 
     private static HttpRequest request(
-            Recipient recipient, AlertMessage message, AlertSender sender, byte[] body)
+            Destination destination, Notification notification, byte[] body)
             throws UndeliveredException {
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(recipient.value()))
-                        .timeout(Duration.ofMillis(recipient.timeoutMs()))
+                HttpRequest.newBuilder(URI.create(destination.address()))
+                        .timeout(Duration.ofMillis(destination.timeoutMs()))
                         .header("Content-Type", "application/json")
                         .header("User-Agent", "Aplomb")
-                        .header("X-Aplomb-Delivery", sender.deliveryId(message));
-        recipient
+                        .header("X-Aplomb-Delivery", notification.deliveryId());
+        destination
                 .options()
                 .forEach(
                         (name, value) -> {
@@ -104,9 +88,9 @@ final class WebhookAlertChannel implements AlertChannel, AutoCloseable {
                                         name.substring(AlertTransports.HEADER.length()), value);
                             }
                         });
-        Optional<String> token = RecipientOptions.secret(recipient, "token-file");
+        Optional<String> token = destination.secret("token-file");
         token.ifPresent(each -> request.header("Authorization", "Bearer " + each));
-        Optional<String> secret = RecipientOptions.secret(recipient, "secret-file");
+        Optional<String> secret = destination.secret("secret-file");
         secret.ifPresent(
                 each -> request.header("X-Aplomb-Signature", "sha256=" + signature(each, body)));
         return request.POST(HttpRequest.BodyPublishers.ofByteArray(body)).build();
@@ -126,27 +110,25 @@ final class WebhookAlertChannel implements AlertChannel, AutoCloseable {
         }
     }
 
-    private static String body(Recipient recipient, AlertMessage message, AlertSender sender) {
-        Map<String, Object> body = new LinkedHashMap<>();
-        body.put("cluster", sender.cluster());
-        body.put("cluster_id", sender.clusterId());
-        body.put("status", message.status().label());
-        body.put("incident", message.incident());
-        body.put("subject", sender.subject(recipient, message));
-        body.put("text", sender.text(recipient, message));
-        body.put("told_by", sender.node());
-        List<Object> events = new ArrayList<>();
-        for (AlertRecord alert : message.records()) {
-            Map<String, Object> event = new LinkedHashMap<>();
-            event.put("number", alert.number());
-            event.put("at", Instant.ofEpochMilli(alert.atMs()).toString());
-            event.putAll(EventFields.of(alert.event()));
+    private static String body(Notification notification) {
+        JsonObject body = new JsonObject();
+        body.addProperty("cluster", notification.origin().system());
+        body.addProperty("cluster_id", notification.origin().systemId());
+        body.addProperty("status", notification.status().label());
+        body.addProperty("incident", notification.incident());
+        body.addProperty("subject", notification.subject());
+        body.addProperty("text", notification.text());
+        body.addProperty("told_by", notification.origin().node());
+        JsonArray events = new JsonArray();
+        for (Notification.Entry entry : notification.entries()) {
+            JsonObject event = new JsonObject();
+            event.addProperty("number", entry.number());
+            event.addProperty("at", Instant.ofEpochMilli(entry.atMs()).toString());
+            entry.fields().forEach(event::addProperty);
             events.add(event);
         }
-        body.put("events", events);
-        StringBuilder json = new StringBuilder();
-        SimpleJsonWriter.write(json, body);
-        return json.toString();
+        body.add("events", events);
+        return body.toString();
     }
 
     @Override

@@ -1,7 +1,13 @@
 package io.aplomb.monitoring.node;
 
-import io.aplomb.cluster.model.AlertTransports;
-import io.aplomb.cluster.notify.DirectAlerts;
+import io.aplomb.api.notify.AlertTransports;
+import io.aplomb.api.notify.Notification;
+import io.aplomb.host.notify.Destination;
+import io.aplomb.host.notify.MailMessage;
+import io.aplomb.host.notify.MailSender;
+import io.aplomb.host.notify.NotificationService;
+import io.aplomb.host.notify.RetryPolicy;
+import io.aplomb.host.notify.UndeliveredException;
 import io.aplomb.monitoring.model.Service.Invocation;
 import io.aplomb.monitoring.watch.Effect;
 import java.io.IOException;
@@ -13,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Built-in alerts, which need no external scripts. Their arguments are recipients and {@code
@@ -29,13 +37,14 @@ final class BuiltInAlerts implements AutoCloseable {
                             "syslog.alert", "",
                             "file.alert", ""));
 
+    private static final Logger LOG = LoggerFactory.getLogger(BuiltInAlerts.class);
+    private static final long DELIVERY_TIMEOUT_MS = 30_000;
     private static final long LOGGER_MS = 10_000;
 
-    private final DirectAlerts directAlerts;
+    private final NotificationService notifications = new NotificationService();
     private final String node;
 
     BuiltInAlerts(String node) {
-        this.directAlerts = new DirectAlerts(node, node);
         this.node = node;
     }
 
@@ -88,7 +97,13 @@ final class BuiltInAlerts implements AutoCloseable {
                     ? "specify the file to write to"
                     : "specify a recipient";
         }
-        return transport.isEmpty() ? "" : DirectAlerts.validate(transport, arguments.options());
+        for (String option : arguments.options().keySet()) {
+            if (!transport.isEmpty() && !AlertTransports.supports(transport, option)) {
+                return "unknown option %s=; the options are %s"
+                        .formatted(option, String.join(" ", AlertTransports.options(transport)));
+            }
+        }
+        return "";
     }
 
     /** Sends an alert. @throws IOException if it cannot be delivered */
@@ -98,22 +113,43 @@ final class BuiltInAlerts implements AutoCloseable {
                 arguments.subject().isEmpty() ? alert : withSummary(alert, arguments.subject());
         String transport = TRANSPORTS.getOrDefault(alert.alert().program(), "");
         switch (alert.alert().program()) {
-            case "mail.alert" ->
-                    directAlerts.mail(
-                            arguments.to(),
-                            arguments.options(),
-                            ServiceAlertMessages.mail(effective));
+            case "mail.alert" -> {
+                Destination server =
+                        new Destination(transport, "", arguments.options(), DELIVERY_TIMEOUT_MS);
+                MailMessage mail = ServiceAlertMessages.mail(effective);
+                deliver(() -> MailSender.send(server, arguments.to(), node, mail));
+            }
             case "syslog.alert" -> log(effective);
             case "file.alert" -> write(effective, arguments);
             default -> {
+                String language = arguments.options().getOrDefault("lang", "en");
+                Notification notification =
+                        ServiceAlertMessages.notification(effective, node, language);
                 for (String to : arguments.to()) {
-                    directAlerts.send(
-                            transport,
-                            to,
-                            arguments.options(),
-                            ServiceAlertMessages.message(effective, node));
+                    Destination destination =
+                            new Destination(
+                                    transport, to, arguments.options(), DELIVERY_TIMEOUT_MS);
+                    deliver(() -> notifications.send(destination, notification));
                 }
             }
+        }
+    }
+
+    private static void deliver(RetryPolicy.Attempt attempt)
+            throws IOException, InterruptedException {
+        try {
+            boolean _ =
+                    RetryPolicy.DEFAULT.run(
+                            attempt,
+                            (failure, delay) -> {
+                                LOG.warn("retrying an alert: {}", failure.getMessage());
+                                // Each alert has its own virtual thread, which its owner interrupts
+                                // on shutdown.
+                                Thread.sleep(delay);
+                                return true;
+                            });
+        } catch (UndeliveredException failure) {
+            throw new IOException(failure.getMessage(), failure);
         }
     }
 
@@ -167,6 +203,6 @@ final class BuiltInAlerts implements AutoCloseable {
 
     @Override
     public void close() {
-        directAlerts.close();
+        notifications.close();
     }
 }

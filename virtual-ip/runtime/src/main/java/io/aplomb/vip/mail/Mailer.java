@@ -1,18 +1,25 @@
 package io.aplomb.vip.mail;
 
+import io.aplomb.api.notify.AlertTransports;
+import io.aplomb.host.notify.Destination;
 import io.aplomb.host.notify.MailMessage;
-import io.aplomb.host.notify.SmtpSender;
+import io.aplomb.host.notify.MailSender;
+import io.aplomb.host.notify.RetryPolicy;
+import io.aplomb.host.notify.UndeliveredException;
 import io.aplomb.vip.model.GlobalDefinitions;
 import io.aplomb.vip.model.GlobalDefinitions.Mail;
-import jakarta.mail.MessagingException;
 import java.io.Closeable;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,11 +46,28 @@ public final class Mailer implements Closeable {
     /** An empty element marks the end of the queue. */
     private final BlockingQueue<Optional<QueuedMail>> queue = new LinkedBlockingQueue<>(MAX_QUEUED);
 
-    private final List<Duration> retryDelays;
+    private final RetryPolicy retryPolicy;
     private final Duration closeTimeout;
     private final Thread thread;
     private volatile @Nullable Outbox outbox;
     private final CountDownLatch closing = new CountDownLatch(1);
+
+    /**
+     * SMTP settings of one configuration.
+     *
+     * @param machine the name that prefixes each subject
+     */
+    private record Outbox(
+            String server, Destination destination, List<String> recipients, String machine) {
+        void send(MailMessage message) throws UndeliveredException {
+            String subject = "[%s] %s".formatted(machine, message.subject());
+            MailSender.send(
+                    destination,
+                    recipients,
+                    machine,
+                    new MailMessage(subject, message.text() + "\r\n"));
+        }
+    }
 
     /** Message with the outbox through which to send it. */
     private record QueuedMail(Outbox outbox, MailMessage message) {}
@@ -58,7 +82,7 @@ public final class Mailer implements Closeable {
      * closeTimeout how long {@link #close} waits for queued messages
      */
     Mailer(GlobalDefinitions global, List<Duration> retryDelays, Duration closeTimeout) {
-        this.retryDelays = List.copyOf(retryDelays);
+        this.retryPolicy = RetryPolicy.of(retryDelays);
         this.closeTimeout = closeTimeout;
         this.outbox = outbox(global);
         this.thread = Thread.ofVirtual().name("mail").start(this::run);
@@ -67,9 +91,18 @@ public final class Mailer implements Closeable {
     private static @Nullable Outbox outbox(GlobalDefinitions global) {
         Mail mail = global.mail();
         String server = mail.serverHost();
-        return server == null || mail.recipients().isEmpty()
-                ? null
-                : new Outbox(server, mail, global.routerId());
+        if (server == null || mail.recipients().isEmpty()) {
+            return null;
+        }
+        Map<String, String> options = new HashMap<>();
+        options.put("server", server);
+        options.put("port", Integer.toString(mail.serverPort()));
+        options.put(
+                "from", mail.from() == null ? "keepalived@" + MailSender.hostName() : mail.from());
+        options.put("helo", Objects.requireNonNullElse(mail.heloName(), ""));
+        long timeoutMs = TimeUnit.NANOSECONDS.toMillis(mail.connectTimeoutNs());
+        Destination destination = new Destination(AlertTransports.MAIL, "", options, timeoutMs);
+        return new Outbox(server, destination, mail.recipients(), global.routerId());
     }
 
     /** Applies a new configuration to subsequent messages. */
@@ -100,26 +133,38 @@ public final class Mailer implements Closeable {
     }
 
     private void deliver(QueuedMail queued) throws InterruptedException {
-        for (int tries = 0; ; tries++) {
-            boolean last = tries == retryDelays.size() || isClosing();
-            try {
-                queued.outbox().send(queued.message());
+        AtomicBoolean finalAttempt = new AtomicBoolean(isClosing());
+        try {
+            boolean sent =
+                    retryPolicy.run(
+                            () -> queued.outbox().send(queued.message()),
+                            (failure, delay) -> {
+                                if (finalAttempt.get()) {
+                                    logFailure(queued, failure, "not sent");
+                                    return false;
+                                }
+                                logFailure(queued, failure, "trying again");
+                                // Closing cuts the delay short and triggers one final attempt.
+                                finalAttempt.set(
+                                        closing.await(delay.toNanos(), TimeUnit.NANOSECONDS));
+                                return true;
+                            });
+            if (sent) {
                 LOG.debug("sent: {}", queued.message().subject());
-                return;
-            } catch (MessagingException failure) {
-                LOG.warn(
-                        "e-mail via {}: {}; {}: {}",
-                        queued.outbox().server(),
-                        SmtpSender.reason(failure),
-                        last ? "not sent" : "trying again",
-                        queued.message().subject());
             }
-            if (last) {
-                return;
-            }
-            // Closing cuts the delay short and triggers one final attempt.
-            boolean _ = closing.await(retryDelays.get(tries).toNanos(), TimeUnit.NANOSECONDS);
+        } catch (UndeliveredException failure) {
+            logFailure(queued, failure, "not sent");
         }
+    }
+
+    private static void logFailure(
+            QueuedMail queued, UndeliveredException failure, String consequence) {
+        LOG.warn(
+                "e-mail via {}: {}; {}: {}",
+                queued.outbox().server(),
+                failure.getMessage(),
+                consequence,
+                queued.message().subject());
     }
 
     private boolean isClosing() {

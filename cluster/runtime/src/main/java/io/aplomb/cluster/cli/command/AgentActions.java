@@ -1,11 +1,11 @@
 package io.aplomb.cluster.cli.command;
 
+import io.aplomb.api.notify.ExitCodes;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.model.Element;
-import io.aplomb.cluster.model.ExitCodes;
 import io.aplomb.cluster.node.AgentDebugRequest;
 import io.aplomb.cluster.node.AgentDebugResult;
 import io.aplomb.cluster.pcs.RuntimeRequest;

@@ -1,7 +1,7 @@
 package io.aplomb.cluster.cli.status;
 
+import io.aplomb.api.notify.ExitCodes;
 import io.aplomb.cluster.model.Element;
-import io.aplomb.cluster.model.ExitCodes;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

@@ -1,0 +1,68 @@
+package io.aplomb.host.notify;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Limit and timing of the retries of a delivery. Permanent failures are never retried. Immutable.
+ *
+ * @param retries the maximum number of attempts after the first
+ * @param delays the delay before each retry; the last one applies to all further retries
+ */
+public record RetryPolicy(int retries, List<Duration> delays) {
+
+    /** Three retries, after 1, 5 and 30 seconds. */
+    public static final RetryPolicy DEFAULT =
+            of(List.of(Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofSeconds(30)));
+
+    /** One delivery attempt. */
+    @FunctionalInterface
+    public interface Attempt {
+        /** Blocks until the delivery succeeds or fails. */
+        void run() throws UndeliveredException, InterruptedException;
+    }
+
+    /** The wait between two attempts. */
+    @FunctionalInterface
+    public interface Backoff {
+        /**
+         * Waits for at most the delay. Returns true to retry, or false to abandon the delivery.
+         *
+         * @param failure the failure of the previous attempt
+         */
+        boolean await(UndeliveredException failure, Duration delay) throws InterruptedException;
+    }
+
+    /** Copies the list. */
+    public RetryPolicy {
+        delays = List.copyOf(delays);
+    }
+
+    /** Returns a policy with one retry for each delay. */
+    public static RetryPolicy of(List<Duration> delays) {
+        return new RetryPolicy(delays.size(), delays);
+    }
+
+    /**
+     * Runs a delivery on the calling thread. Returns true if it succeeded, or false if the backoff
+     * abandoned it.
+     *
+     * @throws UndeliveredException if a failure is permanent or no retry is left
+     */
+    public boolean run(Attempt attempt, Backoff backoff)
+            throws UndeliveredException, InterruptedException {
+        for (int retried = 0; ; retried++) {
+            try {
+                attempt.run();
+                return true;
+            } catch (UndeliveredException failure) {
+                if (failure.isPermanent() || retried >= retries) {
+                    throw failure;
+                }
+                if (!backoff.await(failure, delays.get(Math.min(retried, delays.size() - 1)))) {
+                    return false;
+                }
+            }
+        }
+    }
+}
