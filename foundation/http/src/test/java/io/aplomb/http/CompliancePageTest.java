@@ -14,7 +14,7 @@ class CompliancePageTest {
             """
             # What is refused in HTTP/1.x messages
 
-            Generated from the table in the module `http`; every row has messages in its tests.
+            Generated from the table in the module `foundation/http`; every row has messages in its tests.
 
             A refused request is answered with the status in its row and the connection is closed. A refused
             response is answered to the client with 502. *relaxed* means: refused by default, let pass with
@@ -35,7 +35,7 @@ class CompliancePageTest {
             Files.writeString(page, generated);
         }
         assertThat(page)
-                .as("run the tests of http with APLOMB_GOLDEN_RECORD=true in the environment")
+                .as("run this test with APLOMB_GOLDEN_RECORD=true in the environment")
                 .hasContent(generated);
     }
 

@@ -111,7 +111,7 @@ class AddressAgentTest {
                     machine,
                     Map.of("ip", "192.0.2.9", "nic", "right"),
                     Ocf.GENERIC_ERROR,
-                    "192.0.2.9 is on left already");
+                    "192.0.2.9 is already on left");
             assertRefused(
                     machine,
                     Map.of("ip", "203.0.113.5"),

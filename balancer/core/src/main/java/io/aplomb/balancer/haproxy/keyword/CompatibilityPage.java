@@ -13,7 +13,7 @@ public final class CompatibilityPage {
             """
             # Compatibility with haproxy.cfg
 
-            Generated from the keyword table (`keywords.tsv` of the module `formats`); a test
+            Generated from the keyword table (`keywords.tsv` of the module `balancer/core`); a test
             compares the two. The table lists every keyword of HAProxy's manual: version 2.6, what
             later versions added, and what older ones had. A keyword is
 

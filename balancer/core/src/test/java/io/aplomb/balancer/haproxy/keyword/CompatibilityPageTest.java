@@ -20,7 +20,7 @@ final class CompatibilityPageTest {
             Files.writeString(page, generated);
         }
         assertThat(page)
-                .as("run the tests of formats with APLOMB_GOLDEN_RECORD=true in the environment")
+                .as("run this test with APLOMB_GOLDEN_RECORD=true in the environment")
                 .hasContent(generated);
     }
 }

@@ -44,7 +44,7 @@ final class LineLexerTest {
     }
 
     @ParameterizedTest
-    @MethodSource("words")
+    @MethodSource("texts")
     void lex_lineTriedInHaproxy_givesTheSameTokens(Case tried) {
         List<String> texts = new ArrayList<>();
         for (RawToken token : lex(tried.line()).tokens()) {
