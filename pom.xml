@@ -72,6 +72,7 @@
         <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
         <nullaway.version>0.14.3</nullaway.version>
         <picocli.version>4.7.7</picocli.version>
+        <prometheus.version>1.10.0</prometheus.version>
         <ratis.version>3.3.0</ratis.version>
         <selenium.version>4.38.0</selenium.version>
         <slf4j.version>2.0.18</slf4j.version>
@@ -259,6 +260,16 @@
                 <groupId>com.google.code.gson</groupId>
                 <artifactId>gson</artifactId>
                 <version>${gson.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.prometheus</groupId>
+                <artifactId>prometheus-metrics-model</artifactId>
+                <version>${prometheus.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.prometheus</groupId>
+                <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+                <version>${prometheus.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.github.java-diff-utils</groupId>

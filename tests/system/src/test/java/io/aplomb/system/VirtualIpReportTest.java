@@ -7,15 +7,17 @@ import static io.aplomb.system.VirtualIp.V6;
 import static io.aplomb.system.VirtualIp.V6_LINK_LOCAL;
 import static io.aplomb.system.VirtualIp.instance;
 import static io.aplomb.system.VirtualIp.router;
+import static io.aplomb.testkit.PrometheusSample.parsePage;
+import static io.aplomb.testkit.PrometheusSample.sample;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.linux.RawSocket;
 import io.aplomb.linux.SocketAddresses;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -175,11 +177,16 @@ class VirtualIpReportTest {
                     .contains("\"state\":2")
                     .contains("\"split_brains\":0");
             String curl = RequiredTool.path("curl").toString();
-            assertThat(lan.run(1, curl, "-sS", "http://127.0.0.1:9165/metrics"))
+            assertThat(parsePage(lan.run(1, curl, "-sS", "http://127.0.0.1:9165/metrics")))
                     .contains(
-                            "keepalived_vrrp_state{iname=\"VI_1\",intf=\"eth0\",vrid=\"51\","
-                                    + "ip_address=\"192.168.1.100\"} 2")
-                    .containsPattern("keepalived_advertisements_sent_total\\{.*} [1-9]");
+                            sample(
+                                    "keepalived_vrrp_state{iname=\"VI_1\",intf=\"eth0\",vrid=\"51\","
+                                            + "ip_address=\"192.168.1.100\"} 2"))
+                    .anyMatch(
+                            each ->
+                                    each.name().equals("keepalived_advertisements_sent_total")
+                                            && !each.labels().isEmpty()
+                                            && each.value() >= 1);
         }
     }
 }

@@ -1,11 +1,13 @@
 package io.aplomb.system;
 
+import static io.aplomb.testkit.PrometheusSample.parsePage;
+import static io.aplomb.testkit.PrometheusSample.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -234,9 +236,9 @@ class VirtualServerTest {
             String labels =
                     "{virtual_server=\"[192.168.1.100]:tcp:7070\","
                             + "real_server=\"[192.168.2.1%d]:tcp:7070\"} %d";
-            assertThat(lan.run(DIRECTOR, curl, "-sS", "http://127.0.0.1:9165/metrics"))
-                    .contains("aplomb_layer4_server_up" + labels.formatted(3, 1))
-                    .contains("aplomb_layer4_server_up" + labels.formatted(4, 0));
+            assertThat(parsePage(lan.run(DIRECTOR, curl, "-sS", "http://127.0.0.1:9165/metrics")))
+                    .contains(sample("aplomb_layer4_server_up" + labels.formatted(3, 1)))
+                    .contains(sample("aplomb_layer4_server_up" + labels.formatted(4, 0)));
 
             aplomb.signal(Signal.USR1);
             Path data = lan.temporary(DIRECTOR).resolve("keepalived_check.data");

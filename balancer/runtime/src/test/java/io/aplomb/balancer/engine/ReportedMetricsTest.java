@@ -1,5 +1,7 @@
 package io.aplomb.balancer.engine;
 
+import static io.aplomb.testkit.PrometheusSample.parsePage;
+import static io.aplomb.testkit.PrometheusSample.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.Polling;
@@ -44,8 +46,8 @@ class ReportedMetricsTest {
         try (ServerUnderTest running = ServerUnderTest.start(config)) {
             assertThat(running.server().command("show info")).doesNotContain("RegexLimitHits");
 
-            assertThat(get("/" + "a".repeat(300)))
-                    .contains("\nhaproxy_process_regex_limit_hits_total 1\n");
+            assertThat(parsePage(get("/" + "a".repeat(300))))
+                    .contains(sample("haproxy_process_regex_limit_hits_total 1"));
 
             assertThat(running.server().command("show info")).endsWith("RegexLimitHits: 1");
             awaitShown(running, "show events buf0", "Regex 'a.*b' reached its match limit");
@@ -188,10 +190,13 @@ class ReportedMetricsTest {
                         .formatted(port);
         try (ServerUnderTest running = ServerUnderTest.start(config)) {
             assertThat(running.server().command("show stat up")).contains(",UP (1/2),");
-            assertThat(get("/?no-maint"))
-                    .contains("haproxy_backend_status{proxy=\"f\",state=\"UP\"} 1")
-                    .contains("haproxy_backend_agg_server_status{proxy=\"f\",state=\"MAINT\"} 1")
-                    .doesNotContain("haproxy_server_check_code{");
+            String page = get("/?no-maint");
+            assertThat(parsePage(page))
+                    .contains(
+                            sample("haproxy_backend_status{proxy=\"f\",state=\"UP\"} 1"),
+                            sample(
+                                    "haproxy_backend_agg_server_status{proxy=\"f\",state=\"MAINT\"} 1"));
+            assertThat(page).doesNotContain("haproxy_server_check_code{");
         }
     }
 

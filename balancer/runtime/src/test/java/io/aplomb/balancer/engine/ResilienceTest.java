@@ -1,5 +1,7 @@
 package io.aplomb.balancer.engine;
 
+import static io.aplomb.testkit.PrometheusSample.parsePage;
+import static io.aplomb.testkit.PrometheusSample.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.state.Counter;
@@ -307,7 +309,11 @@ class ResilienceTest {
                     () -> client.send("GET /metrics HTTP/1.1\r\nHost: h\r\n\r\n").readMessage();
             Polling.await(
                     "the load",
-                    () -> metrics.get().contains("load_percent{proxy=\"m\",server=\"c\"} 7"),
+                    () ->
+                            parsePage(metrics.get())
+                                    .contains(
+                                            sample(
+                                                    "haproxy_server_reported_load_percent{proxy=\"m\",server=\"c\"} 7")),
                     metrics);
             String page =
                     Files.readString(ProjectDirectory.root().resolve("docs/guides/resilience.md"));
@@ -317,8 +323,9 @@ class ResilienceTest {
                                     .matcher(page)
                                     .results()
                                     .map(name -> name.group() + "{")
-                                    .toList())
-                    .contains("haproxy_server_ejected{proxy=\"f\",server=\"a\"} 1");
+                                    .toList());
+            assertThat(parsePage(metrics.get()))
+                    .contains(sample("haproxy_server_ejected{proxy=\"f\",server=\"a\"} 1"));
         }
     }
 

@@ -2,7 +2,7 @@ package io.aplomb.vip.cli;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.aplomb.vip.report.ReportMetrics;
+import io.aplomb.host.metrics.PrometheusWriter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -59,7 +59,7 @@ final class MetricsPage implements Closeable {
                 exchange.sendResponseHeaders(UNAVAILABLE, NO_BODY);
                 return;
             }
-            exchange.getResponseHeaders().set("Content-Type", ReportMetrics.CONTENT_TYPE);
+            exchange.getResponseHeaders().set("Content-Type", PrometheusWriter.CONTENT_TYPE);
             exchange.sendResponseHeaders(OK, page.length);
             exchange.getResponseBody().write(page);
         }

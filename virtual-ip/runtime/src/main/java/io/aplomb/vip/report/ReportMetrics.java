@@ -1,11 +1,14 @@
 package io.aplomb.vip.report;
 
+import io.aplomb.host.metrics.PrometheusWriter;
+import io.aplomb.host.metrics.PrometheusWriter.Metric;
 import io.aplomb.vip.model.TrackScript;
 import io.aplomb.vip.model.VirtualAddress;
 import io.aplomb.vip.vrrp.router.RouterCounter;
 import io.aplomb.vip.vrrp.track.TrackStatus;
+import java.util.List;
 import java.util.Locale;
-import java.util.function.ToLongFunction;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Formatter for Prometheus metrics in the text format. Metrics that the common keepalived exporter
@@ -14,11 +17,8 @@ import java.util.function.ToLongFunction;
  */
 public final class ReportMetrics {
 
-    /** Content type of the Prometheus text format. */
-    public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
-
     private final NodeReport node;
-    private final StringBuilder out = new StringBuilder();
+    private final PrometheusWriter page = new PrometheusWriter();
 
     private ReportMetrics(NodeReport node) {
         this.node = node;
@@ -27,27 +27,20 @@ public final class ReportMetrics {
     /** Returns the metrics page. */
     public static String text(NodeReport node) {
         ReportMetrics metrics = new ReportMetrics(node);
-        metrics.head("keepalived_up", "gauge", "Whether the virtual IPs run.");
-        metrics.out.append("keepalived_up 1\n");
+        metrics.page.gauge("keepalived_up", "Whether the virtual IPs run.").add(1, List.of());
         metrics.states();
         metrics.exporterCounters();
         metrics.aplombMetrics();
         metrics.scripts();
-        return metrics.out.toString();
-    }
-
-    private void head(String name, String type, String help) {
-        out.append("# HELP ").append(name).append(' ').append(help).append('\n');
-        out.append("# TYPE ").append(name).append(' ').append(type).append('\n');
+        return metrics.page.text();
     }
 
     private void states() {
-        head("keepalived_vrrp_state", "gauge", "0 init, 1 backup, 2 master, 3 fault.");
+        Metric metric = page.gauge("keepalived_vrrp_state", "0 init, 1 backup, 2 master, 3 fault.");
         for (RouterReport router : node.routers()) {
             int state = KeepalivedFormat.stateNumber(router.status().state());
             for (VirtualAddress address : router.instance().addresses()) {
-                String more = ",ip_address=\"" + address.address() + "\"";
-                sample("keepalived_vrrp_state", router, more, state);
+                metric.add(state, labels(router), "ip_address", address.address().toString());
             }
         }
     }
@@ -73,75 +66,53 @@ public final class ReportMetrics {
         each("priority_zero_sent_total", router -> router.count(RouterCounter.RESIGNATIONS_SENT));
     }
 
-    private void each(String name, ToLongFunction<RouterReport> metric) {
-        String full = "keepalived_" + name;
-        head(full, "counter", "As keepalived counts it.");
-        node.routers().forEach(router -> sample(full, router, "", metric.applyAsLong(router)));
+    private void each(String name, ToDoubleFunction<RouterReport> value) {
+        perRouter(page.counter("keepalived_" + name, "As keepalived counts it."), value);
     }
 
     private void aplombMetrics() {
-        head("aplomb_vrrp_effective_priority", "gauge", "Priority sent in adverts.");
-        for (RouterReport router : node.routers()) {
-            sample("aplomb_vrrp_effective_priority", router, "", router.status().priority());
-        }
+        perRouter(
+                page.gauge("aplomb_vrrp_effective_priority", "Priority sent in adverts."),
+                router -> router.status().priority());
         count(
                 "split_brains_total",
                 "Episodes in which a second Master was detected.",
                 RouterCounter.SPLIT_BRAINS);
         count("late_adverts_total", "Adverts sent too late.", RouterCounter.LATE_ADVERTS);
         count("faults_total", "Times it went to FAULT.", RouterCounter.FAULTS);
-        head("aplomb_vrrp_discarded_total", "counter", "Adverts discarded, by reason.");
+        Metric discarded =
+                page.counter("aplomb_vrrp_discarded_total", "Adverts discarded, by reason.");
         for (RouterReport router : node.routers()) {
-            router.discards()
-                    .forEach(
-                            (reason, count) ->
-                                    sample(
-                                            "aplomb_vrrp_discarded_total",
-                                            router,
-                                            ",reason=\""
-                                                    + reason.name().toLowerCase(Locale.ROOT)
-                                                    + "\"",
-                                            count));
-        }
-    }
-
-    private void count(String name, String help, RouterCounter count) {
-        String full = "aplomb_vrrp_" + name;
-        head(full, "counter", help);
-        node.routers().forEach(router -> sample(full, router, "", router.count(count)));
-    }
-
-    private void scripts() {
-        head("keepalived_script_status", "gauge", "1 good, 0 bad, absent before the first result.");
-        for (TrackScript script : node.config().scripts()) {
-            TrackStatus status = node.script(script.name());
-            if (!status.equals(TrackStatus.UNKNOWN)) {
-                out.append("keepalived_script_status{name=\"")
-                        .append(escaped(script.name()))
-                        .append("\"} ")
-                        .append(status.equals(TrackStatus.UP) ? 1 : 0)
-                        .append('\n');
+            for (var discard : router.discards().entrySet()) {
+                String reason = discard.getKey().name().toLowerCase(Locale.ROOT);
+                discarded.add(discard.getValue().doubleValue(), labels(router), "reason", reason);
             }
         }
     }
 
-    private void sample(String name, RouterReport router, String more, long value) {
-        out.append(name)
-                .append("{iname=\"")
-                .append(escaped(router.name()))
-                .append("\",intf=\"")
-                .append(escaped(router.addressInterface()))
-                .append("\",vrid=\"")
-                .append(router.instance().virtualRouterId())
-                .append('"')
-                .append(more)
-                .append("} ")
-                .append(value)
-                .append('\n');
+    private void count(String name, String help, RouterCounter count) {
+        perRouter(page.counter("aplomb_vrrp_" + name, help), router -> router.count(count));
     }
 
-    /** Escapes a label value for the Prometheus text format. */
-    private static String escaped(String text) {
-        return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+    private void scripts() {
+        Metric metric =
+                page.gauge(
+                        "keepalived_script_status",
+                        "1 good, 0 bad, absent before the first result.");
+        for (TrackScript script : node.config().scripts()) {
+            TrackStatus status = node.script(script.name());
+            if (!status.equals(TrackStatus.UNKNOWN)) {
+                metric.add(status.equals(TrackStatus.UP) ? 1 : 0, List.of("name", script.name()));
+            }
+        }
+    }
+
+    private void perRouter(Metric metric, ToDoubleFunction<RouterReport> value) {
+        node.routers().forEach(router -> metric.add(value.applyAsDouble(router), labels(router)));
+    }
+
+    private static List<String> labels(RouterReport router) {
+        String id = Integer.toString(router.instance().virtualRouterId());
+        return List.of("iname", router.name(), "intf", router.addressInterface(), "vrid", id);
     }
 }

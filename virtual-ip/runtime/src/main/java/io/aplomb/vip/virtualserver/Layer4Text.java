@@ -1,14 +1,16 @@
 package io.aplomb.vip.virtualserver;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.host.metrics.PrometheusWriter;
+import io.aplomb.host.metrics.PrometheusWriter.Metric;
 import io.aplomb.vip.model.VirtualServer;
 import io.aplomb.vip.model.VirtualServer.Service.Addresses;
 import io.aplomb.vip.model.VirtualServer.Service.Mark;
 import io.aplomb.vip.model.VirtualServer.SorryServer;
 import io.aplomb.vip.virtualserver.Layer4Report.Server;
 import io.aplomb.vip.virtualserver.Layer4Report.Service;
+import java.util.List;
 import java.util.Locale;
-import java.util.function.ToLongFunction;
 
 /**
  * Stateless formatters for the status of the virtual servers: plain text, keepalived's data dump
@@ -116,58 +118,26 @@ public final class Layer4Text {
 
     /** Returns Prometheus metrics. The common keepalived exporter has no equivalents. */
     public static String metrics(Layer4Report report) {
-        StringBuilder out = new StringBuilder();
-        if (report.services().isEmpty()) {
-            return "";
-        }
-        gauge(out, "aplomb_layer4_quorum", "1 while the virtual server has its quorum.");
+        PrometheusWriter page = new PrometheusWriter();
+        Metric quorum =
+                page.gauge("aplomb_layer4_quorum", "1 while the virtual server has its quorum.");
+        Metric up =
+                page.gauge(
+                        "aplomb_layer4_server_up",
+                        "1 while all checks of the real server succeed.");
+        Metric weight =
+                page.gauge(
+                        "aplomb_layer4_server_weight",
+                        "Weight of the real server, whether it is up or not.");
         for (Service service : report.services()) {
-            sample(out, "aplomb_layer4_quorum", service, "", service.hasQuorum() ? 1 : 0);
-        }
-        perServer(
-                out,
-                report,
-                "aplomb_layer4_server_up",
-                "1 while all checks of the real server succeed.",
-                server -> server.alive() ? 1 : 0);
-        perServer(
-                out,
-                report,
-                "aplomb_layer4_server_weight",
-                "Weight of the real server, whether it is up or not.",
-                Server::weight);
-        return out.toString();
-    }
-
-    private static void perServer(
-            StringBuilder out,
-            Layer4Report report,
-            String name,
-            String help,
-            ToLongFunction<Server> metric) {
-        gauge(out, name, help);
-        for (Service service : report.services()) {
+            List<String> labels = List.of("virtual_server", service.name());
+            quorum.add(service.hasQuorum() ? 1 : 0, labels);
             for (Server server : service.servers()) {
-                String label = ",real_server=\"" + escaped(server.name(service)) + "\"";
-                sample(out, name, service, label, metric.applyAsLong(server));
+                up.add(server.alive() ? 1 : 0, labels, "real_server", server.name(service));
+                weight.add(server.weight(), labels, "real_server", server.name(service));
             }
         }
-    }
-
-    private static void gauge(StringBuilder out, String name, String help) {
-        line(out, "# HELP %s %s".formatted(name, help));
-        line(out, "# TYPE %s gauge".formatted(name));
-    }
-
-    private static void sample(
-            StringBuilder out, String name, Service service, String label, long value) {
-        String server = escaped(service.name());
-        line(out, "%s{virtual_server=\"%s\"%s} %d".formatted(name, server, label, value));
-    }
-
-    /** Escapes a label value for the Prometheus text format. */
-    private static String escaped(String text) {
-        return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+        return page.text();
     }
 
     private static String endpoint(IpAddress address, int port) {

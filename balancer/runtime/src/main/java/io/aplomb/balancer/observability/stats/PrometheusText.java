@@ -4,11 +4,12 @@ import static java.util.Map.entry;
 
 import io.aplomb.balancer.routing.stick.StickTable;
 import io.aplomb.balancer.upstream.health.CheckStatus;
+import io.aplomb.host.metrics.PrometheusWriter;
+import io.aplomb.host.metrics.PrometheusWriter.Metric;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -101,7 +102,7 @@ final class PrometheusText {
 
     private final StatsSnapshot snapshot;
     private final MetricsQuery query;
-    private final StringBuilder out = new StringBuilder();
+    private final PrometheusWriter page = new PrometheusWriter();
 
     PrometheusText(StatsSnapshot snapshot, MetricsQuery query) {
         this.snapshot = snapshot;
@@ -125,7 +126,7 @@ final class PrometheusText {
         if (query.wants(MetricsQuery.Scope.STICKTABLE)) {
             tables(tables);
         }
-        return out.toString();
+        return page.text();
     }
 
     private static List<String> checkStates() {
@@ -145,14 +146,11 @@ final class PrometheusText {
             boolean counter =
                     each.getKey().endsWith("_total") || field == InfoField.FAILED_RESOLUTIONS;
             String name = "haproxy_process_" + each.getKey();
-            head(
-                    name,
-                    counter ? RowMetric.Kind.COUNTER : RowMetric.Kind.GAUGE,
-                    field.description());
+            Metric metric = declare(name, counter, field.description());
             if (field == InfoField.BUILD_INFO) {
-                sample(name, label("version", snapshot.info(InfoField.VERSION)), "1");
+                metric.add(1, List.of("version", snapshot.info(InfoField.VERSION)));
             } else {
-                sample(name, "", snapshot.info(field));
+                metric.add(Double.parseDouble(snapshot.info(field)), List.of());
             }
         }
     }
@@ -167,38 +165,35 @@ final class PrometheusText {
                             ? all.stream().filter(row -> row.has(column)).toList()
                             : all;
             if (metric.isOf(kind) && !rows.isEmpty()) {
-                head(metric.nameOf(kind), metric.kind(), metric.description());
-                rows.forEach(row -> samples(metric, row));
+                boolean counter = metric.kind() == RowMetric.Kind.COUNTER;
+                Metric out = declare(metric.nameOf(kind), counter, metric.description());
+                rows.forEach(row -> samples(out, metric, row));
             }
         }
     }
 
-    private void samples(RowMetric metric, StatsRow row) {
+    private void samples(Metric out, RowMetric metric, StatsRow row) {
         if (row.kind() == RowKind.SERVER
                 && CHECK_COLUMNS.contains(metric.column())
                 && !row.has(Column.CHECK_STATUS)) {
             return;
         }
-        String name = metric.nameOf(row.kind());
-        String labels = labels(row);
+        List<String> labels = labels(row);
         switch (metric.form()) {
-            case PLAIN -> sample(name, labels, number(row, metric.column()));
-            case SECONDS_OF_MS -> {
-                double seconds = row.number(metric.column()) / 1_000.0;
-                sample(name, labels, String.format(Locale.ROOT, "%.6f", seconds));
-            }
+            case PLAIN -> out.add(number(row, metric.column()), labels);
+            case SECONDS_OF_MS -> out.add(row.number(metric.column()) / 1_000.0, labels);
             case CODES -> {
                 if (row.has(Column.HRSP_1XX)) {
                     for (Column code : CODES) {
                         String value = code.label().substring("hrsp_".length());
-                        sample(name, labels + ',' + label("code", value), row.text(code));
+                        out.add(number(row, code), labels, "code", value);
                     }
                 }
             }
-            case STATES -> states(name, labels, metric, row.kind(), List.of(row));
+            case STATES -> states(out, labels, metric, row.kind(), List.of(row));
             case SERVERS_BY_STATE ->
                     states(
-                            name,
+                            out,
                             labels,
                             metric,
                             RowKind.SERVER,
@@ -208,7 +203,7 @@ final class PrometheusText {
 
     /** Writes one sample per state, with the number of rows in that state. */
     private void states(
-            String name, String labels, RowMetric metric, RowKind kind, List<StatsRow> rows) {
+            Metric out, List<String> labels, RowMetric metric, RowKind kind, List<StatsRow> rows) {
         if (rows.isEmpty()) {
             return;
         }
@@ -216,10 +211,7 @@ final class PrometheusText {
         List<String> present =
                 rows.stream().map(row -> check ? checkState(row) : state(row)).toList();
         for (String state : check ? CHECK_STATES : states(kind)) {
-            sample(
-                    name,
-                    labels + ',' + label("state", state),
-                    Integer.toString(Collections.frequency(present, state)));
+            out.add(Collections.frequency(present, state), labels, "state", state);
         }
     }
 
@@ -249,62 +241,33 @@ final class PrometheusText {
         };
     }
 
-    private static String number(StatsRow row, Column column) {
-        return row.has(column) ? row.text(column) : column == Column.CHECK_CODE ? "0" : "NaN";
+    private static double number(StatsRow row, Column column) {
+        return row.has(column) || column == Column.CHECK_CODE
+                ? (double) row.number(column)
+                : Double.NaN;
     }
 
-    private static String labels(StatsRow row) {
-        String proxy = label("proxy", row.proxyName());
+    private static List<String> labels(StatsRow row) {
         return switch (row.kind()) {
-            case FRONTEND, BACKEND -> proxy;
-            case LISTENER -> proxy + ',' + label("listener", row.name());
-            case SERVER -> proxy + ',' + label("server", row.name());
+            case FRONTEND, BACKEND -> List.of("proxy", row.proxyName());
+            case LISTENER -> List.of("proxy", row.proxyName(), "listener", row.name());
+            case SERVER -> List.of("proxy", row.proxyName(), "server", row.name());
         };
     }
 
     private void tables(Collection<StickTable> tables) {
-        if (tables.isEmpty()) {
-            return;
+        Metric size = page.gauge("haproxy_sticktable_size", "Stick table size.");
+        Metric used =
+                page.gauge(
+                        "haproxy_sticktable_used", "Number of entries used in this stick table.");
+        for (StickTable table : tables) {
+            List<String> labels = List.of("name", table.name(), "type", table.typeName());
+            size.add((double) (table.used() + table.available()), labels);
+            used.add((double) table.used(), labels);
         }
-        head("haproxy_sticktable_size", RowMetric.Kind.GAUGE, "Stick table size.");
-        tables.forEach(
-                table ->
-                        sample(
-                                "haproxy_sticktable_size",
-                                labels(table),
-                                Long.toString(table.used() + table.available())));
-        head(
-                "haproxy_sticktable_used",
-                RowMetric.Kind.GAUGE,
-                "Number of entries used in this stick table.");
-        tables.forEach(
-                table ->
-                        sample(
-                                "haproxy_sticktable_used",
-                                labels(table),
-                                Long.toString(table.used())));
     }
 
-    private static String labels(StickTable table) {
-
-        return label("name", table.name()) + ',' + label("type", table.typeName());
-    }
-
-    private void head(String name, RowMetric.Kind kind, String description) {
-        out.append("# HELP ").append(name).append(' ').append(description).append('\n');
-        out.append("# TYPE ").append(name).append(' ').append(kind.label()).append('\n');
-    }
-
-    private void sample(String name, String labels, String value) {
-        out.append(name);
-        if (!labels.isEmpty()) {
-            out.append('{').append(labels).append('}');
-        }
-        out.append(' ').append(value).append('\n');
-    }
-
-    private static String label(String name, String value) {
-        String escaped = value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
-        return name + "=\"" + escaped + '"';
+    private Metric declare(String name, boolean counter, String description) {
+        return counter ? page.counter(name, description) : page.gauge(name, description);
     }
 }

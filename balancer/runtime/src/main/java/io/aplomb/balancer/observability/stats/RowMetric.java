@@ -207,11 +207,7 @@ enum RowMetric {
     /** The Prometheus metric type. */
     enum Kind {
         GAUGE,
-        COUNTER;
-
-        String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        COUNTER
     }
 
     /** Conversion of a column into samples. */

@@ -1,5 +1,7 @@
 package io.aplomb.balancer.observability.stats;
 
+import static io.aplomb.testkit.PrometheusSample.parsePage;
+import static io.aplomb.testkit.PrometheusSample.sample;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,24 +11,32 @@ import org.junit.jupiter.api.Test;
 /** Compares samples with those of HAProxy's exporter for the same configuration. */
 class PrometheusTextTest {
 
-    private final SampleProxies sample = new SampleProxies();
-    private final MetricsService service = new MetricsService(sample.reader());
+    private final SampleProxies proxies = new SampleProxies();
+    private final MetricsService service = new MetricsService(proxies.reader());
 
     @Test
     void metrics_server_hasHaproxysNamesAndLabels() {
         assertThat(metrics("").lines())
                 .contains(
                         "# TYPE haproxy_server_limit_sessions gauge",
-                        "haproxy_server_limit_sessions{proxy=\"app\",server=\"s2\"} 50",
-                        "haproxy_server_limit_sessions{proxy=\"app\",server=\"bk\"} NaN",
-                        "haproxy_server_status{proxy=\"app\",server=\"off\",state=\"MAINT\"} 1",
-                        "haproxy_server_status{proxy=\"app\",server=\"off\",state=\"UP\"} 0",
-                        "haproxy_server_queue_time_average_seconds{proxy=\"app\",server=\"s1\"}"
-                                + " 0.000000",
-                        "haproxy_backend_http_responses_total{proxy=\"app\",code=\"2xx\"} 0",
-                        "haproxy_listener_status{proxy=\"web\",listener=\"http1\",state=\"OPEN\"} 1",
-                        "haproxy_frontend_status{proxy=\"web\",state=\"UP\"} 1",
-                        "haproxy_process_build_info{version=\"1.2\"} 1");
+                        "# TYPE haproxy_process_failed_resolutions counter");
+        assertThat(parsePage(metrics("")))
+                .contains(
+                        sample("haproxy_server_limit_sessions{proxy=\"app\",server=\"s2\"} 50"),
+                        sample("haproxy_server_limit_sessions{proxy=\"app\",server=\"bk\"} NaN"),
+                        sample(
+                                "haproxy_server_status{proxy=\"app\",server=\"off\",state=\"MAINT\"} 1"),
+                        sample(
+                                "haproxy_server_status{proxy=\"app\",server=\"off\",state=\"UP\"} 0"),
+                        sample(
+                                "haproxy_server_queue_time_average_seconds{proxy=\"app\",server=\"s1\"}"
+                                        + " 0.000000"),
+                        sample(
+                                "haproxy_backend_http_responses_total{proxy=\"app\",code=\"2xx\"} 0"),
+                        sample(
+                                "haproxy_listener_status{proxy=\"web\",listener=\"http1\",state=\"OPEN\"} 1"),
+                        sample("haproxy_frontend_status{proxy=\"web\",state=\"UP\"} 1"),
+                        sample("haproxy_process_build_info{version=\"1.2\"} 1"));
     }
 
     @Test
@@ -44,17 +54,18 @@ class PrometheusTextTest {
 
     @Test
     void metrics_unknownScope_isABadRequest() {
-        assertThat(service.respond(sample.running(), List.of(), "GET", "scope=foo").status())
+        assertThat(service.respond(proxies.running(), List.of(), "GET", "scope=foo").status())
                 .isEqualTo(400);
     }
 
     @Test
     void metrics_scopeWithoutValue_isABadRequest() {
-        assertThat(service.respond(sample.running(), List.of(), "GET", "scope").status())
+        assertThat(service.respond(proxies.running(), List.of(), "GET", "scope").status())
                 .isEqualTo(400);
     }
 
     private String metrics(String query) {
-        return new String(service.respond(sample.running(), List.of(), "GET", query).body(), UTF_8);
+        return new String(
+                service.respond(proxies.running(), List.of(), "GET", query).body(), UTF_8);
     }
 }
