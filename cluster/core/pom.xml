@@ -23,6 +23,10 @@
             <artifactId>aplomb-base</artifactId>
         </dependency>
         <dependency>
+            <groupId>com.google.code.gson</groupId>
+            <artifactId>gson</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.aplomb</groupId>
             <artifactId>aplomb-api</artifactId>
         </dependency>

@@ -1,9 +1,13 @@
 package io.aplomb.cluster.cli;
 
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import io.aplomb.cluster.model.Element;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 
 /**
  * Converts an XML element to a JSON object with its attributes and, for each child name, an array
@@ -11,70 +15,36 @@ import java.util.Map;
  * quotes.
  */
 public final class ElementJson {
+    private static final Gson GSON =
+            new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
+
     private ElementJson() {}
 
     /** Returns the JSON text, ending with a newline. */
     public static String of(Element element) {
-        StringBuilder out = new StringBuilder();
-        write(element, 0, out);
-        return out.append('\n').toString();
+        return GSON.toJson(object(element)) + "\n";
     }
 
-    private static void write(Element element, int depth, StringBuilder out) {
-        Map<String, List<Element>> children = new LinkedHashMap<>();
+    private static JsonObject object(Element element) {
+        JsonObject json = new JsonObject();
+        element.attributes()
+                .forEach(
+                        (name, text) ->
+                                json.add(
+                                        element.children(name).isEmpty() ? name : "@" + name,
+                                        value(text)));
         for (Element child : element.children()) {
-            children.putIfAbsent(child.name(), element.children(child.name()));
-        }
-        out.append('{');
-        String separator = "\n";
-        for (Map.Entry<String, String> attribute : element.attributes().entrySet()) {
-            String name = attribute.getKey();
-            out.append(separator).repeat(' ', 2 * depth + 2);
-            out.append(string(children.containsKey(name) ? "@" + name : name)).append(": ");
-            out.append(value(attribute.getValue()));
-            separator = ",\n";
-        }
-        for (Map.Entry<String, List<Element>> group : children.entrySet()) {
-            out.append(separator).repeat(' ', 2 * depth + 2);
-            out.append(string(group.getKey())).append(": [");
-            String comma = "";
-            for (Element child : group.getValue()) {
-                out.append(comma);
-                write(child, depth + 1, out);
-                comma = ", ";
+            if (!json.has(child.name())) {
+                json.add(child.name(), new JsonArray());
             }
-            out.append(']');
-            separator = ",\n";
+            json.getAsJsonArray(child.name()).add(object(child));
         }
-        if (!separator.equals("\n")) {
-            out.append('\n').repeat(' ', 2 * depth);
-        }
-        out.append('}');
+        return json;
     }
 
-    private static String value(String text) {
-        return text.matches("true|false|0|[1-9][0-9]{0,14}") ? text : string(text);
-    }
-
-    /** Returns a quoted JSON string (RFC 8259, section 7). */
-    public static String string(String text) {
-        StringBuilder out = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"' -> out.append("\\\"");
-                case '\\' -> out.append("\\\\");
-                case '\n' -> out.append("\\n");
-                case '\t' -> out.append("\\t");
-                default -> {
-                    if (c < ' ') {
-                        out.append("\\u%04x".formatted((int) c));
-                    } else {
-                        out.append(c);
-                    }
-                }
-            }
-        }
-        return out.append('"').toString();
+    private static JsonElement value(String text) {
+        return text.matches("true|false|0|[1-9][0-9]{0,14}")
+                ? JsonParser.parseString(text)
+                : new JsonPrimitive(text);
     }
 }

@@ -7,16 +7,15 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
-import io.aplomb.api.event.Measurement;
 import io.aplomb.api.event.EventTime;
-import io.aplomb.host.json.SimpleJsonWriter;
+import io.aplomb.api.event.Measurement;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,40 +38,33 @@ public final class EventLines {
 
     /** Serializes an event, with a line terminator. */
     static String line(Event event) {
-        StringBuilder line = new StringBuilder();
-        SimpleJsonWriter.write(line, members(event));
-        return line.append('\n').toString();
+        return toJson(event) + "\n";
     }
 
-    /** Returns the members of an event's JSON object. */
-    public static Map<String, Object> members(Event event) {
-        Map<String, Object> members = new LinkedHashMap<>();
-        members.put(TIME, Instant.ofEpochMilli(event.at().wallMs()).toString());
-        members.put(MONOTONIC, event.at().monotonicNs());
-        members.put(BOOT, event.at().boot());
-        members.put(NODE, event.node());
-        members.put(COMPONENT, event.component());
-        members.put(KIND, name(event.kind()));
-        members.put(SUBJECT, event.subject());
+    /** Returns an event as a JSON object. */
+    public static JsonObject toJson(Event event) {
+        JsonObject json = new JsonObject();
+        json.addProperty(TIME, Instant.ofEpochMilli(event.at().wallMs()).toString());
+        json.addProperty(MONOTONIC, event.at().monotonicNs());
+        json.addProperty(BOOT, event.at().boot());
+        json.addProperty(NODE, event.node());
+        json.addProperty(COMPONENT, event.component());
+        json.addProperty(KIND, name(event.kind()));
+        json.addProperty(SUBJECT, event.subject());
         if (!event.text().isEmpty()) {
-            members.put(TEXT, event.text());
+            json.addProperty(TEXT, event.text());
         }
         if (!event.measurements().isEmpty()) {
-            members.put(MEASUREMENTS, measurements(event.measurements()));
+            json.add(MEASUREMENTS, measurements(event.measurements()));
         }
-        return members;
+        return json;
     }
 
-    /** Returns measurements by their JSON names. */
-    public static Map<String, Object> measurements(Map<Measurement, Long> measurements) {
-        Map<String, Object> named = new LinkedHashMap<>();
-        for (Measurement measurement : Measurement.values()) {
-            Long value = measurements.get(measurement);
-            if (value != null) {
-                named.put(name(measurement), value);
-            }
-        }
-        return named;
+    /** Returns measurements as a JSON object, in the order of the constants. */
+    public static JsonObject measurements(Map<Measurement, Long> measurements) {
+        JsonObject json = new JsonObject();
+        new TreeMap<>(measurements).forEach((key, value) -> json.addProperty(name(key), value));
+        return json;
     }
 
     /** Parses a line; empty if it is not an event known to this version. */

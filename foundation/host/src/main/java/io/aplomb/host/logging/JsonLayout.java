@@ -3,8 +3,12 @@ package io.aplomb.host.logging;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.KeyValuePair;
 
 /**
  * Log layout with one JSON object per line: {@code timestamp} (RFC 3339, UTC), {@code level},
@@ -12,106 +16,44 @@ import org.slf4j.event.KeyValuePair;
  * context, if any) and {@code exception}.
  */
 final class JsonLayout extends LayoutBase<ILoggingEvent> {
-    private static final String HEX = "0123456789abcdef";
+    private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
 
     @Override
     public String doLayout(ILoggingEvent event) {
-        var json = new StringBuilder(200);
-        json.append("{\"timestamp\":");
-        string(json, event.getInstant().toString());
-        member(json, "level", event.getLevel().toString());
-        member(json, "logger", event.getLoggerName());
-        member(json, "thread", event.getThreadName());
-        member(json, "message", event.getFormattedMessage());
-        fields(json, event);
-        if (event.getThrowableProxy() != null) {
-            member(json, "exception", ThrowableProxyUtil.asString(event.getThrowableProxy()));
-        }
-        return json.append("}\n").toString();
-    }
-
-    private static void fields(StringBuilder json, ILoggingEvent event) {
-        var fields = new StringBuilder();
-        if (event.getKeyValuePairs() != null) {
-            for (KeyValuePair pair : event.getKeyValuePairs()) {
-                comma(fields);
-                string(fields, pair.key);
-                fields.append(':');
-                value(fields, pair.value);
-            }
-        }
-        event.getMDCPropertyMap()
-                .forEach(
-                        (key, value) -> {
-                            comma(fields);
-                            string(fields, key);
-                            fields.append(':');
-                            string(fields, value);
-                        });
+        var json = new JsonObject();
+        json.addProperty("timestamp", event.getInstant().toString());
+        json.addProperty("level", event.getLevel().toString());
+        json.addProperty("logger", event.getLoggerName());
+        json.addProperty("thread", event.getThreadName());
+        json.addProperty("message", event.getFormattedMessage());
+        JsonObject fields = fields(event);
         if (!fields.isEmpty()) {
-            json.append(",\"fields\":{").append(fields).append('}');
+            json.add("fields", fields);
         }
+        if (event.getThrowableProxy() != null) {
+            json.addProperty("exception", ThrowableProxyUtil.asString(event.getThrowableProxy()));
+        }
+        // Gson copies DEL, a control character, and unpaired surrogates, which UTF-8 cannot encode.
+        String line = json.toString().replace("\u007f", "\\u007f");
+        return UNPAIRED_SURROGATE.matcher(line).replaceAll("\ufffd") + "\n";
     }
 
-    private static void member(StringBuilder json, String name, @Nullable String value) {
-        json.append(",\"").append(name).append("\":");
-        string(json, value);
+    private static JsonObject fields(ILoggingEvent event) {
+        var fields = new JsonObject();
+        if (event.getKeyValuePairs() != null) {
+            event.getKeyValuePairs().forEach(pair -> fields.add(pair.key, value(pair.value)));
+        }
+        event.getMDCPropertyMap().forEach(fields::addProperty);
+        return fields;
     }
 
-    private static void comma(StringBuilder json) {
-        if (!json.isEmpty()) {
-            json.append(',');
-        }
-    }
-
-    private static void value(StringBuilder json, @Nullable Object value) {
-        switch (value) {
-            case Integer number -> json.append(number.intValue());
-            case Long number -> json.append(number.longValue());
-            case Boolean flag -> json.append(flag.booleanValue());
-            case null -> json.append("null");
-            default -> string(json, String.valueOf(value));
-        }
-    }
-
-    /** Appends a string escaped as in RFC 8259, section 7. An unpaired surrogate becomes U+FFFD. */
-    private static void string(StringBuilder json, @Nullable String text) {
-        if (text == null) {
-            json.append("null");
-            return;
-        }
-        json.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"' -> json.append("\\\"");
-                case '\\' -> json.append("\\\\");
-                case '\n' -> json.append("\\n");
-                case '\r' -> json.append("\\r");
-                case '\t' -> json.append("\\t");
-                default -> i = plain(json, text, i);
-            }
-        }
-        json.append('"');
-    }
-
-    private static int plain(StringBuilder json, String text, int at) {
-        char c = text.charAt(at);
-        if (c < ' ' || c == '\u007f' || c == '\u2028' || c == '\u2029') {
-            json.append("\\u");
-            for (int shift = 12; shift >= 0; shift -= 4) {
-                json.append(HEX.charAt(c >>> shift & 0xf));
-            }
-        } else if (!Character.isSurrogate(c)) {
-            json.append(c);
-        } else if (Character.isHighSurrogate(c)
-                && at + 1 < text.length()
-                && Character.isLowSurrogate(text.charAt(at + 1))) {
-            json.append(c).append(text.charAt(at + 1));
-            return at + 1;
-        } else {
-            json.append('\ufffd');
-        }
-        return at;
+    private static JsonElement value(@Nullable Object value) {
+        return switch (value) {
+            case Integer number -> new JsonPrimitive(number);
+            case Long number -> new JsonPrimitive(number);
+            case Boolean flag -> new JsonPrimitive(flag);
+            case null -> JsonNull.INSTANCE;
+            default -> new JsonPrimitive(String.valueOf(value));
+        };
     }
 }

@@ -1,7 +1,8 @@
 package io.aplomb.lab.cli;
 
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.host.json.SimpleJsonWriter;
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabProcess;
@@ -16,6 +17,8 @@ import java.util.Map;
 
 /** Formats the status of a lab as text or JSON. */
 final class LabStatusFormatter {
+    private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
+
     private static final String NETWORKS = "each machine has a network of its own";
     private static final String LOOPBACK =
             "on loopback addresses: machines have no networks of their own";
@@ -96,11 +99,14 @@ final class LabStatusFormatter {
             LabMachine machine = lab.machine(plan.name());
             Map<String, Object> services = new LinkedHashMap<>();
             machine.services().all().forEach(each -> services.put(each.plan().name(), state(each)));
+            Map<String, String> addresses = new LinkedHashMap<>();
+            plan.addresses()
+                    .forEach((network, address) -> addresses.put(network, address.toString()));
             Map<String, Object> facts = new LinkedHashMap<>();
             facts.put("name", plan.name());
             facts.put("about", plan.about());
             facts.put("on", machine.isOn());
-            facts.put("addresses", plan.addresses());
+            facts.put("addresses", addresses);
             facts.put("services", services);
             machines.add(facts);
         }
@@ -108,7 +114,7 @@ final class LabStatusFormatter {
         for (var host : topology.hosts().entrySet()) {
             hosts.put(
                     host.getKey(),
-                    Map.of("address", host.getValue(), "on", holders(host.getValue())));
+                    Map.of("address", host.getValue().toString(), "on", holders(host.getValue())));
         }
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("lab", name);
@@ -121,8 +127,6 @@ final class LabStatusFormatter {
         Map<String, Object> leftOut = new LinkedHashMap<>();
         topology.leftOut().forEach(each -> leftOut.put(each.part(), each.reason()));
         all.put("left-out", leftOut);
-        StringBuilder out = new StringBuilder();
-        SimpleJsonWriter.write(out, all);
-        return out.toString();
+        return GSON.toJson(all);
     }
 }

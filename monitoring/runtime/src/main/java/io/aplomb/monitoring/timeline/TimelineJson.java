@@ -1,7 +1,8 @@
 package io.aplomb.monitoring.timeline;
 
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import io.aplomb.host.events.EventLines;
-import io.aplomb.host.json.SimpleJsonWriter;
 import io.aplomb.monitoring.incident.Timeline;
 import io.aplomb.monitoring.incident.Timeline.Absence;
 import io.aplomb.monitoring.incident.Timeline.Entry;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  */
 final class TimelineJson {
 
+    private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
     private static final double NS_PER_US = 1_000;
     private static final double US_PER_MS = 1_000;
 
@@ -34,9 +36,7 @@ final class TimelineJson {
 
     /** Returns an array of incidents, with a line terminator. */
     static String of(List<Timeline> timelines) {
-        StringBuilder text = new StringBuilder();
-        SimpleJsonWriter.write(text, timelines.stream().map(TimelineJson::incident).toList());
-        return text.append('\n').toString();
+        return GSON.toJson(timelines.stream().map(TimelineJson::incident).toList()) + "\n";
     }
 
     private static Map<String, Object> incident(Timeline timeline) {
@@ -87,7 +87,7 @@ final class TimelineJson {
     private static Map<String, Object> entry(Entry entry) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("atMs", ms(entry.atNs()));
-        json.putAll(EventLines.members(entry.event()));
+        json.putAll(EventLines.toJson(entry.event()).asMap());
         json.put("says", localized(messages -> messages.sentence(entry.event())));
         return json;
     }

@@ -1,6 +1,7 @@
 package io.aplomb.vip.report;
 
-import io.aplomb.host.json.SimpleJsonWriter;
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.VirtualAddress;
 import io.aplomb.vip.vrrp.router.RouterCounter;
@@ -18,13 +19,13 @@ import java.util.Objects;
  */
 public final class ReportJson {
 
+    private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
     private static final double NS_PER_S = 1e9;
 
     private ReportJson() {}
 
     /** Returns the JSON as one line. */
     public static String text(NodeReport node) {
-        StringBuilder out = new StringBuilder();
         List<Object> routers = new ArrayList<>();
         for (RouterReport router : node.routers()) {
             Map<String, Object> parts = new LinkedHashMap<>();
@@ -33,8 +34,7 @@ public final class ReportJson {
             parts.put("aplomb", extensions(node, router));
             routers.add(parts);
         }
-        SimpleJsonWriter.write(out, routers);
-        return out.append('\n').toString();
+        return GSON.toJson(routers) + "\n";
     }
 
     private static Map<String, Object> data(NodeReport node, RouterReport router) {

@@ -1,7 +1,10 @@
 package io.aplomb.balancer.observability.stats;
 
+import com.google.gson.stream.JsonWriter;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.Iterator;
-import java.util.StringJoiner;
 
 /**
  * Formatter for statistics in HAProxy's JSON format (management guide 9.3, "show stat ... json").
@@ -12,51 +15,71 @@ public final class StatsJson {
 
     /** Returns an array of rows, each of which is an array of fields. */
     public static String stats(StatsSnapshot snapshot, StatsFilter filter) {
-        StringBuilder out = new StringBuilder("[");
-        Iterator<StatsRow> rows = StatsText.rows(snapshot, filter).iterator();
-        while (rows.hasNext()) {
-            row(rows.next(), out);
-            out.append(rows.hasNext() ? "," : "");
+        StringWriter out = new StringWriter();
+        try (JsonWriter json = new JsonWriter(out)) {
+            json.beginArray();
+            for (Iterator<StatsRow> rows = StatsText.rows(snapshot, filter).iterator();
+                    rows.hasNext(); ) {
+                row(json, rows.next());
+            }
+            json.endArray();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
-        return out.append("]\n").toString();
+        return out + "\n";
     }
 
-    private static void row(StatsRow row, StringBuilder out) {
-        StringJoiner fields = new StringJoiner(",", "[", "]");
-        String object =
-                "{\"objType\":\"%s\",\"proxyId\":%d,\"id\":%d,"
-                        .formatted(row.kind().label(), row.proxyId(), row.id());
+    private static void row(JsonWriter json, StatsRow row) throws IOException {
+        json.beginArray();
         for (Column column : Column.values()) {
             if (row.has(column)) {
-                fields.add(
-                        object
-                                + field(column.position(), column.label(), column.tags(row.kind()))
-                                + value(column.type(), row.text(column)));
+                json.beginObject().name("objType").value(row.kind().label());
+                json.name("proxyId").value(row.proxyId()).name("id").value(row.id());
+                field(json, column.position(), column.label(), column.tags(row.kind()));
+                value(json, column.type(), row.text(column));
+                json.endObject();
             }
         }
-        out.append(fields);
+        json.endArray();
     }
 
     /** Returns the output of {@code show info json}. */
     public static String info(StatsSnapshot snapshot) {
-        StringJoiner fields = new StringJoiner(",", "[", "]\n");
-        for (InfoField each : snapshot.infoFields()) {
-            fields.add(
-                    "{"
-                            + field(each.ordinal(), each.label(), each.tags())
-                            + value(each.type(), snapshot.info(each)));
+        StringWriter out = new StringWriter();
+        try (JsonWriter json = new JsonWriter(out)) {
+            json.beginArray();
+            for (InfoField each : snapshot.infoFields()) {
+                json.beginObject();
+                field(json, each.ordinal(), each.label(), each.tags());
+                value(json, each.type(), snapshot.info(each));
+                json.endObject();
+            }
+            json.endArray();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
-        return fields.toString();
+        return out + "\n";
     }
 
-    private static String field(int position, String name, String tags) {
-        return "\"field\":{\"pos\":%d,\"name\":%s},\"processNum\":1,\"tags\":{%s},"
-                .formatted(position, string(name), tags(tags));
+    private static void field(JsonWriter json, int position, String name, String tags)
+            throws IOException {
+        json.name("field").beginObject();
+        json.name("pos").value(position).name("name").value(name).endObject();
+        json.name("processNum").value(1);
+        json.name("tags").beginObject();
+        json.name("origin").value(origin(tags.charAt(0)));
+        json.name("nature").value(nature(tags.charAt(1)));
+        json.name("scope").value(scope(tags.charAt(2))).endObject();
     }
 
-    private static String tags(String tags) {
-        return "\"origin\":\"%s\",\"nature\":\"%s\",\"scope\":\"%s\""
-                .formatted(origin(tags.charAt(0)), nature(tags.charAt(1)), scope(tags.charAt(2)));
+    private static void value(JsonWriter json, Column.Type type, String text) throws IOException {
+        json.name("value").beginObject().name("type").value(type.label()).name("value");
+        if (type == Column.Type.STR) {
+            json.value(text);
+        } else {
+            json.jsonValue(text);
+        }
+        json.endObject();
     }
 
     private static String origin(char letter) {
@@ -96,30 +119,6 @@ public final class StatsJson {
             case 's' -> "System";
             default -> "Unknown";
         };
-    }
-
-    private static String value(Column.Type type, String text) {
-        String shown = type == Column.Type.STR ? string(text) : text;
-        return "\"value\":{\"type\":\"%s\",\"value\":%s}}".formatted(type.label(), shown);
-    }
-
-    private static String string(String text) {
-        StringBuilder out = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"' -> out.append("\\\"");
-                case '\\' -> out.append("\\\\");
-                default -> {
-                    if (c < ' ') {
-                        out.append("\\u%04x".formatted((int) c));
-                    } else {
-                        out.append(c);
-                    }
-                }
-            }
-        }
-        return out.append('"').toString();
     }
 
     /** Returns the output of {@code show schema json}, the schema of the other two outputs. */
