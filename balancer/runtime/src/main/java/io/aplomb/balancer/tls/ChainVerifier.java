@@ -1,5 +1,6 @@
 package io.aplomb.balancer.tls;
 
+import io.aplomb.host.security.Pem;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertPathValidatorException;
@@ -73,7 +74,7 @@ final class ChainVerifier {
             List<X509Certificate> parsed = new ArrayList<>();
             // Reparse, because Netty's wrapper certificates equal no other certificate.
             for (X509Certificate each : sent.subList(0, Math.min(sent.size(), MAX_CERTIFICATES))) {
-                parsed.add(PemBundle.certificate(each.getEncoded()));
+                parsed.add(Pem.certificate(each.getEncoded()));
             }
             verifier.run(parsed, purpose);
         } catch (GeneralSecurityException unreadable) {

@@ -1,6 +1,8 @@
 package io.aplomb.balancer.tls;
 
+import io.aplomb.host.security.Pem;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -13,24 +15,33 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.ASN1Object;
+import org.bouncycastle.asn1.ASN1Primitive;
+import org.bouncycastle.asn1.ASN1Sequence;
+import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.util.io.pem.PemObject;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Contents of a PEM file (RFC 7468), in any order: certificates, one private key (PKCS#8, or the
  * older PKCS#1 and SEC 1 formats) and revocation lists. Other blocks, such as DH parameters, are
- * ignored. @param stapling the OCSP data from the auxiliary files
+ * ignored.
+ *
+ * @param stapling the OCSP data from the auxiliary files
  */
 record PemBundle(
         List<X509Certificate> certificates,
         @Nullable PrivateKey key,
         List<X509CRL> revocations,
         Stapling stapling) {
-
-    private static final Pattern BLOCK =
-            Pattern.compile(
-                    "-----BEGIN ([A-Z0-9 ]+)-----\\s*([A-Za-z0-9+/=\\s]*?)-----END \\1-----");
 
     static final PemBundle EMPTY = new PemBundle(List.of(), null, List.of());
 
@@ -54,16 +65,15 @@ record PemBundle(
         List<X509Certificate> certificates = new ArrayList<>();
         List<X509CRL> revocations = new ArrayList<>();
         PrivateKey key = null;
-        Matcher blocks = BLOCK.matcher(text);
-        while (blocks.find()) {
-            byte[] der = decode(blocks.group(2));
-            switch (blocks.group(1)) {
+        for (PemObject block : Pem.blocks(text)) {
+            byte[] der = block.getContent();
+            switch (block.getType()) {
                 case "CERTIFICATE", "X509 CERTIFICATE", "TRUSTED CERTIFICATE" ->
-                        certificates.add(certificate(der));
+                        certificates.add(Pem.certificate(der));
                 case "X509 CRL" -> revocations.add(revocation(der));
                 case "PRIVATE KEY" -> key = privateKey(der);
-                case "RSA PRIVATE KEY" -> key = privateKey(LegacyKeys.fromPkcs1(der));
-                case "EC PRIVATE KEY" -> key = privateKey(LegacyKeys.fromSec1(der));
+                case "RSA PRIVATE KEY" -> key = privateKey(fromPkcs1(der));
+                case "EC PRIVATE KEY" -> key = privateKey(fromSec1(der));
                 case "ENCRYPTED PRIVATE KEY" ->
                         throw new GeneralSecurityException(
                                 "the private key is protected by a passphrase; remove it with"
@@ -105,18 +115,33 @@ record PemBundle(
         return this;
     }
 
-    private static byte[] decode(String base64) throws GeneralSecurityException {
-        try {
-            return Base64.getMimeDecoder().decode(base64);
-        } catch (IllegalArgumentException e) {
-            throw new GeneralSecurityException("damaged base64: " + e.getMessage(), e);
-        }
+    /** Converts an RSA key (RFC 8017, appendix A.1.2) to PKCS #8, the only format that the JDK reads. */
+    private static byte[] fromPkcs1(byte[] der) throws GeneralSecurityException {
+        return pkcs8(der, _ -> new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE));
     }
 
-    static X509Certificate certificate(byte[] der) throws CertificateException {
-        return (X509Certificate)
-                CertificateFactory.getInstance("X.509")
-                        .generateCertificate(new ByteArrayInputStream(der));
+    /** Converts an EC key (RFC 5915) to PKCS #8. */
+    private static byte[] fromSec1(byte[] der) throws GeneralSecurityException {
+        return pkcs8(der, key -> {
+            ASN1Object curve = ECPrivateKey.getInstance(key).getParametersObject();
+            if (curve == null) {
+                throw new IllegalArgumentException("the EC private key does not name its curve");
+            }
+            return new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, curve);
+        });
+    }
+
+    private static byte[] pkcs8(byte[] der, Function<ASN1Sequence, AlgorithmIdentifier> algorithm)
+            throws GeneralSecurityException {
+        try {
+            if (!(ASN1Primitive.fromByteArray(der) instanceof ASN1Sequence key)) {
+                throw new IOException("not an ASN.1 sequence");
+            }
+            return new PrivateKeyInfo(algorithm.apply(key), key).getEncoded();
+        } catch (IOException | IllegalArgumentException | IllegalStateException malformed) {
+            throw new GeneralSecurityException(
+                    "the private key is truncated or malformed: " + malformed.getMessage(), malformed);
+        }
     }
 
     private static X509CRL revocation(byte[] der) throws CertificateException, CRLException {

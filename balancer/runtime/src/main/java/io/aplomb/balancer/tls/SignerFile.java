@@ -1,6 +1,7 @@
 package io.aplomb.balancer.tls;
 
 import io.aplomb.balancer.model.TlsServer;
+import io.aplomb.host.security.Pem;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,7 @@ final class SignerFile {
                         StartupFiles.text(Path.of(signer.file()), StandardCharsets.ISO_8859_1));
         String key =
                 encrypted.find()
-                        ? PemText.block(
+                        ? Pem.block(
                                 "PRIVATE KEY", decrypt(encrypted.group(), signer).getEncoded())
                         : "";
         PemBundle bundle = PemBundle.parse(encrypted.replaceFirst(key));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.balancer.model.CertificateSearch;
 import io.aplomb.balancer.model.TlsServer;
 import io.aplomb.base.Bytes;
+import io.aplomb.host.security.Pem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -58,9 +59,9 @@ class CompanionFilesTest {
         String file =
                 Files.writeString(
                                 directory.resolve("site.pem"),
-                                PemText.block("CERTIFICATE", site.certificate().getEncoded()))
+                                Pem.block("CERTIFICATE", site.certificate().getEncoded()))
                         .toString();
-        Files.writeString(Path.of(file + ".key"), PemText.of(site.key()));
+        Files.writeString(Path.of(file + ".key"), Pem.of(site.key()));
         CertificateSearch none =
                 new CertificateSearch(null, null, List.of(), false, List.of(), false, Map.of());
         assertThatThrownBy(() -> new CertificateLoader(none).load(file, PemBundle.EMPTY))
@@ -76,10 +77,10 @@ class CompanionFilesTest {
                         .setPassword("sesame".toCharArray())
                         .build();
         String text =
-                PemText.block(
+                Pem.block(
                                 "ENCRYPTED PRIVATE KEY",
                                 new JcaPKCS8Generator(root.key(), cipher).generate().getContent())
-                        + PemText.block("CERTIFICATE", root.certificate().getEncoded());
+                        + Pem.block("CERTIFICATE", root.certificate().getEncoded());
         String file = Files.writeString(directory.resolve("signer.pem"), text).toString();
         assertThat(SignerFile.read(new TlsServer.Signer(file, "sesame")).key())
                 .isEqualTo(root.key());

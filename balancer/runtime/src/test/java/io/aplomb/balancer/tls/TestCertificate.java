@@ -1,5 +1,6 @@
 package io.aplomb.balancer.tls;
 
+import io.aplomb.host.security.Pem;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.KeyPair;
@@ -78,7 +79,7 @@ record TestCertificate(X509Certificate certificate, PrivateKey key) {
     }
 
     String pem() throws Exception {
-        return PemText.of(List.of(certificate), key);
+        return Pem.of(List.of(certificate), key);
     }
 
     private static TestCertificate make(

@@ -2,6 +2,7 @@ package io.aplomb.cluster.pki;
 
 import io.aplomb.base.Check;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.security.Pem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -91,7 +92,7 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
         try {
             String text = Files.readString(file, StandardCharsets.US_ASCII);
             ClusterAuthority found =
-                    new ClusterAuthority(Pem.certificate(text), Pem.privateKey(text));
+                    new ClusterAuthority(Pem.certificate(text), Pem.privateKey(text, Keys.ALGORITHM));
             if (!Keys.arePair(found.key, found.certificate.getPublicKey())) {
                 throw new IOException(file + ": the key does not match the certificate");
             }
@@ -120,7 +121,7 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
     /** Decodes the result of {@link #encoded}. */
     public static ClusterAuthority decoded(byte[] bytes) throws GeneralSecurityException {
         String text = new String(bytes, StandardCharsets.US_ASCII);
-        return new ClusterAuthority(Pem.certificate(text), Pem.privateKey(text));
+        return new ClusterAuthority(Pem.certificate(text), Pem.privateKey(text, Keys.ALGORITHM));
     }
 
     @Override

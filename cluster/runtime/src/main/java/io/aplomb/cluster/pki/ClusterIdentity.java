@@ -1,6 +1,7 @@
 package io.aplomb.cluster.pki;
 
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.security.Pem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -68,7 +69,7 @@ public record ClusterIdentity(
             String trusted =
                     Files.readString(state.resolve(AUTHORITY_FILE), StandardCharsets.US_ASCII);
             return Optional.of(
-                    of(Pem.privateKey(own), Pem.certificate(own), Pem.certificate(trusted)));
+                    of(Pem.privateKey(own, Keys.ALGORITHM), Pem.certificate(own), Pem.certificate(trusted)));
         } catch (GeneralSecurityException damaged) {
             throw new IOException(file + ": " + damaged.getMessage(), damaged);
         }

@@ -1,6 +1,7 @@
 package io.aplomb.cluster.pki;
 
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.security.Pem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
         try {
             if (Files.exists(file)) {
                 String text = Files.readString(file, StandardCharsets.US_ASCII);
-                return new HostIdentity(Pem.privateKey(text), Pem.certificate(text));
+                return new HostIdentity(Pem.privateKey(text, Keys.ALGORITHM), Pem.certificate(text));
             }
             HostIdentity created = create();
             AtomicFile.writeSecret(

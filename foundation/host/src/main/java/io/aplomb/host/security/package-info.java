@@ -1,4 +1,4 @@
-/** TLS trust settings. */
+/** The PEM format and TLS trust settings. */
 @NullMarked
 package io.aplomb.host.security;
 

@@ -3,10 +3,19 @@ package io.aplomb.balancer.expr.fetch;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 
 import io.aplomb.balancer.expr.value.ByteStrings;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.bouncycastle.asn1.ASN1BMPString;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.ASN1SequenceParser;
+import org.bouncycastle.asn1.ASN1StreamParser;
+import org.bouncycastle.asn1.BERTags;
+import org.bouncycastle.asn1.x500.AttributeTypeAndValue;
+import org.bouncycastle.asn1.x500.RDN;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,11 +23,6 @@ import org.jspecify.annotations.Nullable;
  * section 4.1.2.4). Values are byte strings. Immutable.
  */
 public final class DistinguishedName {
-
-    private static final int SEQUENCE = 0x30;
-    private static final int SET = 0x31;
-    private static final int OBJECT_IDENTIFIER = 0x06;
-    private static final int BMP_STRING = 0x1E;
 
     private static final Map<String, String> SHORT_NAMES =
             Map.ofEntries(
@@ -51,23 +55,19 @@ public final class DistinguishedName {
         this.entries = entries;
     }
 
-    /** Parses the DER encoding, stopping at the first malformed entry. */
+    /** Parses the DER encoding of an {@code X500Principal}, stopping at the first malformed entry. */
     public static DistinguishedName of(byte[] der) {
         List<Entry> entries = new ArrayList<>();
-        Der name = new Der(der, 0, der.length).enter(SEQUENCE);
-        while (name != null && name.hasMore()) {
-            Der set = name.enter(SET);
-            while (set != null && set.hasMore()) {
-                Der pair = set.enter(SEQUENCE);
-                Entry entry = pair == null ? null : entry(pair);
-                if (entry == null) {
-                    return new DistinguishedName(entries);
+        try {
+            var name = (ASN1SequenceParser) new ASN1StreamParser(der).readObject();
+            for (ASN1Encodable set = name.readObject(); set != null; set = name.readObject()) {
+                for (AttributeTypeAndValue pair : RDN.getInstance(set.toASN1Primitive()).getTypesAndValues()) {
+                    String id = pair.getType().getId();
+                    entries.add(new Entry(SHORT_NAMES.getOrDefault(id, id), text(pair.getValue())));
                 }
-                entries.add(entry);
             }
-            if (set == null) {
-                break;
-            }
+        } catch (IOException | IllegalArgumentException | IllegalStateException malformed) {
+            // Keep the entries that precede the malformed one.
         }
         return new DistinguishedName(entries);
     }
@@ -122,86 +122,14 @@ public final class DistinguishedName {
         return index >= 0 && index < values.size() ? values.get(index) : null;
     }
 
-    private static @Nullable Entry entry(Der pair) {
-        byte[] identifier = pair.content(OBJECT_IDENTIFIER);
-        int tag = pair.peekTag();
-        byte[] value = identifier == null ? null : pair.content(tag);
-        if (identifier == null || value == null) {
-            return null;
+    /** Returns a BMPString as UTF-8, and the content octets of any other value unchanged. */
+    private static String text(ASN1Encodable value) throws IOException {
+        if (value instanceof ASN1BMPString unicode) {
+            return ByteStrings.encodeUtf8(unicode.getString());
         }
-        String dotted = dotted(identifier);
-        String text =
-                tag == BMP_STRING
-                        ? ByteStrings.encodeUtf8(new String(value, UTF_16BE))
-                        : ByteStrings.text(value);
-        return new Entry(SHORT_NAMES.getOrDefault(dotted, dotted), text);
-    }
-
-    private static String dotted(byte[] identifier) {
-        StringBuilder out = new StringBuilder();
-        long number = 0;
-        for (byte b : identifier) {
-            number = number << 7 | (b & 0x7F);
-            if (b >= 0) {
-                if (out.isEmpty()) {
-                    long first = Math.min(number / 40, 2);
-                    out.append(first).append('.').append(number - first * 40);
-                } else {
-                    out.append('.').append(number);
-                }
-                number = 0;
-            }
-        }
-        return out.toString();
-    }
-
-    /** A cursor over DER values (ITU-T X.690). */
-    private static final class Der {
-        private final byte[] bytes;
-        private int at;
-        private final int end;
-
-        Der(byte[] bytes, int at, int end) {
-            this.bytes = bytes;
-            this.at = at;
-            this.end = end;
-        }
-
-        boolean hasMore() {
-            return at < end;
-        }
-
-        int peekTag() {
-            return at < end ? bytes[at] & 0xFF : -1;
-        }
-
-        /**
-         * Returns a cursor over the contents of the next value and skips that value. Returns null
-         * if its tag differs.
-         */
-        @Nullable Der enter(int tag) {
-            if (at + 2 > end || peekTag() != tag) {
-                return null;
-            }
-            int length = bytes[at + 1] & 0xFF;
-            int start = at + 2;
-            if (length > 0x80) {
-                int count = length & 0x7F;
-                length = 0;
-                for (int i = 0; i < count && start < end; i++) {
-                    length = length << 8 | (bytes[start++] & 0xFF);
-                }
-            }
-            if (length < 0 || length > end - start) {
-                return null;
-            }
-            at = start + length;
-            return new Der(bytes, start, at);
-        }
-
-        byte @Nullable [] content(int tag) {
-            Der inside = enter(tag);
-            return inside == null ? null : Arrays.copyOfRange(bytes, inside.at, inside.end);
-        }
+        // Only an OCTET STRING exposes its content octets without decoding them.
+        byte[] encoded = value.toASN1Primitive().getEncoded();
+        encoded[0] = BERTags.OCTET_STRING;
+        return ByteStrings.text(ASN1OctetString.getInstance(encoded).getOctets());
     }
 }

@@ -6,10 +6,10 @@ import io.aplomb.balancer.model.AcmeAuthority.KeyKind;
 import io.aplomb.balancer.model.AcmeCertificate;
 import io.aplomb.balancer.model.HttpClientSettings;
 import io.aplomb.balancer.tls.KeyFile;
-import io.aplomb.balancer.tls.PemText;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.AtomicFile.Mode;
 import io.aplomb.host.file.AtomicFile.Option;
+import io.aplomb.host.security.Pem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -96,7 +96,7 @@ final class CertificateOrder {
         KeyPair keys = newKeys(authority.keys());
         order.execute(keys);
         expect(await(order, Status.VALID), Status.VALID, order, "the certificate");
-        return PemText.of(order.getCertificate().getCertificateChain(), keys.getPrivate());
+        return Pem.of(order.getCertificate().getCertificateChain(), keys.getPrivate());
     }
 
     /**
@@ -154,7 +154,7 @@ final class CertificateOrder {
             if (!Files.exists(file)) {
                 AtomicFile.write(
                         file,
-                        PemText.of(newKeys(authority.keys()).getPrivate())
+                        Pem.of(newKeys(authority.keys()).getPrivate())
                                 .getBytes(StandardCharsets.US_ASCII),
                         Mode.PRIVATE,
                         Option.FOLLOW_LINK,
