@@ -62,6 +62,7 @@
         <errorprone.version>2.50.0</errorprone.version>
         <google-java-format.version>1.36.1</google-java-format.version>
         <gson.version>2.13.2</gson.version>
+        <jackson.version>2.23.0</jackson.version>
         <java-diff-utils.version>4.16</java-diff-utils.version>
         <jazzer.version>0.30.0</jazzer.version>
         <jspecify.version>1.0.1</jspecify.version>
@@ -270,6 +271,11 @@
                 <groupId>io.prometheus</groupId>
                 <artifactId>prometheus-metrics-exposition-textformats</artifactId>
                 <version>${prometheus.version}</version>
+        </dependency>
+        <dependency>
+                <groupId>com.fasterxml.jackson.core</groupId>
+                <artifactId>jackson-core</artifactId>
+                <version>${jackson.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.github.java-diff-utils</groupId>

@@ -30,6 +30,10 @@
             <artifactId>bcprov-jdk18on</artifactId>
         </dependency>
         <dependency>
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-core</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.aplomb</groupId>
             <artifactId>aplomb-testkit</artifactId>
             <scope>test</scope>

@@ -4,15 +4,13 @@ import static io.aplomb.system.VirtualIp.ADDRESS;
 import static io.aplomb.system.VirtualIp.FAST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
-import io.aplomb.balancer.expr.convert.JsonTree;
-import io.aplomb.balancer.expr.convert.JsonTree.Items;
-import io.aplomb.balancer.expr.convert.JsonTree.Members;
-import io.aplomb.balancer.expr.convert.JsonTree.Numeral;
-import io.aplomb.balancer.expr.convert.JsonTree.Text;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.aplomb.base.Check;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -80,48 +78,42 @@ class TimelineTest {
             web1.kill();
             lan.await("that is noticed", () -> count("server-down") == 1);
 
-            Map<String, Members> reported = incidentsByCause(lan);
+            Map<String, JsonObject> reported = incidentsByCause(lan);
             isTakeover(Check.present(reported.get(CUT), CUT));
             isFailedServer(Check.present(reported.get(KILLED), KILLED));
         }
     }
 
-    private static void isTakeover(Members reported) {
+    private static void isTakeover(JsonObject reported) {
         assertThat(texts(reported, "phases", "phase"))
                 .containsExactly("cause", "detection", "address", "answer");
         // three 100 ms adverts must be missed; any further delay is due to host load
-        assertThat(member(reported, "outageMs"))
-                .isInstanceOfSatisfying(
-                        Numeral.class,
-                        ms -> assertThat(Long.parseLong(ms.digits())).isBetween(200L, 20_000L));
+        assertThat(reported.getAsJsonPrimitive("outageMs").isNumber()).isTrue();
+        assertThat(Long.parseLong(reported.get("outageMs").getAsString())).isBetween(200L, 20_000L);
     }
 
-    private static void isFailedServer(Members reported) {
+    private static void isFailedServer(JsonObject reported) {
         assertThat(texts(reported, "phases", "phase")).startsWith("cause", "detection");
         assertThat(texts(reported, "lost", "subject")).containsExactly("app/web1");
-        assertThat(((Members) member(reported, "requests")).byName())
+        assertThat(reported.getAsJsonObject("requests").asMap())
                 .as("%s", reported)
                 .doesNotContainKey("failed");
     }
 
-    private static JsonTree.Node member(Members of, String name) {
-        return Check.present(of.byName().get(name), name);
-    }
-
     /** Returns one member of each object in a list. */
-    private static List<String> texts(Members reported, String list, String name) {
-        return ((Items) member(reported, list))
-                .items().stream()
-                        .map(each -> ((Text) member((Members) each, name)).text())
-                        .toList();
+    private static List<String> texts(JsonObject reported, String list, String name) {
+        return reported.getAsJsonArray(list).asList().stream()
+                .map(each -> each.getAsJsonObject().get(name).getAsString())
+                .toList();
     }
 
     /** Returns the incidents, keyed by cause. */
-    private Map<String, Members> incidentsByCause(Lan lan) throws Exception {
-        Map<String, Members> reported = new HashMap<>();
-        Items all = (Items) JsonTree.read(lan.run(3, commandLine(3, "timeline", "--json")));
-        for (JsonTree.Node each : Check.present(all, "incidents").items()) {
-            reported.put(texts((Members) each, "phases", "subject").getFirst(), (Members) each);
+    private Map<String, JsonObject> incidentsByCause(Lan lan) throws Exception {
+        Map<String, JsonObject> reported = new HashMap<>();
+        String all = lan.run(3, commandLine(3, "timeline", "--json"));
+        for (JsonElement each : JsonParser.parseString(all).getAsJsonArray()) {
+            JsonObject incident = each.getAsJsonObject();
+            reported.put(texts(incident, "phases", "subject").getFirst(), incident);
         }
         assertThat(reported).containsKeys(CUT, KILLED);
         return reported;

@@ -53,14 +53,16 @@ final class JsonConverters {
         }
 
         @Nullable Value apply(String json) {
-            JsonTree.Node root = JsonTree.read(json);
-            JsonTree.Node node = root == null ? null : path.find(root);
-            return switch (node) {
-                case JsonTree.Text(String text) -> Value.of(text);
-                case JsonTree.Bool(boolean flag) ->
-                        integer ? Value.of(flag ? 1L : 0L) : Value.of(flag);
-                case JsonTree.Numeral(String digits) -> number(digits);
-                case null, default -> null;
+            JsonPath.Scalar scalar = path.find(json);
+            if (scalar == null) {
+                return null;
+            }
+            return switch (scalar.type()) {
+                case VALUE_STRING -> Value.of(scalar.text());
+                case VALUE_TRUE -> integer ? Value.of(1L) : Value.of(true);
+                case VALUE_FALSE -> integer ? Value.of(0L) : Value.of(false);
+                case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(scalar.text());
+                default -> null;
             };
         }
 
