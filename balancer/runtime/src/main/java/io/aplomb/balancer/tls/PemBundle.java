@@ -13,11 +13,8 @@ import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.bouncycastle.asn1.ASN1Object;
 import org.bouncycastle.asn1.ASN1Primitive;
 import org.bouncycastle.asn1.ASN1Sequence;
@@ -115,20 +112,30 @@ record PemBundle(
         return this;
     }
 
-    /** Converts an RSA key (RFC 8017, appendix A.1.2) to PKCS #8, the only format that the JDK reads. */
+    /**
+     * Converts an RSA key (RFC 8017, appendix A.1.2) to PKCS #8, the only format that the JDK
+     * reads.
+     */
     private static byte[] fromPkcs1(byte[] der) throws GeneralSecurityException {
-        return pkcs8(der, _ -> new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE));
+        return pkcs8(
+                der,
+                _ ->
+                        new AlgorithmIdentifier(
+                                PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE));
     }
 
     /** Converts an EC key (RFC 5915) to PKCS #8. */
     private static byte[] fromSec1(byte[] der) throws GeneralSecurityException {
-        return pkcs8(der, key -> {
-            ASN1Object curve = ECPrivateKey.getInstance(key).getParametersObject();
-            if (curve == null) {
-                throw new IllegalArgumentException("the EC private key does not name its curve");
-            }
-            return new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, curve);
-        });
+        return pkcs8(
+                der,
+                key -> {
+                    ASN1Object curve = ECPrivateKey.getInstance(key).getParametersObject();
+                    if (curve == null) {
+                        throw new IllegalArgumentException(
+                                "the EC private key does not name its curve");
+                    }
+                    return new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, curve);
+                });
     }
 
     private static byte[] pkcs8(byte[] der, Function<ASN1Sequence, AlgorithmIdentifier> algorithm)
@@ -140,7 +147,8 @@ record PemBundle(
             return new PrivateKeyInfo(algorithm.apply(key), key).getEncoded();
         } catch (IOException | IllegalArgumentException | IllegalStateException malformed) {
             throw new GeneralSecurityException(
-                    "the private key is truncated or malformed: " + malformed.getMessage(), malformed);
+                    "the private key is truncated or malformed: " + malformed.getMessage(),
+                    malformed);
         }
     }
 

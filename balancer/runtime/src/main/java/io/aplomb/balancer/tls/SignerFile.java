@@ -35,8 +35,7 @@ final class SignerFile {
                         StartupFiles.text(Path.of(signer.file()), StandardCharsets.ISO_8859_1));
         String key =
                 encrypted.find()
-                        ? Pem.block(
-                                "PRIVATE KEY", decrypt(encrypted.group(), signer).getEncoded())
+                        ? Pem.block("PRIVATE KEY", decrypt(encrypted.group(), signer).getEncoded())
                         : "";
         PemBundle bundle = PemBundle.parse(encrypted.replaceFirst(key));
         if (bundle.certificates().isEmpty() || bundle.key() == null) {

@@ -92,7 +92,8 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
         try {
             String text = Files.readString(file, StandardCharsets.US_ASCII);
             ClusterAuthority found =
-                    new ClusterAuthority(Pem.certificate(text), Pem.privateKey(text, Keys.ALGORITHM));
+                    new ClusterAuthority(
+                            Pem.certificate(text), Pem.privateKey(text, Keys.ALGORITHM));
             if (!Keys.arePair(found.key, found.certificate.getPublicKey())) {
                 throw new IOException(file + ": the key does not match the certificate");
             }

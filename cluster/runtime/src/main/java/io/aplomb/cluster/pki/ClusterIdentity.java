@@ -69,7 +69,10 @@ public record ClusterIdentity(
             String trusted =
                     Files.readString(state.resolve(AUTHORITY_FILE), StandardCharsets.US_ASCII);
             return Optional.of(
-                    of(Pem.privateKey(own, Keys.ALGORITHM), Pem.certificate(own), Pem.certificate(trusted)));
+                    of(
+                            Pem.privateKey(own, Keys.ALGORITHM),
+                            Pem.certificate(own),
+                            Pem.certificate(trusted)));
         } catch (GeneralSecurityException damaged) {
             throw new IOException(file + ": " + damaged.getMessage(), damaged);
         }

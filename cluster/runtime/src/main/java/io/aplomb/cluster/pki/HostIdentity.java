@@ -33,7 +33,8 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
         try {
             if (Files.exists(file)) {
                 String text = Files.readString(file, StandardCharsets.US_ASCII);
-                return new HostIdentity(Pem.privateKey(text, Keys.ALGORITHM), Pem.certificate(text));
+                return new HostIdentity(
+                        Pem.privateKey(text, Keys.ALGORITHM), Pem.certificate(text));
             }
             HostIdentity created = create();
             AtomicFile.writeSecret(

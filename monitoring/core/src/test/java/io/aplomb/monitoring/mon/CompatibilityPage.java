@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Generator of {@code docs/reference/compatibility-mon.md} from the directive table. */
-public final class CompatibilityPage {
+final class CompatibilityPage {
 
     private static final String HEAD =
             """
@@ -27,7 +27,7 @@ public final class CompatibilityPage {
     private CompatibilityPage() {}
 
     /** Returns the page as Markdown, with a trailing newline. */
-    public static String render() {
+    static String render() {
         StringBuilder page = new StringBuilder(HEAD);
         for (Scope scope : Scope.values()) {
             List<Directive> rows = DirectiveTable.in(scope);

@@ -25,7 +25,8 @@ final class JsonPath {
     private static final int MAX_DEPTH = 64;
 
     // The parser accepts common deviations from RFC 8259, so that they do not hide a value from a
-    // rule. The buffer size already limits names and numbers. Names are untrusted: do not cache them.
+    // rule. The buffer size already limits names and numbers. Names are untrusted: do not cache
+    // them.
     private static final JsonFactory PARSERS =
             new JsonFactoryBuilder()
                     .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
@@ -41,7 +42,8 @@ final class JsonPath {
                     .build();
 
     /** Matches an escaped backslash, or the Unicode escape of a character outside ASCII. */
-    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:\\\\|u(?!00[0-7])(\\p{XDigit}{4}))");
+    private static final Pattern ESCAPE =
+            Pattern.compile("\\\\(?:\\\\|u(?!00[0-7])(\\p{XDigit}{4}))");
 
     /** A string, number, boolean or null, with its text. */
     record Scalar(JsonToken type, String text) {}
@@ -118,7 +120,10 @@ final class JsonPath {
         Step wanted = depth < steps.size() ? steps.get(depth) : null;
         Scalar found = null;
         for (int index = 0; !parser.nextValue().isStructEnd(); index++) {
-            Step step = token == JsonToken.START_OBJECT ? new Name(parser.currentName()) : new Index(index);
+            Step step =
+                    token == JsonToken.START_OBJECT
+                            ? new Name(parser.currentName())
+                            : new Index(index);
             if (step.equals(wanted)) {
                 found = find(parser, depth + 1);
                 wanted = null;
@@ -139,6 +144,8 @@ final class JsonPath {
 
     private static String replacement(MatchResult escape) {
         String hex = escape.group(1);
-        return hex == null ? "$0" : ByteStrings.encodeUtf8(Character.toString(HexFormat.fromHexDigits(hex)));
+        return hex == null
+                ? "$0"
+                : ByteStrings.encodeUtf8(Character.toString(HexFormat.fromHexDigits(hex)));
     }
 }

@@ -1,11 +1,8 @@
 package io.aplomb.balancer.expr.fetch;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-
 import io.aplomb.balancer.expr.value.ByteStrings;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.bouncycastle.asn1.ASN1BMPString;
@@ -55,13 +52,16 @@ public final class DistinguishedName {
         this.entries = entries;
     }
 
-    /** Parses the DER encoding of an {@code X500Principal}, stopping at the first malformed entry. */
+    /**
+     * Parses the DER encoding of an {@code X500Principal}, stopping at the first malformed entry.
+     */
     public static DistinguishedName of(byte[] der) {
         List<Entry> entries = new ArrayList<>();
         try {
             var name = (ASN1SequenceParser) new ASN1StreamParser(der).readObject();
             for (ASN1Encodable set = name.readObject(); set != null; set = name.readObject()) {
-                for (AttributeTypeAndValue pair : RDN.getInstance(set.toASN1Primitive()).getTypesAndValues()) {
+                for (AttributeTypeAndValue pair :
+                        RDN.getInstance(set.toASN1Primitive()).getTypesAndValues()) {
                     String id = pair.getType().getId();
                     entries.add(new Entry(SHORT_NAMES.getOrDefault(id, id), text(pair.getValue())));
                 }

@@ -29,7 +29,8 @@ class JsonPathTest {
                     $.a    | {a:1}                   | none
                     $      | ''                      | none
                     """)
-    void find_returnsTheScalarOfAWellFormedDocument(String path, String json, @Nullable String expected) {
+    void find_returnsTheScalarOfAWellFormedDocument(
+            String path, String json, @Nullable String expected) {
         assertThat(find(path, json)).isEqualTo(expected);
     }
 

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 
 /** Inventory of the keywords that this compiler handles, for comparison with the keyword table. */
-public final class HandledKeywords {
+final class HandledKeywords {
 
     private HandledKeywords() {}
 
     /** Returns the keywords that have a handler, by scope. */
-    public static Map<Scope, Set<String>> all() {
+    static Map<Scope, Set<String>> all() {
         LoadContext load =
                 new LoadContext(
                         new Paths(new RelativeFiles(NoFiles.INSTANCE)),

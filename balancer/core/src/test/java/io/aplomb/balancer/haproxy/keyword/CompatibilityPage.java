@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Generator of {@code docs/reference/compatibility.md} from the keyword table. */
-public final class CompatibilityPage {
+final class CompatibilityPage {
 
     private static final String HEAD =
             """
@@ -30,7 +30,7 @@ public final class CompatibilityPage {
     private CompatibilityPage() {}
 
     /** Returns the page as Markdown, ending with a newline. */
-    public static String render(KeywordTable table) {
+    static String render(KeywordTable table) {
         StringBuilder page = new StringBuilder(HEAD);
         page.append(baseline(table));
         page.append("| | honoured | obsolete | accepted | refused |\n|---|---:|---:|---:|---:|\n");

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Generator of {@code docs/guides/migrating-from-nginx.md} from the directive table. */
-public final class CompatibilityPage {
+final class CompatibilityPage {
 
     private static final String HEAD =
             """
@@ -78,7 +78,7 @@ public final class CompatibilityPage {
     private CompatibilityPage() {}
 
     /** Returns the page as Markdown, ending with a newline. */
-    public static String render() {
+    static String render() {
         StringBuilder page = new StringBuilder(HEAD);
         for (Status status : List.of(Status.HONOURED, Status.ACCEPTED, Status.REFUSED)) {
             page.append("\n### ").append(title(status)).append("\n\n");

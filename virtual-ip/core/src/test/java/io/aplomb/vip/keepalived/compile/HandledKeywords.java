@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** List of the keywords that the compiler handles, for comparison with the keyword table. */
-public final class HandledKeywords {
+final class HandledKeywords {
 
     /** Keywords that the file reader handles. */
     private static final List<String> INCLUDES =
@@ -21,7 +21,7 @@ public final class HandledKeywords {
     private HandledKeywords() {}
 
     /** Returns the keywords that have a handler, by scope. */
-    public static Map<Scope, Set<String>> all() {
+    static Map<Scope, Set<String>> all() {
         Compiler compiler =
                 new Compiler(
                         NoFiles.INSTANCE, LoadOptions.forHost("localhost", 0), new Diagnostics());

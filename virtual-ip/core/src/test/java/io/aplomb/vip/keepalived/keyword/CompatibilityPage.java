@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Generator of {@code docs/reference/compatibility-keepalived.md} from the keyword table. */
-public final class CompatibilityPage {
+final class CompatibilityPage {
 
     private static final String HEAD =
             """
@@ -34,7 +34,7 @@ public final class CompatibilityPage {
     private CompatibilityPage() {}
 
     /** Returns the page as Markdown, with a trailing newline. */
-    public static String render(KeywordTable table) {
+    static String render(KeywordTable table) {
         StringBuilder page = new StringBuilder(HEAD);
         page.append("| | honoured | obsolete | accepted | refused |\n|---|---:|---:|---:|---:|\n");
         for (Scope scope : Scope.values()) {
