@@ -1,6 +1,7 @@
 package io.aplomb.cluster.store;
 
-import io.aplomb.cluster.store.SegmentFile.Damage;
+import io.aplomb.cluster.store.ratis.SegmentFile;
+import io.aplomb.cluster.store.ratis.SegmentFile.Damage;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.store;
 
+import io.aplomb.cluster.store.ratis.GatedGrpc;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;

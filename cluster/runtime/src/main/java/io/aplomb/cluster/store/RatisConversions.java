@@ -5,14 +5,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
-import org.apache.ratis.util.ProtoUtils;
 
 /** Converts between the store's member types and those of Ratis. */
 final class RatisConversions {
@@ -75,18 +72,6 @@ final class RatisConversions {
                                                         route.getValue().getPort()))
                                         .build())
                 .toList();
-    }
-
-    /** Returns the configuration log entry for a membership. */
-    static LogEntryProto entry(long term, long index, Members members) {
-        return LogEntryProto.newBuilder()
-                .setTerm(term)
-                .setIndex(index)
-                .setConfigurationEntry(
-                        RaftConfigurationProto.newBuilder()
-                                .addAllPeers(ProtoUtils.toRaftPeerProtos(voters(members)))
-                                .addAllListeners(ProtoUtils.toRaftPeerProtos(listeners(members))))
-                .build();
     }
 
     static Members members(RaftConfiguration configuration) {

@@ -1,5 +1,7 @@
 package io.aplomb.cluster.store;
 
+import io.aplomb.cluster.store.ratis.ForcedElection;
+import io.aplomb.cluster.store.ratis.RatisProcess;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -14,8 +16,6 @@ import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupListReply;
 import org.apache.ratis.protocol.GroupListRequest;
@@ -29,11 +29,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
-import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.util.ProtoUtils;
 
 /**
  * The Ratis server of one Raft group, together with the client that forwards requests to other
@@ -247,34 +244,9 @@ final class RatisServer implements Closeable {
                 : List.of();
     }
 
-    /**
-     * Starts an election immediately, skipping the pre-vote. The node sends itself the request that
-     * a leader uses to transfer leadership (Ongaro, "Consensus: Bridging Theory and Practice",
-     * 3.10). @return whether an election was started; false if this node is the leader or a
-     * listener, or has no entry of the current term
-     */
+    /** Starts an election immediately, and returns whether it did; see {@link ForcedElection}. */
     boolean startElection() throws IOException {
-        TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-        if (last == null) {
-            SnapshotInfo snapshot = division.getStateMachine().getLatestSnapshot();
-            last = snapshot == null ? null : snapshot.getTermIndex();
-        }
-        if (last == null || !division.getInfo().isFollower()) {
-            return false;
-        }
-        RaftPeerId leader = division.getInfo().getLeaderId();
-        RaftRpcRequestProto.Builder head =
-                RaftRpcRequestProto.newBuilder()
-                        .setRequestorId((leader == null ? self : leader).toByteString())
-                        .setReplyId(self.toByteString())
-                        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group));
-        return server.startLeaderElection(
-                        StartLeaderElectionRequestProto.newBuilder()
-                                .setServerRequest(head)
-                                .setLeaderLastEntry(last.toProto())
-                                .build())
-                .getServerReply()
-                .getSuccess();
+        return ForcedElection.start(server, division);
     }
 
     /**

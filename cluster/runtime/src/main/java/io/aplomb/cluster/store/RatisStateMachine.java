@@ -1,10 +1,11 @@
 package io.aplomb.cluster.store;
 
+import io.aplomb.cluster.store.ratis.SnapshotStateMachine;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.AtomicFile.Mode;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -15,21 +16,12 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.storage.FileInfo;
-import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
-import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
-import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.util.LifeCycle;
-import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * thread applies entries and takes and restores snapshots. Notifications may arrive on any thread,
  * often with Ratis's lock held, and are only forwarded.
  */
-final class RatisStateMachine extends BaseStateMachine {
+final class RatisStateMachine extends SnapshotStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(RatisStateMachine.class);
 
     /** Internal callbacks, none of which may block. */
@@ -60,7 +52,6 @@ final class RatisStateMachine extends BaseStateMachine {
     private final StoreEventDispatcher events;
     private final Watcher watcher;
     private final ClientSessions sessions = new ClientSessions();
-    private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
     private final TreeMap<Long, CompletableFuture<Void>> waiting =
             new TreeMap<>(); // guarded by itself
     private volatile RaftServer.@Nullable Division division;
@@ -77,57 +68,21 @@ final class RatisStateMachine extends BaseStateMachine {
     }
 
     @Override
-    public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage)
-            throws IOException {
-        super.initialize(server, groupId, storage);
-        getLifeCycle()
-                .startAndTransition(
-                        () -> {
-                            snapshots.init(storage);
-                            load(snapshots.getLatestSnapshot());
-                        },
-                        IOException.class);
-    }
-
-    private boolean load(@Nullable SingleFileSnapshotInfo latest) throws IOException {
-        if (latest == null) {
-            return false;
-        }
+    protected void readSnapshot(Path file, TermIndex last) throws IOException {
         try {
-            Snapshot snapshot = Snapshot.decode(Files.readAllBytes(latest.getFile().getPath()));
+            Snapshot snapshot = Snapshot.decode(Files.readAllBytes(file));
             sessions.decode(snapshot.sessions());
             machine.restore(snapshot.machine());
         } catch (IOException broken) {
-            throw new StoreDamagedException(
-                    latest.getFile().getPath(), String.valueOf(broken.getMessage()), identity);
+            throw new StoreDamagedException(file, String.valueOf(broken.getMessage()), identity);
         }
-        setLastAppliedTermIndex(latest.getTermIndex());
+        setLastAppliedTermIndex(last);
         completeWaiters();
-        return true;
-    }
-
-    /** Called when a snapshot is about to be installed. {@link #reinitialize} follows. */
-    @Override
-    public void pause() {
-        getLifeCycle().transition(LifeCycle.State.PAUSING);
-        getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
 
     @Override
-    public void reinitialize() throws IOException {
-        if (load(snapshots.loadLatestSnapshot())) {
-            TermIndex last = getLastAppliedTermIndex();
-            events.restored(last.getTerm(), last.getIndex());
-        }
-        if (getLifeCycleState() == LifeCycle.State.PAUSED) {
-            getLifeCycle().transition(LifeCycle.State.STARTING);
-            getLifeCycle().transition(LifeCycle.State.RUNNING);
-        }
-    }
-
-    @Override
-    public StateMachineStorage getStateMachineStorage() {
-        return snapshots;
+    protected void snapshotInstalled(TermIndex last) {
+        events.restored(last.getTerm(), last.getIndex());
     }
 
     @Override
@@ -196,22 +151,9 @@ final class RatisStateMachine extends BaseStateMachine {
     }
 
     @Override
-    public long takeSnapshot() throws IOException {
-        TermIndex last = getLastAppliedTermIndex();
-        File file = snapshots.getSnapshotFile(last.getTerm(), last.getIndex());
-        try {
-            AtomicFile.write(
-                    file.toPath(),
-                    new Snapshot(sessions.encode(), machine.snapshot()).encode(),
-                    Mode.DEFAULT);
-            FileInfo info = new FileInfo(file.toPath(), MD5FileUtil.computeAndSaveMd5ForFile(file));
-            snapshots.updateLatestSnapshot(new SingleFileSnapshotInfo(info, last));
-        } catch (IOException | IllegalStateException unwritten) {
-            // The log still has all entries. It grows until a snapshot succeeds.
-            LOG.warn("{}: cannot write a snapshot: {}", file, unwritten.toString());
-            throw new IOException(unwritten);
-        }
-        return last.getIndex();
+    protected void writeSnapshot(Path file) throws IOException {
+        AtomicFile.write(
+                file, new Snapshot(sessions.encode(), machine.snapshot()).encode(), Mode.DEFAULT);
     }
 
     private RaftServer.@Nullable Division division() {
@@ -285,7 +227,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
     @Override
     public void close() {
-        getLifeCycle().checkStateAndClose();
+        super.close();
         watcher.stopped();
     }
 }

@@ -2,13 +2,13 @@ package io.aplomb.cluster.store;
 
 import io.aplomb.cluster.store.StoreDirectory.Marker;
 import io.aplomb.cluster.store.StoreDirectory.Seed;
+import io.aplomb.cluster.store.ratis.GroupFiles.SnapshotFile;
+import io.aplomb.cluster.store.ratis.SegmentFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,11 +16,8 @@ import org.slf4j.LoggerFactory;
 /** Builds the next generation of a cluster from the data of one node. */
 final class Rebuild {
     private static final Logger LOG = LoggerFactory.getLogger(Rebuild.class);
-    private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
 
     private Rebuild() {}
-
-    private record SnapshotFile(long term, long index, Path file) {}
 
     static StoreIdentity nextGeneration(
             StoreSettings settings, Marker old, ReplicatedStateMachine machine) throws IOException {
@@ -28,7 +25,7 @@ final class Rebuild {
         StoreIdentity identity = old.identity();
         ClientSessions sessions = new ClientSessions();
         long index = -1;
-        Optional<SnapshotFile> latest = latestSnapshot(directory.snapshots(identity));
+        Optional<SnapshotFile> latest = directory.files(identity).latestSnapshot();
         if (latest.isPresent()) {
             Snapshot snapshot = decode(latest.get().file(), identity);
             sessions.decode(snapshot.sessions());
@@ -89,24 +86,5 @@ final class Rebuild {
         } catch (IOException broken) {
             throw new StoreDamagedException(file, String.valueOf(broken.getMessage()), identity);
         }
-    }
-
-    private static Optional<SnapshotFile> latestSnapshot(Path directory) throws IOException {
-        Optional<SnapshotFile> latest = Optional.empty();
-        try (var files = Files.newDirectoryStream(directory)) {
-            for (Path file : files) {
-                Matcher name = SNAPSHOT.matcher(file.getFileName().toString());
-                if (name.matches()) {
-                    long index = Long.parseLong(name.group(2));
-                    if (latest.isEmpty() || latest.get().index() < index) {
-                        latest =
-                                Optional.of(
-                                        new SnapshotFile(
-                                                Long.parseLong(name.group(1)), index, file));
-                    }
-                }
-            }
-        }
-        return latest;
     }
 }

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.store;
 
+import io.aplomb.cluster.store.ratis.GroupFiles;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.AtomicFile.Mode;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import org.apache.ratis.util.MD5FileUtil;
 
 /**
  * Layout of a node's store directory:
@@ -29,8 +29,6 @@ import org.apache.ratis.util.MD5FileUtil;
  */
 final class StoreDirectory {
     private static final String IDENTITY = "identity";
-    private static final String META_FILE = "raft-meta";
-    private static final String MEMBERS_FILE = "raft-meta.conf";
 
     private final Path root;
 
@@ -50,12 +48,16 @@ final class StoreDirectory {
                         RaftGroupIds.id(identity.clusterId(), identity.generation()).toString());
     }
 
+    GroupFiles files(StoreIdentity identity) {
+        return new GroupFiles(group(identity));
+    }
+
     Path log(StoreIdentity identity) {
-        return group(identity).resolve("current");
+        return files(identity).log();
     }
 
     Path snapshots(StoreIdentity identity) {
-        return group(identity).resolve("sm");
+        return files(identity).snapshots();
     }
 
     /** Reads the identity file, or returns empty if the directory is not initialized. */
@@ -84,13 +86,11 @@ final class StoreDirectory {
 
     /** Returns the last term that this node has seen, or 0 for none. */
     long term(StoreIdentity identity) throws IOException {
-        Properties meta = new Properties();
-        try (var in = Files.newBufferedReader(log(identity).resolve(META_FILE))) {
-            meta.load(in);
-            return Long.parseLong(required(meta, "term"));
+        try {
+            return files(identity).term();
         } catch (IllegalArgumentException broken) {
             throw new StoreDamagedException(
-                    log(identity).resolve(META_FILE), "it cannot be read", identity);
+                    files(identity).metadata(), "it cannot be read", identity);
         }
     }
 
@@ -98,7 +98,7 @@ final class StoreDirectory {
      * Verifies that the data for an identity exists. @throws StoreDamagedException if it is missing
      */
     void checkPresent(StoreIdentity identity) throws IOException {
-        if (!Files.exists(log(identity).resolve(META_FILE))) {
+        if (!Files.exists(files(identity).metadata())) {
             throw new StoreDamagedException(
                     group(identity), "the data of this node is missing", identity);
         }
@@ -116,25 +116,23 @@ final class StoreDirectory {
         deleteTree(group(identity)); // left by an interrupted attempt
         Files.createDirectories(log(identity));
         Files.createDirectories(snapshots(identity));
+        GroupFiles files = files(identity);
+        long term = seed.map(Seed::term).orElse(0L);
+        long index = seed.map(Seed::index).orElse(0L);
         if (seed.isPresent()) {
-            Path file =
-                    snapshots(identity)
-                            .resolve("snapshot." + seed.get().term() + "_" + seed.get().index());
+            Path file = files.snapshot(term, index);
             AtomicFile.write(file, seed.get().snapshot(), Mode.DEFAULT);
-            MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
+            GroupFiles.writeChecksum(file);
         }
-        String meta = "term=" + seed.map(Seed::term).orElse(0L) + "\nvotedFor=\n";
+        Members members = marker.initialMembers();
+        AtomicFile.write(files.metadata(), GroupFiles.encodeMetadata(term), Mode.DEFAULT);
         AtomicFile.write(
-                log(identity).resolve(META_FILE),
-                meta.getBytes(StandardCharsets.ISO_8859_1),
-                Mode.DEFAULT);
-        AtomicFile.write(
-                log(identity).resolve(MEMBERS_FILE),
-                RatisConversions.entry(
-                                seed.map(Seed::term).orElse(0L),
-                                seed.map(Seed::index).orElse(0L),
-                                marker.initialMembers())
-                        .toByteArray(),
+                files.configuration(),
+                GroupFiles.encodeConfiguration(
+                        term,
+                        index,
+                        RatisConversions.voters(members),
+                        RatisConversions.listeners(members)),
                 Mode.DEFAULT);
         for (Path directory : List.of(snapshots(identity), group(identity), raft(), root)) {
             AtomicFile.syncDirectory(directory);

@@ -3,7 +3,8 @@ package io.aplomb.cluster.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.cluster.store.SegmentFile.Damage;
+import io.aplomb.cluster.store.ratis.SegmentFile;
+import io.aplomb.cluster.store.ratis.SegmentFile.Damage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

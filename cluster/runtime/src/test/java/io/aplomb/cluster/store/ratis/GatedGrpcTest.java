@@ -1,4 +1,4 @@
-package io.aplomb.cluster.store;
+package io.aplomb.cluster.store.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;

@@ -1,4 +1,4 @@
-package io.aplomb.cluster.store;
+package io.aplomb.cluster.store.ratis;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,7 +26,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
  * file name @param lastIndex the last index according to the file name, or empty for an open
  * segment @param damage empty if the file is readable to its end
  */
-record SegmentFile(
+public record SegmentFile(
         Path file,
         boolean open,
         long firstIndex,
@@ -51,10 +51,10 @@ record SegmentFile(
      * truncated and nothing follows it. This node never acknowledged such an entry, because it
      * acknowledges only what is on disk.
      */
-    record Damage(long offset, boolean torn) {}
+    public record Damage(long offset, boolean torn) {}
 
     /** Reads the segments of a log in index order, ignoring other files in the directory. */
-    static List<SegmentFile> readAll(Path directory) throws IOException {
+    public static List<SegmentFile> readAll(Path directory) throws IOException {
         List<SegmentFile> segments = new ArrayList<>();
         try (var files = Files.newDirectoryStream(directory, "log_*")) {
             for (Path file : files) {

@@ -1,4 +1,4 @@
-package io.aplomb.cluster.store;
+package io.aplomb.cluster.store.ratis;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * entries (SegmentedRaftLogWorker.syncWithSnapshot). The follower then shuts down, or waits forever
  * for a write that was dropped.
  *
- * <p>Public only because Ratis instantiates it by name.
+ * <p>Ratis instantiates this class by name.
  */
 public final class GatedGrpc implements RpcType {
     /** Releases gRPC's threads if the disk hangs. The leader then retries. */

@@ -1,4 +1,4 @@
-package io.aplomb.cluster.store;
+package io.aplomb.cluster.store.ratis;
 
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -7,7 +7,7 @@ import org.apache.ratis.util.ExitUtils;
 /**
  * Disables the process-wide side effects that Ratis has when it assumes a dedicated server process.
  */
-final class RatisProcess {
+public final class RatisProcess {
     /**
      * gRPC logs here, bypassing SLF4J. The reference keeps the logger, and thus its level, from
      * being garbage collected.
@@ -17,7 +17,7 @@ final class RatisProcess {
     private RatisProcess() {}
 
     /** Applies the settings. Call this before using Ratis. Idempotent. */
-    static synchronized void disableGlobalSideEffects() {
+    public static synchronized void disableGlobalSideEffects() {
         // ExitUtils installs an uncaught exception handler that exits the process.
         Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
         ExitUtils.disableSystemExit(); // a port that is in use would also exit the process

@@ -1,4 +1,4 @@
-package io.aplomb.cluster.store;
+package io.aplomb.cluster.store.ratis;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,0 +1,27 @@
+/**
+ * All code that depends on the internals of Apache Ratis. It depends on no other package of the
+ * cluster.
+ *
+ * <p>Written for Ratis 3.3.0. On an upgrade, run {@code RatisInternalsTest}, and check these
+ * assumptions against the new source:
+ *
+ * <ul>
+ *   <li>{@code GatedGrpc}: the gRPC service passes all entries and snapshots to the {@code
+ *       RaftServer} that it was created with. Remove the gate once Ratis itself orders snapshot
+ *       installation after pending appends.
+ *   <li>{@code SegmentFile}: the names, header, framing and checksum of log segments.
+ *   <li>{@code GroupFiles}: the directory layout, the formats of {@code raft-meta} and {@code
+ *       raft-meta.conf}, and the names of snapshots. The new version must also read the files that
+ *       the old one wrote.
+ *   <li>{@code SnapshotStateMachine}: the classes in {@code statemachine.impl}, and the life cycle
+ *       states that Ratis expects around a snapshot installation.
+ *   <li>{@code ForcedElection}: a follower accepts a {@code StartLeaderElection} request that its
+ *       leader did not send.
+ *   <li>{@code RatisProcess}: {@code ExitUtils} is the only way in which Ratis exits the process or
+ *       replaces the uncaught exception handler.
+ * </ul>
+ */
+@NullMarked
+package io.aplomb.cluster.store.ratis;
+
+import org.jspecify.annotations.NullMarked;
