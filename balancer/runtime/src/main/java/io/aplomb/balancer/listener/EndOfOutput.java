@@ -1,6 +1,6 @@
 package io.aplomb.balancer.listener;
 
-import io.aplomb.balancer.tls.HalfClose;
+import io.aplomb.balancer.netty.HalfClose;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.socket.DuplexChannel;

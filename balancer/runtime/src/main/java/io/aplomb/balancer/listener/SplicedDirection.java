@@ -1,11 +1,11 @@
 package io.aplomb.balancer.listener;
 
 import io.aplomb.balancer.model.SocketOptions.Splice;
+import io.aplomb.balancer.netty.Output;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
-import io.aplomb.balancer.transport.Output;
 import io.aplomb.balancer.transport.Splicer;
 import io.netty.channel.Channel;
 import java.util.function.BooleanSupplier;

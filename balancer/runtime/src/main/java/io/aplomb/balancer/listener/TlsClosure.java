@@ -9,7 +9,7 @@ import io.netty.handler.ssl.SslCloseCompletionEvent;
 
 /**
  * Handler that ends the session on a write after the client's close_notify, for the JDK's TLS
- * engine, which has no {@link io.aplomb.balancer.tls.HalfClose}. Netty's TLS handler drops such
+ * engine, which has no {@link io.aplomb.balancer.netty.HalfClose}. Netty's TLS handler drops such
  * writes, stays writable and does not fail their void promises, so a download would continue with
  * no receiver.
  */

@@ -3,6 +3,7 @@ package io.aplomb.balancer.tls;
 import io.aplomb.balancer.model.TlsClient;
 import io.aplomb.balancer.model.TlsServer;
 import io.aplomb.balancer.model.TlsTuning;
+import io.aplomb.balancer.netty.NativeContext;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
@@ -63,7 +64,7 @@ final class ContextFactory {
             boring.sessionContext().setSessionIdContext(sessionScope(plan));
 
             if (keyLog != null) {
-                NativeContext.logKeys(boring, keyLog);
+                NativeContext.logKeys(boring, keyLog::handle);
             }
         }
         return new HeldContext(context, tuning, null);

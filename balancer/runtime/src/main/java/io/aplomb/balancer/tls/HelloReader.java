@@ -1,6 +1,7 @@
 package io.aplomb.balancer.tls;
 
 import io.aplomb.balancer.model.TlsTuning;
+import io.aplomb.balancer.netty.HalfClose;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;

@@ -2,6 +2,7 @@ package io.aplomb.balancer.tls;
 
 import io.aplomb.balancer.model.TlsServer;
 import io.aplomb.balancer.model.TlsServer.Negotiation;
+import io.aplomb.balancer.netty.NativeContext;
 import io.netty.handler.ssl.OpenSsl;
 import java.security.GeneralSecurityException;
 import java.util.List;

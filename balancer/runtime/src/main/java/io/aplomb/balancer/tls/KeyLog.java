@@ -1,13 +1,12 @@
 package io.aplomb.balancer.tls;
 
 import io.netty.handler.ssl.SslHandler;
-import io.netty.internal.tcnative.KeyLogCallback;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Routes the secrets that BoringSSL reports to their connections ({@code tune.ssl.keylog}). */
-final class KeyLog implements KeyLogCallback {
+final class KeyLog {
 
     /** Connections with a handshake in progress, by native engine address. */
     private final Map<Long, TlsSessionFacts> handshakes = new ConcurrentHashMap<>();
@@ -18,8 +17,7 @@ final class KeyLog implements KeyLogCallback {
     }
 
     /** Handles a key log line, which consists of a label, the client random and the secret. */
-    @Override
-    public void handle(long engine, byte[] line) {
+    void handle(byte[] line, long engine) {
         TlsSessionFacts facts = handshakes.get(engine);
         String[] fields = new String(line, StandardCharsets.US_ASCII).split(" ", -1);
         if (facts != null) {

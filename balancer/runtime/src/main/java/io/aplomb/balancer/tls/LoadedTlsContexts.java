@@ -11,6 +11,7 @@ import io.aplomb.balancer.model.Server;
 import io.aplomb.balancer.model.TlsClient;
 import io.aplomb.balancer.model.TlsServer;
 import io.aplomb.balancer.model.TlsTuning;
+import io.aplomb.balancer.netty.EngineFacts;
 import io.aplomb.balancer.transport.TlsContexts;
 import io.aplomb.base.Check;
 import io.aplomb.base.SourcePosition;

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.tls;
 
+import io.aplomb.balancer.netty.EngineFacts;
 import io.aplomb.base.Check;
 import io.netty.handler.ssl.OpenSslCachingX509KeyManagerFactory;
 import io.netty.handler.ssl.util.KeyManagerFactoryWrapper;

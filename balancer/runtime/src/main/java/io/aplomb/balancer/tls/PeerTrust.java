@@ -2,6 +2,7 @@ package io.aplomb.balancer.tls;
 
 import io.aplomb.balancer.model.TlsClient;
 import io.aplomb.balancer.model.TlsServer.ClientVerification;
+import io.aplomb.balancer.netty.EngineFacts;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.tls;
 
+import io.aplomb.balancer.netty.EngineFacts;
 import io.netty.handler.ssl.OpenSslCertificateException;
 import java.security.cert.CertificateException;
 import java.util.Optional;

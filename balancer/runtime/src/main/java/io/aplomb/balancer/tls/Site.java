@@ -2,6 +2,7 @@ package io.aplomb.balancer.tls;
 
 import io.aplomb.balancer.model.TlsServer;
 import io.aplomb.balancer.model.TlsTuning;
+import io.aplomb.balancer.netty.EngineFacts;
 import io.aplomb.base.Bytes;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;

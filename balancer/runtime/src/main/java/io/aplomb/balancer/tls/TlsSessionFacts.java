@@ -2,6 +2,7 @@ package io.aplomb.balancer.tls;
 
 import io.aplomb.balancer.expr.facts.ClientOffer;
 import io.aplomb.balancer.expr.facts.TlsFacts;
+import io.aplomb.balancer.netty.EngineFacts;
 import io.aplomb.balancer.transport.Connections;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.OpenSsl;

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.transport;
 
 import io.aplomb.balancer.model.ListenOptions;
+import io.aplomb.balancer.netty.NativeSocket;
 import io.aplomb.linux.Descriptors;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
@@ -183,7 +184,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     @Override
     public void channelUnregistered(ChannelHandlerContext ctx) {
         homeLoop.forget(retry);
-        waiting.forEach(connection -> connection.unsafe().closeForcibly());
+        waiting.forEach(NativeSocket::closeUnregistered);
         waiting.clear();
     }
 

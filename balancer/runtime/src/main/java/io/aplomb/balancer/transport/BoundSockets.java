@@ -2,9 +2,9 @@ package io.aplomb.balancer.transport;
 
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.netty.NativeSocket;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.unix.Socket;
 import io.netty.channel.unix.UnixChannel;
 import java.io.IOException;
 import java.net.SocketAddress;
@@ -53,8 +53,8 @@ public final class BoundSockets {
             while (bound.size() < Listeners.shards(bind, loops)) {
                 ServerChannel channel =
                         Listeners.unbound(bind, Addresses.isV6(address), Transport.EPOLL);
-                Socket socket = (Socket) ((UnixChannel) channel).fd();
-                bound.add(socket.intValue());
+                NativeSocket socket = NativeSocket.of((UnixChannel) channel);
+                bound.add(socket.descriptor());
                 socket.bind(address);
             }
             return bound;

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.transport;
 
 import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.netty.SizedReads;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

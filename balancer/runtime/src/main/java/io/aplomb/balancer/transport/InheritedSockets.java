@@ -2,11 +2,11 @@ package io.aplomb.balancer.transport;
 
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.netty.NativeSocket;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.Namespaces;
 import io.netty.channel.ChannelException;
 import io.netty.channel.unix.DomainSocketAddress;
-import io.netty.channel.unix.Socket;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
@@ -76,12 +76,12 @@ public final class InheritedSockets implements AutoCloseable {
      * Returns the cookie of an {@code ip netns} namespace, or of this process's namespace for null.
      */
     private static long network(@Nullable String namespace) throws IOException {
-        Socket probe =
+        NativeSocket probe =
                 namespace == null
-                        ? Socket.newSocketDomain()
-                        : Namespaces.inNetwork(namespace, Socket::newSocketDomain);
+                        ? NativeSocket.newUnix()
+                        : Namespaces.inNetwork(namespace, NativeSocket::newUnix);
         try {
-            return networkOf(probe.intValue());
+            return networkOf(probe.descriptor());
         } finally {
             probe.close();
         }
@@ -94,7 +94,7 @@ public final class InheritedSockets implements AutoCloseable {
     private static long networkOf(int descriptor) {
         ByteBuffer cookie = ByteBuffer.allocateDirect(Long.BYTES);
         try {
-            new Socket(descriptor).getRawOpt(SOL_SOCKET, SO_NETNS_COOKIE, cookie);
+            NativeSocket.of(descriptor).readOption(SOL_SOCKET, SO_NETNS_COOKIE, cookie);
             return cookie.getLong(0);
         } catch (IOException | ChannelException unknown) {
             return 0;
@@ -108,19 +108,19 @@ public final class InheritedSockets implements AutoCloseable {
             return Name.ofUnix(
                     Descriptors.unixName(descriptor).replaceFirst("\\.[0-9]+\\.tmp$", ""));
         }
-        Socket socket = new Socket(descriptor);
+        NativeSocket socket = NativeSocket.of(descriptor);
         return new Name(
                 socket.localAddress(),
                 device(descriptor),
                 family == Descriptors.Family.INET6
-                        && socket.getIntOpt(IPPROTO_IPV6, IPV6_V6ONLY) != 0,
+                        && socket.intOption(IPPROTO_IPV6, IPV6_V6ONLY) != 0,
                 networkOf(descriptor));
     }
 
     /** Returns the interface to which a socket is bound, or an empty string. */
     static String device(int descriptor) throws IOException {
         ByteBuffer name = ByteBuffer.allocateDirect(INTERFACE_NAME_BYTES);
-        new Socket(descriptor).getRawOpt(SOL_SOCKET, SO_BINDTODEVICE, name);
+        NativeSocket.of(descriptor).readOption(SOL_SOCKET, SO_BINDTODEVICE, name);
         return StandardCharsets.UTF_8.decode(name.clear()).toString().replace("\0", "");
     }
 

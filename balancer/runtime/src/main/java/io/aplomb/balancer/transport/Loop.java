@@ -1,5 +1,7 @@
 package io.aplomb.balancer.transport;
 
+import io.aplomb.balancer.netty.FlushQueue;
+import io.aplomb.balancer.netty.SpareBuffers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -57,6 +59,10 @@ public final class Loop {
 
     LoopRounds.Round round() {
         return round;
+    }
+
+    public FlushQueue flushes() {
+        return flushes;
     }
 
     public RunQueue runQueue() {

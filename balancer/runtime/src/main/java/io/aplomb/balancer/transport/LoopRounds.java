@@ -1,5 +1,8 @@
 package io.aplomb.balancer.transport;
 
+import io.aplomb.balancer.netty.FlushQueue;
+import io.aplomb.balancer.netty.Registrations;
+import io.aplomb.balancer.netty.SpareBuffers;
 import io.netty.channel.IoHandle;
 import io.netty.channel.IoHandler;
 import io.netty.channel.IoHandlerContext;
@@ -65,7 +68,7 @@ final class LoopRounds implements IoHandlerFactory {
                 new LoopClock(),
                 flushes,
                 new ArrayDeque<>(),
-                new Registrations(queue, sockets),
+                new Registrations(new RegistrationOwner(queue, sockets)),
                 pipes.new Pool(),
                 queue,
                 sockets);
@@ -82,6 +85,32 @@ final class LoopRounds implements IoHandlerFactory {
             throw new IllegalArgumentException("not a loop of this group");
         }
         return round;
+    }
+
+    /** Connects a loop's registrations to its run queue and the socket count. */
+    private record RegistrationOwner(RunQueue queue, SocketBudget sockets)
+            implements Registrations.Owner {
+
+        @Override
+        public boolean defersEvents() {
+            return queue.isActive();
+        }
+
+        @Override
+        public void defer(int descriptor, Runnable handling) {
+            queue.add(descriptor, handling);
+        }
+
+        @Override
+        public void registered(int descriptor) {
+            sockets.opened();
+            queue.forget(descriptor); // the number may have belonged to another socket
+        }
+
+        @Override
+        public void unregistered() {
+            sockets.closed();
+        }
     }
 
     /** Context for {@code busy-polling}, which polls the kernel without blocking. */

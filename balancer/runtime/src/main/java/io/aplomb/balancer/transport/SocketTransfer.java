@@ -1,5 +1,6 @@
 package io.aplomb.balancer.transport;
 
+import io.aplomb.balancer.netty.NativeSocket;
 import io.aplomb.linux.DescriptorPassing;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.Poller;
@@ -7,7 +8,6 @@ import io.aplomb.linux.SystemCallException;
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.DomainSocketAddress;
-import io.netty.channel.unix.Socket;
 import io.netty.channel.unix.UnixChannel;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -60,13 +60,13 @@ public final class SocketTransfer {
             throw new IOException("a socket opened elsewhere needs epoll");
         }
         List<Integer> received = new ArrayList<>();
-        Socket socket = Socket.newSocketDomain();
+        NativeSocket socket = NativeSocket.newUnix();
         try {
             if (!Files.exists(runtimeSocket)
                     || !socket.connect(new DomainSocketAddress(runtimeSocket.toString()))) {
                 throw new IOException("no process is listening on that socket");
             }
-            receiveAll(socket.intValue(), received);
+            receiveAll(socket.descriptor(), received);
             return new InheritedSockets(received);
         } catch (IOException failure) {
             closeAll(received);

@@ -1,10 +1,11 @@
 package io.aplomb.balancer.transport;
 
+import io.aplomb.balancer.netty.Output;
+import io.aplomb.balancer.netty.Registrations;
 import io.aplomb.linux.SplicePipe;
 import io.aplomb.linux.SystemCallException;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.epoll.EpollSocketChannel;
 import java.util.Objects;
 
@@ -14,7 +15,7 @@ import java.util.Objects;
  * receiver, the receiver's channel is not writable. A direction therefore holds at most one pipe,
  * and back pressure works as for copied data. Confined to the event loop of both channels.
  */
-public final class Splicer {
+public final class Splicer implements Registrations.Diversion {
 
     /** Index of the user-defined writability flag; Netty's traffic shapers use 1 to 3. */
     private static final int WRITABILITY_INDEX = 4;
@@ -84,12 +85,13 @@ public final class Splicer {
         return Objects.equals(channel.pipeline().first(), channel.pipeline().last());
     }
 
-    boolean isFinished() {
+    @Override
+    public boolean isFinished() {
         return owner.isFinished();
     }
 
-    /** Handles a read event. Returns false if Netty must handle it instead. */
-    boolean forward() {
+    @Override
+    public boolean forward() {
         if (!hasSingleHandler(from) || !hasSingleHandler(to) || !owner.maySplice()) {
             return false;
         }
@@ -125,22 +127,15 @@ public final class Splicer {
                 output.context()
                         .writeAndFlush(new PipedBytes(pool, pipe, Addresses.descriptorOf(to)));
         if (!sent.isSuccess()) {
-            writable(false);
+            output.setWritable(WRITABILITY_INDEX, false);
             sent.addListener(
                     _ -> {
                         if (sent.isSuccess()) {
-                            writable(true);
+                            output.setWritable(WRITABILITY_INDEX, true);
                         } else if (to.isOpen()) {
                             to.pipeline().fireExceptionCaught(Connections.causeOf(sent));
                         }
                     });
-        }
-    }
-
-    private void writable(boolean writable) {
-        ChannelOutboundBuffer queue = to.unsafe().outboundBuffer();
-        if (queue != null) {
-            queue.setUserDefinedWritability(WRITABILITY_INDEX, writable);
         }
     }
 }

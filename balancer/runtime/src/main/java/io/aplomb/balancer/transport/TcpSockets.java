@@ -2,6 +2,7 @@ package io.aplomb.balancer.transport;
 
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.SocketOptions;
+import io.aplomb.balancer.netty.NativeSocket;
 import io.aplomb.linux.Namespaces;
 import io.aplomb.linux.SystemCallException;
 import io.netty.buffer.Unpooled;
@@ -14,7 +15,6 @@ import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.IntegerUnixChannelOption;
 import io.netty.channel.unix.RawUnixChannelOption;
-import io.netty.channel.unix.Socket;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -99,7 +99,7 @@ public final class TcpSockets {
     /** Sends the FIN explicitly, because close drops corked data if there is unread input. */
     private static void sendFin(EpollSocketChannel channel) {
         try {
-            ((Socket) channel.fd()).shutdown(false, true);
+            NativeSocket.of(channel).shutdownOutput();
         } catch (IOException | NotYetConnectedException closed) {
             LOG.debug("end of {}: {}", channel, closed.toString());
         }
@@ -179,7 +179,7 @@ public final class TcpSockets {
                     "namespace '%s': %s".formatted(namespace, refused.reason()), refused);
         } catch (ChannelException refused) {
             if (channel != null) {
-                channel.unsafe().closeForcibly();
+                NativeSocket.closeUnregistered(channel);
             }
             throw new IOException(refused.getMessage(), refused);
         }

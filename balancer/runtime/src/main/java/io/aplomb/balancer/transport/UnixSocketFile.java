@@ -1,8 +1,8 @@
 package io.aplomb.balancer.transport;
 
 import io.aplomb.balancer.model.SocketAccess;
+import io.aplomb.balancer.netty.NativeSocket;
 import io.netty.channel.unix.DomainSocketAddress;
-import io.netty.channel.unix.Socket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -84,11 +84,11 @@ final class UnixSocketFile {
      * the permissions are set. Requires epoll.
      */
     int bind(SocketAccess access) throws IOException {
-        Socket socket = Socket.newSocketDomain();
+        NativeSocket socket = NativeSocket.newUnix();
         try {
             socket.bind(new DomainSocketAddress(boundPath()));
             setAccess(access);
-            return socket.intValue();
+            return socket.descriptor();
         } catch (IOException refused) {
             socket.close();
             throw refused;

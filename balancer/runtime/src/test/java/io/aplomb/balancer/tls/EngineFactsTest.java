@@ -3,6 +3,7 @@ package io.aplomb.balancer.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.model.CertificateSearch;
+import io.aplomb.balancer.netty.EngineFacts;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslContext;

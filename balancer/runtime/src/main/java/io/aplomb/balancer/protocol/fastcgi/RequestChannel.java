@@ -1,6 +1,6 @@
 package io.aplomb.balancer.protocol.fastcgi;
 
-import io.aplomb.balancer.transport.VirtualChannel;
+import io.aplomb.balancer.netty.VirtualChannel;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.CompositeByteBuf;
 import io.netty.channel.Channel;

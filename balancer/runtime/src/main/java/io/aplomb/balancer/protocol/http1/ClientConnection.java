@@ -12,6 +12,7 @@ import io.aplomb.balancer.listener.ProxyHeader;
 import io.aplomb.balancer.listener.SessionView;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Timeouts;
+import io.aplomb.balancer.netty.Output;
 import io.aplomb.balancer.protocol.http2.BadRequest;
 import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.stream.ClientSession;
@@ -20,9 +21,8 @@ import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.transport.Connections;
 import io.aplomb.balancer.transport.Deadline;
-import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.transport.Loop;
-import io.aplomb.balancer.transport.Output;
+import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.transport.TcpSockets;
 import io.aplomb.base.Check;
 import io.aplomb.http.Compliance;
@@ -640,11 +640,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     void write(Object message) {
         count(Counter.H1_BYTES_OUT, message);
-        output().write(message, loop);
+        output().write(message, loop.flushes());
     }
 
     void flush() {
-        output().flushSoon(loop);
+        output().flushSoon(loop.flushes());
     }
 
     /** Shuts down the output after pending writes. The client may continue sending. */

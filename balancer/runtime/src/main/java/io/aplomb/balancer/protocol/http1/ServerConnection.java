@@ -4,6 +4,7 @@ import io.aplomb.balancer.listener.EndOfOutput;
 import io.aplomb.balancer.listener.InputBuffers;
 import io.aplomb.balancer.listener.SessionView;
 import io.aplomb.balancer.model.FastCgiApp;
+import io.aplomb.balancer.netty.Output;
 import io.aplomb.balancer.protocol.fastcgi.FastCgiHandler;
 import io.aplomb.balancer.protocol.fastcgi.FastCgiRequest;
 import io.aplomb.balancer.protocol.http2.StreamChannel;
@@ -14,10 +15,9 @@ import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.tls.TlsSessionFacts;
 import io.aplomb.balancer.transport.Addresses;
+import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.transport.TcpMetrics;
-import io.aplomb.balancer.transport.Loop;
-import io.aplomb.balancer.transport.Output;
 import io.aplomb.balancer.upstream.ServerHandler;
 import io.aplomb.base.Check;
 import io.aplomb.http.FieldName;
@@ -476,12 +476,12 @@ final class ServerConnection extends ServerHandler {
     }
 
     private void send(Object message) {
-        output().write(message, loop());
+        output().write(message, loop().flushes());
     }
 
     void flush() {
         if (output != null) {
-            output.flushSoon(loop());
+            output.flushSoon(loop().flushes());
         }
     }
 

@@ -2,8 +2,8 @@ package io.aplomb.balancer.protocol.http1;
 
 import io.aplomb.balancer.listener.SplicedDirection;
 import io.aplomb.balancer.model.SocketOptions.Splice;
+import io.aplomb.balancer.netty.Output;
 import io.aplomb.balancer.routing.stream.Stream;
-import io.aplomb.balancer.transport.Output;
 import io.aplomb.balancer.transport.Splicer;
 
 /**

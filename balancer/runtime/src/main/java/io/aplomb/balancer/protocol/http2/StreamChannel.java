@@ -1,7 +1,7 @@
 package io.aplomb.balancer.protocol.http2;
 
 import io.aplomb.balancer.listener.EndOfOutput;
-import io.aplomb.balancer.transport.VirtualChannel;
+import io.aplomb.balancer.netty.VirtualChannel;
 import io.aplomb.base.Check;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

@@ -2,9 +2,9 @@ package io.aplomb.balancer.protocol.tcp;
 
 import io.aplomb.balancer.listener.InputBuffers;
 import io.aplomb.balancer.listener.SessionView;
-import io.aplomb.balancer.tls.HalfClose;
+import io.aplomb.balancer.netty.HalfClose;
+import io.aplomb.balancer.netty.Output;
 import io.aplomb.balancer.transport.Loop;
-import io.aplomb.balancer.transport.Output;
 import io.aplomb.base.Check;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -126,13 +126,13 @@ final class TcpEnd {
             return 0;
         }
         int count = bytes.readableBytes();
-        output().write(loop.compact(bytes), loop);
+        output().write(loop.compact(bytes), loop.flushes());
         return count;
     }
 
     void flush() {
         if (output != null) {
-            output.flushSoon(loop);
+            output.flushSoon(loop.flushes());
         }
     }
 

@@ -1,9 +1,9 @@
 package io.aplomb.balancer.protocol.tcp;
 
+import io.aplomb.balancer.netty.HalfClose;
 import io.aplomb.balancer.state.ServerRuntime;
-import io.aplomb.balancer.tls.HalfClose;
-import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.transport.Loop;
+import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.upstream.ServerHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;

@@ -3,6 +3,7 @@ package io.aplomb.balancer.routing.peers;
 import io.aplomb.balancer.model.LogTarget;
 import io.aplomb.balancer.model.PeersSection;
 import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.netty.NativeSocket;
 import io.aplomb.balancer.routing.stick.StickTable;
 import io.aplomb.balancer.transport.Admission;
 import io.aplomb.balancer.transport.Connections;
@@ -123,7 +124,7 @@ public final class Peers implements AutoCloseable {
         public void accepted(Listener listener, Channel connection, Loop loop) {
             PeerGroup group = groups.get(section);
             if (group == null) {
-                connection.unsafe().closeForcibly();
+                NativeSocket.closeUnregistered(connection);
             } else {
                 group.accepted(connection);
             }

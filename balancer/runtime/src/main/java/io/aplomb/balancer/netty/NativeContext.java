@@ -1,4 +1,4 @@
-package io.aplomb.balancer.tls;
+package io.aplomb.balancer.netty;
 
 import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
 import io.netty.internal.tcnative.SSL;
@@ -6,12 +6,13 @@ import io.netty.internal.tcnative.SSLContext;
 import java.lang.invoke.MethodHandles;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 
 /**
  * BoringSSL settings that tcnative supports but Netty's builder does not. They must be applied
  * before the context is used.
  */
-final class NativeContext {
+public final class NativeContext {
 
     private NativeContext() {}
 
@@ -19,7 +20,7 @@ final class NativeContext {
      * Applies an OpenSSL cipher string such as {@code ECDHE+AESGCM:!SHA1}. Returns false if it
      * matches no cipher.
      */
-    static boolean useCiphers(ReferenceCountedOpenSslContext context, String ciphers) {
+    public static boolean useCiphers(ReferenceCountedOpenSslContext context, String ciphers) {
         long address = address(context);
         try {
             return SSLContext.setCipherSuite(address, ciphers, false);
@@ -30,7 +31,7 @@ final class NativeContext {
     }
 
     /** Expands an OpenSSL cipher string to cipher names. */
-    static List<String> cipherNames(String ciphers) throws GeneralSecurityException {
+    public static List<String> cipherNames(String ciphers) throws GeneralSecurityException {
         long context = 0;
         try {
             context = SSLContext.make(SSL.SSL_PROTOCOL_ALL, SSL.SSL_MODE_CLIENT);
@@ -52,27 +53,32 @@ final class NativeContext {
     }
 
     /** Sets the NPN protocols, since Netty's builder has a single list for NPN and ALPN. */
-    static void offerByNpn(ReferenceCountedOpenSslContext context, List<String> protocols) {
+    public static void offerByNpn(ReferenceCountedOpenSslContext context, List<String> protocols) {
         SSLContext.setNpnProtos(
                 address(context),
                 protocols.toArray(String[]::new),
                 SSL.SSL_SELECTOR_FAILURE_CHOOSE_MY_LAST_PROTOCOL);
     }
 
-    static void acceptAllKeyTypes(ReferenceCountedOpenSslContext context) {
+    public static void acceptAllKeyTypes(ReferenceCountedOpenSslContext context) {
         BoringSsl.acceptAllKeyTypes(SSLContext.getSslCtx(address(context)));
     }
 
-    static void preferAes256(ReferenceCountedOpenSslContext context) {
+    public static void preferAes256(ReferenceCountedOpenSslContext context) {
         BoringSsl.preferAes256(SSLContext.getSslCtx(address(context)));
     }
 
-    static void preferClientCiphers(ReferenceCountedOpenSslContext context) {
+    public static void preferClientCiphers(ReferenceCountedOpenSslContext context) {
         SSLContext.clearOptions(address(context), SSL.SSL_OP_CIPHER_SERVER_PREFERENCE);
     }
 
-    static void logKeys(ReferenceCountedOpenSslContext context, KeyLog log) {
-        SSLContext.setKeyLogCallback(address(context), log);
+    /**
+     * Reports each key log line with the native address of its engine, on the thread that runs the
+     * handshake.
+     */
+    public static void logKeys(
+            ReferenceCountedOpenSslContext context, ObjLongConsumer<byte[]> log) {
+        SSLContext.setKeyLogCallback(address(context), (engine, line) -> log.accept(line, engine));
     }
 
     /**

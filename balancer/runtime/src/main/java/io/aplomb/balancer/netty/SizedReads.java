@@ -1,4 +1,4 @@
-package io.aplomb.balancer.transport;
+package io.aplomb.balancer.netty;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -9,7 +9,7 @@ import io.netty.channel.RecvByteBufAllocator;
  * Read buffer sizing policy. It starts at {@code tune.bufsize} and grows up to four times that
  * while reads fill the buffer, which saves system calls for a long body on a fast link.
  */
-final class SizedReads extends DefaultMaxMessagesRecvByteBufAllocator {
+public final class SizedReads extends DefaultMaxMessagesRecvByteBufAllocator {
 
     private static final int MAX_GROWTH = 4;
 
@@ -18,7 +18,7 @@ final class SizedReads extends DefaultMaxMessagesRecvByteBufAllocator {
 
     private final int bufferBytes;
 
-    SizedReads(int bufferBytes) {
+    public SizedReads(int bufferBytes) {
         super(READS_PER_TURN);
         this.bufferBytes = bufferBytes;
     }

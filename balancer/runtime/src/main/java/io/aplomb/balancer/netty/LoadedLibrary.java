@@ -1,4 +1,4 @@
-package io.aplomb.linux;
+package io.aplomb.balancer.netty;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * (elf(5), 64-bit, little-endian). Returns an address only if the code in memory is identical to
  * the code in the file. Thread-safe.
  */
-public final class LoadedLibrary {
+final class LoadedLibrary {
     // Offsets in Elf64_Ehdr, Elf64_Shdr and Elf64_Sym.
     private static final int E_SHOFF = 0x28;
     private static final int E_SHNUM = 0x3C;
@@ -46,7 +46,7 @@ public final class LoadedLibrary {
      * which it was loaded @param file the content of the library file, which is trusted as much as
      * its code
      */
-    public static Optional<LoadedLibrary> find(String name, byte[] file) throws IOException {
+    static Optional<LoadedLibrary> find(String name, byte[] file) throws IOException {
         return Files.readAllLines(Path.of("/proc/self/maps"), StandardCharsets.ISO_8859_1).stream()
                 .filter(line -> line.contains("/" + name) && line.matches("\\S+ r... 0+ .*"))
                 .map(line -> Long.parseUnsignedLong(line, 0, line.indexOf('-'), 16))
@@ -58,7 +58,7 @@ public final class LoadedLibrary {
     /**
      * Returns the function's address, or empty if the symbol is missing or the table was stripped.
      */
-    public Optional<MemorySegment> function(String name) {
+    Optional<MemorySegment> function(String name) {
         for (int index = 0; index < file.getChar(E_SHNUM); index++) {
             if (file.getInt(section(index) + SH_TYPE) == SHT_SYMTAB) {
                 return function((name + "\0").getBytes(StandardCharsets.US_ASCII), section(index));

@@ -1,4 +1,4 @@
-package io.aplomb.balancer.transport;
+package io.aplomb.balancer.netty;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -38,11 +38,12 @@ final class ShortReads {
     }
 
     /**
-     * Returns an instance, or null unless the handle is a TCP connection configured by {@link
-     * Connections}.
+     * Returns an instance, or null unless the handle is a TCP connection that uses {@link
+     * SizedReads} and {@link FastPath} is enabled.
      */
     static @Nullable ShortReads of(EpollIoHandle handle) {
-        return handle instanceof Channel.Unsafe unsafe
+        return FastPath.ENABLED
+                        && handle instanceof Channel.Unsafe unsafe
                         && unsafe.voidPromise().channel() instanceof EpollSocketChannel channel
                         && channel.config().getRecvByteBufAllocator() instanceof SizedReads sizes
                 ? new ShortReads(channel, sizes.bufferBytes())

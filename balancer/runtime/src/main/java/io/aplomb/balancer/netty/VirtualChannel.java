@@ -1,4 +1,4 @@
-package io.aplomb.balancer.transport;
+package io.aplomb.balancer.netty;
 
 import io.netty.channel.AbstractChannel;
 import io.netty.channel.Channel;

@@ -1,6 +1,7 @@
-package io.aplomb.balancer.tls;
+package io.aplomb.balancer.netty;
 
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
+import io.netty.handler.ssl.SslProtocols;
 import io.netty.internal.tcnative.SSL;
 import java.lang.ref.WeakReference;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * provides all of them while the connection is open; for the JDK's engine, only session resumption
  * can be detected.
  */
-final class EngineFacts {
+public final class EngineFacts {
 
     /** Key under which a session stores the engine that created it. */
     private static final String CREATOR_KEY = "io.aplomb.proxy.tls.maker";
@@ -28,7 +29,7 @@ final class EngineFacts {
      * 5246 section 7.3, RFC 8446 section 2.2). A resumed session refers to another engine, or to
      * none if it came from a ticket.
      */
-    static void certificateChosen(SSLEngine engine) {
+    public static void certificateChosen(SSLEngine engine) {
         SSLSession session = engine.getHandshakeSession();
         if (!(engine instanceof ReferenceCountedOpenSslEngine) && session != null) {
             session.putValue(CREATOR_KEY, new WeakReference<>(engine));
@@ -39,14 +40,14 @@ final class EngineFacts {
      * Applies {@code no-tls-tickets} (manual 5.1), so TLS 1.2 sessions are cached by id instead.
      * Affects only BoringSSL; the JDK has just a JVM-wide switch.
      */
-    static void withoutTickets(SSLEngine engine) {
+    public static void withoutTickets(SSLEngine engine) {
         if (engine instanceof ReferenceCountedOpenSslEngine openSsl) {
             SSL.setOptions(openSsl.sslPointer(), SSL.SSL_OP_NO_TICKET);
         }
     }
 
     /** Returns whether the server handshake that just finished resumed a session. */
-    static boolean resumed(SSLEngine engine) {
+    public static boolean resumed(SSLEngine engine) {
         if (engine instanceof ReferenceCountedOpenSslEngine openSsl) {
             long pointer = openSsl.sslPointer();
             return pointer != 0 && SSL.isSessionReused(pointer);
@@ -56,24 +57,24 @@ final class EngineFacts {
                         && creator.get() == engine);
     }
 
-    static @Nullable String npn(SSLEngine engine) {
+    public static @Nullable String npn(SSLEngine engine) {
         String name = read(engine, SSL::getNextProtoNegotiated);
         return name == null || name.isEmpty() ? null : name;
     }
 
-    static byte @Nullable [] clientRandom(SSLEngine engine) {
+    public static byte @Nullable [] clientRandom(SSLEngine engine) {
         return read(engine, SSL::getClientRandom);
     }
 
-    static byte @Nullable [] serverRandom(SSLEngine engine) {
+    public static byte @Nullable [] serverRandom(SSLEngine engine) {
         return read(engine, SSL::getServerRandom);
     }
 
-    static byte @Nullable [] masterSecret(SSLEngine engine) {
+    public static byte @Nullable [] masterSecret(SSLEngine engine) {
         return read(engine, SSL::getMasterKey);
     }
 
-    static byte @Nullable [] channelBinding(SSLEngine engine) {
+    public static byte @Nullable [] channelBinding(SSLEngine engine) {
         return read(engine, BoringSsl::tlsUnique);
     }
 
@@ -81,7 +82,7 @@ final class EngineFacts {
      * Returns the cipher suite during the handshake. OpenSSL reports it that early only for TLS
      * 1.3.
      */
-    static @Nullable String cipher(SSLEngine engine) {
+    public static @Nullable String cipher(SSLEngine engine) {
         return isTls13(engine) ? read(engine, SSL::getCipherForSSL) : null;
     }
 
@@ -89,16 +90,16 @@ final class EngineFacts {
      * Returns whether TLS 1.3 was negotiated. Valid during the handshake once the hellos have been
      * exchanged.
      */
-    static boolean isTls13(SSLEngine engine) {
+    public static boolean isTls13(SSLEngine engine) {
         if (engine instanceof ReferenceCountedOpenSslEngine) {
-            return JdkParameters.TLS_1_3.equals(read(engine, SSL::getVersion));
+            return SslProtocols.TLS_v1_3.equals(read(engine, SSL::getVersion));
         }
         SSLSession session = engine.getHandshakeSession();
-        return session != null && JdkParameters.TLS_1_3.equals(session.getProtocol());
+        return session != null && SslProtocols.TLS_v1_3.equals(session.getProtocol());
     }
 
     /** Returns the key exchange group in HAProxy's notation. */
-    static @Nullable String curve(SSLEngine engine) {
+    public static @Nullable String curve(SSLEngine engine) {
         String name = read(engine, EngineFacts::groupName);
         return name == null || !name.startsWith("P-")
                 ? name
@@ -117,7 +118,7 @@ final class EngineFacts {
      * Makes a client engine send SNI. With BoringSSL, the standard API would also reapply all other
      * parameters.
      */
-    static void sendServerName(SSLEngine engine, String serverName) {
+    public static void sendServerName(SSLEngine engine, String serverName) {
         if (engine instanceof ReferenceCountedOpenSslEngine openSsl) {
             SSL.setTlsExtHostName(openSsl.sslPointer(), serverName);
             return;

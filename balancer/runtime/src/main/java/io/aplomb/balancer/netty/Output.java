@@ -1,4 +1,4 @@
-package io.aplomb.balancer.transport;
+package io.aplomb.balancer.netty;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -26,7 +26,7 @@ public final class Output {
     private final ChannelHandlerContext context;
     private final Channel channel;
 
-    /** Null unless the channel is an epoll TCP socket. */
+    /** Null unless the channel is an epoll TCP socket and {@link FastPath} is enabled. */
     private final @Nullable Socket socket;
 
     private @Nullable ByteBuf held;
@@ -37,7 +37,10 @@ public final class Output {
     public Output(ChannelHandlerContext context) {
         this.context = context;
         this.channel = context.channel();
-        this.socket = channel instanceof EpollSocketChannel tcp ? (Socket) tcp.fd() : null;
+        this.socket =
+                FastPath.ENABLED && channel instanceof EpollSocketChannel tcp
+                        ? (Socket) tcp.fd()
+                        : null;
     }
 
     /** Returns the channel, for its state and options. Do not write to it. */
@@ -63,11 +66,13 @@ public final class Output {
     /**
      * Writes a message and takes ownership of it. It is sent after {@link #flushSoon} at the
      * latest.
+     *
+     * @param flushes the queue of the channel's loop
      */
-    public void write(Object message, Loop loop) {
+    public void write(Object message, FlushQueue flushes) {
         if (message instanceof ByteBuf bytes && mayHold(bytes)) {
             held = bytes;
-            loop.round().flushes().add(this);
+            flushes.add(this);
         } else {
             ChannelFuture _ = context().write(message, context.voidPromise());
             unflushed = true;
@@ -83,11 +88,11 @@ public final class Output {
                 && context.pipeline().firstContext() == context;
     }
 
-    /** Schedules a flush; see {@link Loop#flushSoon}. */
-    public void flushSoon(Loop loop) {
+    /** Schedules a flush; see {@link FlushQueue#add(ChannelHandlerContext)}. */
+    public void flushSoon(FlushQueue flushes) {
         if (unflushed) {
             unflushed = false;
-            loop.flushSoon(context);
+            flushes.add(context);
         }
     }
 
@@ -96,6 +101,17 @@ public final class Output {
         ChannelOutboundBuffer queue = channel.unsafe().outboundBuffer();
         return (queue == null ? 0 : queue.totalPendingWriteBytes())
                 + (held == null ? 0 : held.readableBytes());
+    }
+
+    /**
+     * Sets one of the channel's user-defined writability flags. The channel is writable only while
+     * all of them are set.
+     */
+    public void setWritable(int flag, boolean writable) {
+        ChannelOutboundBuffer queue = channel.unsafe().outboundBuffer();
+        if (queue != null) {
+            queue.setUserDefinedWritability(flag, writable);
+        }
     }
 
     /** Sends the held buffer at the end of the round. */

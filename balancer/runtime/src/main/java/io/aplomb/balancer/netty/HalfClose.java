@@ -1,4 +1,4 @@
-package io.aplomb.balancer.tls;
+package io.aplomb.balancer.netty;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -47,7 +47,7 @@ public final class HalfClose extends ChannelInboundHandlerAdapter {
      * Enables half-close for a handler that is at the given pipeline position or about to replace
      * it.
      */
-    static void allow(ChannelHandlerContext position, SslHandler handler) {
+    public static void allow(ChannelHandlerContext position, SslHandler handler) {
         Boolean wanted = position.channel().config().getOption(ChannelOption.ALLOW_HALF_CLOSURE);
         if (Boolean.TRUE.equals(wanted)
                 && handler.engine() instanceof ReferenceCountedOpenSslEngine engine) {

@@ -1,4 +1,4 @@
-package io.aplomb.balancer.transport;
+package io.aplomb.balancer.netty;
 
 import io.netty.channel.Channel;
 import io.netty.channel.IoEvent;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>It commits interest changes to the kernel once, before the loop polls. Netty changes them
  *       twice for each accepted connection and four times for each outgoing one.
- *   <li>It offers a socket's input to a {@link Splicer}, or else to {@link ShortReads}, before
+ *   <li>It offers a socket's input to a {@link Diversion}, or else to {@link ShortReads}, before
  *       Netty reads it.
  *   <li>Netty 4.2.18 removes a descriptor from epoll when its interest set becomes empty, and
  *       forgets that it did. The next change then fails with ENOENT, which loses the connection and
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  *       all conditions that still hold.
  * </ul>
  */
-final class Registrations {
+public final class Registrations {
 
     private static final Logger LOG = LoggerFactory.getLogger(Registrations.class);
 
@@ -50,17 +50,38 @@ final class Registrations {
     /** Entries with uncommitted changes, each at most once. */
     private final Deque<Entry> changed = new ArrayDeque<>();
 
-    private final IntObjectMap<Splicer> splicers = new IntObjectHashMap<>();
+    private final IntObjectMap<Diversion> diversions = new IntObjectHashMap<>();
 
-    private final RunQueue queue;
-    private final SocketBudget sockets;
+    private final Owner owner;
 
-    Registrations(RunQueue queue, SocketBudget sockets) {
-        this.queue = queue;
-        this.sockets = sockets;
+    /** The event loop that the registrations belong to. */
+    public interface Owner {
+        /** Returns whether events must be passed to {@link #defer} instead of being handled now. */
+        boolean defersEvents();
+
+        /** Queues the handling of a descriptor's event, to run later in this round. */
+        void defer(int descriptor, Runnable handling);
+
+        void registered(int descriptor);
+
+        void unregistered();
     }
 
-    IoRegistration register(IoHandler events, IoHandle handle) throws Exception {
+    /** Consumer that takes a socket's input before Netty reads it. */
+    public interface Diversion {
+        /** Handles a read event. Returns false if Netty must handle it instead. */
+        boolean forward();
+
+        /** Returns whether the diversion has ended permanently. */
+        boolean isFinished();
+    }
+
+    public Registrations(Owner owner) {
+        this.owner = owner;
+    }
+
+    /** Registers a handle with the loop's I/O handler. Only epoll handles are intercepted. */
+    public IoRegistration register(IoHandler events, IoHandle handle) throws Exception {
         if (!(handle instanceof EpollIoHandle channel)) {
             return events.register(handle);
         }
@@ -69,13 +90,13 @@ final class Registrations {
         return fromEpoll.entry;
     }
 
-    /** Offers a registered descriptor's input to a splicer until either of them ends. */
-    void divert(int descriptor, Splicer splicer) {
-        splicers.put(descriptor, splicer);
+    /** Offers a registered descriptor's input to a diversion until either of them ends. */
+    public void divert(int descriptor, Diversion diversion) {
+        diversions.put(descriptor, diversion);
     }
 
     /** Commits the interest changes to the kernel. */
-    void commit() {
+    public void commit() {
         for (Entry entry = changed.poll(); entry != null; entry = changed.poll()) {
             entry.commit();
         }
@@ -180,8 +201,8 @@ final class Registrations {
 
         @Override
         public void handle(IoRegistration registration, IoEvent event) {
-            if (queue.isActive()) {
-                queue.add(
+            if (owner.defersEvents()) {
+                owner.defer(
                         fd().intValue(),
                         () -> {
                             if (registration.isValid()) { // an earlier event may have closed it
@@ -194,27 +215,27 @@ final class Registrations {
         }
 
         private void deliver(IoRegistration registration, IoEvent event) {
-            Splicer splicer = splicers.isEmpty() ? null : splicers.get(fd().intValue());
-            if (splicer != null && splicer.isFinished()) {
-                splicers.remove(fd().intValue());
-                splicer = null;
+            Diversion diversion = diversions.isEmpty() ? null : diversions.get(fd().intValue());
+            if (diversion != null && diversion.isFinished()) {
+                diversions.remove(fd().intValue());
+                diversion = null;
             }
             EpollIoOps ready = ((EpollIoEvent) event).ops();
-            boolean plain = splicer == null && ready.equals(EpollIoOps.EPOLLIN);
+            boolean plain = diversion == null && ready.equals(EpollIoOps.EPOLLIN);
             boolean drained = plain && reads != null && reads.read();
             entry.handled(drained);
-            if (splicer != null) {
-                splice(splicer, registration, event);
+            if (diversion != null) {
+                offer(diversion, registration, event);
             } else if (!drained) {
                 channel.handle(registration, event);
             }
         }
 
-        private void splice(Splicer splicer, IoRegistration registration, IoEvent event) {
+        private void offer(Diversion diversion, IoRegistration registration, IoEvent event) {
             EpollIoOps ready = ((EpollIoEvent) event).ops();
             boolean readable =
                     ready.contains(EpollIoOps.EPOLLIN) && !ready.contains(EpollIoOps.EPOLLERR);
-            if (!readable || !splicer.forward()) {
+            if (!readable || !diversion.forward()) {
                 channel.handle(registration, event);
             } else if (ready.contains(EpollIoOps.EPOLLOUT) && registration.isValid()) {
                 // End of input is level-triggered, so it will be reported again if it has also
@@ -230,16 +251,14 @@ final class Registrations {
 
         @Override
         public void registered() {
-            sockets.opened();
-            // the descriptor number may have belonged to another socket
-            queue.forget(fd().intValue());
+            owner.registered(fd().intValue());
             channel.registered();
         }
 
         @Override
         public void unregistered() {
-            splicers.remove(fd().intValue());
-            sockets.closed();
+            diversions.remove(fd().intValue());
+            owner.unregistered();
             channel.unregistered();
         }
 

@@ -1,4 +1,4 @@
-package io.aplomb.balancer.transport;
+package io.aplomb.balancer.netty;
 
 import io.netty.channel.ChannelHandlerContext;
 import java.util.ArrayDeque;
@@ -11,7 +11,7 @@ import java.util.Deque;
  *
  * <p>Confined to one event loop.
  */
-final class FlushQueue {
+public final class FlushQueue {
 
     private final Deque<Output> outputs = new ArrayDeque<>();
     private final Deque<ChannelHandlerContext> contexts = new ArrayDeque<>();
@@ -19,7 +19,7 @@ final class FlushQueue {
     /**
      * Flushes the context at the end of this round, or immediately if its channel is not writable.
      */
-    void add(ChannelHandlerContext context) {
+    public void add(ChannelHandlerContext context) {
         if (context.channel().isWritable()) {
             contexts.add(context);
         } else {
@@ -33,7 +33,7 @@ final class FlushQueue {
     }
 
     /** Runs all pending flushes, including those that they trigger. */
-    void sendAll() {
+    public void sendAll() {
         while (!outputs.isEmpty() || !contexts.isEmpty()) {
             if (outputs.isEmpty()) {
                 contexts.remove().flush();

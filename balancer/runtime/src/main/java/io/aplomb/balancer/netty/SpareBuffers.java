@@ -1,4 +1,4 @@
-package io.aplomb.balancer.transport;
+package io.aplomb.balancer.netty;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to one event loop.
  */
-final class SpareBuffers {
+public final class SpareBuffers {
 
-    static final int SMALL_BYTES = 1024;
+    /** Capacity of a write buffer. */
+    public static final int SMALL_BYTES = 1024;
+
     static final int MAX_SMALL = 128;
 
     private static final int FOR_READS = 0;
@@ -39,8 +41,10 @@ final class SpareBuffers {
     private final @Nullable ByteBuf[] buffers = new ByteBuf[1 + MAX_SMALL];
     private int smallLent;
 
+    SpareBuffers() {}
+
     /** Returns the calling loop's buffers, which are released when its thread ends. */
-    static SpareBuffers current() {
+    public static SpareBuffers current() {
         return OF_THREAD.get();
     }
 
@@ -53,14 +57,14 @@ final class SpareBuffers {
     }
 
     /** Returns an empty buffer of at least this capacity, for data sent in this round. */
-    ByteBuf forWrite(ByteBufAllocator allocator, int bytes) {
+    public ByteBuf forWrite(ByteBufAllocator allocator, int bytes) {
         return bytes <= SMALL_BYTES && smallLent < MAX_SMALL
                 ? lend(++smallLent, allocator, SMALL_BYTES)
                 : allocator.ioBuffer(bytes);
     }
 
     /** Makes the write buffers available again, since the last round's output has been flushed. */
-    void startRound() {
+    public void startRound() {
         smallLent = 0;
     }
 

@@ -1,4 +1,4 @@
-package io.aplomb.balancer.transport;
+package io.aplomb.balancer.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,13 @@
-package io.aplomb.balancer.transport;
+package io.aplomb.balancer.netty;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.balancer.transport.Connections;
+import io.aplomb.balancer.transport.Loop;
+import io.aplomb.balancer.transport.Loops;
+import io.aplomb.balancer.transport.Transport;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import io.netty.buffer.AbstractByteBufAllocator;
@@ -68,8 +72,8 @@ class OutputTest {
 
     private ByteBuf write(String text) {
         ByteBuf bytes = Unpooled.directBuffer().writeBytes(text.getBytes(US_ASCII));
-        output.write(bytes, loop);
-        output.flushSoon(loop);
+        output.write(bytes, loop.flushes());
+        output.flushSoon(loop.flushes());
         return bytes;
     }
 
