@@ -39,16 +39,22 @@ class WireScriptTest {
     @TestFactory
     Stream<DynamicTest> script_playedAgainstAplomb_passes() throws IOException {
         RequiredTool.path("varnishtest");
-        return tests(Launcher.built());
+        return tests(Launcher.built(), "");
+    }
+
+    @TestFactory
+    Stream<DynamicTest> script_playedAgainstAplombWithoutTheFastPath_passes() throws IOException {
+        RequiredTool.path("varnishtest");
+        return tests(Launcher.built(), "-Daplomb.epoll.fastPath=false");
     }
 
     @TestFactory
     Stream<DynamicTest> script_playedAgainstHaproxy_passes() throws IOException {
         RequiredTool.path("varnishtest");
-        return tests(RequiredTool.path("haproxy"));
+        return tests(RequiredTool.path("haproxy"), "");
     }
 
-    private Stream<DynamicTest> tests(Path program) throws IOException {
+    private Stream<DynamicTest> tests(Path program, String javaOptions) throws IOException {
         // The launcher selects its command by the name it is invoked with.
         Path haproxy = directory.resolve("haproxy");
         var _ = Files.createSymbolicLink(haproxy, program);
@@ -57,7 +63,7 @@ class WireScriptTest {
                         script ->
                                 DynamicTest.dynamicTest(
                                         script.getFileName().toString(),
-                                        () -> play(script, haproxy)));
+                                        () -> play(script, haproxy, javaOptions)));
     }
 
     private static List<Path> scripts() throws IOException {
@@ -69,7 +75,8 @@ class WireScriptTest {
         }
     }
 
-    private void play(Path script, Path haproxy) throws IOException, InterruptedException {
+    private void play(Path script, Path haproxy, String javaOptions)
+            throws IOException, InterruptedException {
         Path log = Files.createTempFile(directory, "script", ".log");
         ProcessBuilder builder =
                 new ProcessBuilder(
@@ -80,6 +87,8 @@ class WireScriptTest {
                         .redirectErrorStream(true)
                         .redirectOutput(log.toFile());
         builder.environment().put("HAPROXY_PROGRAM", haproxy.toString());
+        builder.environment()
+                .merge("APLOMB_JAVA_OPTS", javaOptions, (old, more) -> old + " " + more);
         Process process = builder.start();
         if (!process.waitFor(2 * LIMIT_S, SECONDS)) {
             process.destroyForcibly();
