@@ -27,7 +27,7 @@ if [ ! -x "$maven/bin/mvn" ]; then
     if command -v curl >/dev/null 2>&1; then curl -fsSL "$url" | tar -xz -C "$staging"
     else wget -qO- "$url" | tar -xz -C "$staging"; fi
   elif command -v mvn >/dev/null 2>&1; then
-    # From a folder of its own: the system's Maven must not read this project.
+    # In a separate directory: the system's Maven must not read this project.
     (cd "$staging" && MAVEN_OPTS= mvn -q -B org.apache.maven.plugins:maven-dependency-plugin:3.8.1:unpack \
       "-Dartifact=org.apache.maven:apache-maven:$version:zip:bin" "-DoutputDirectory=$staging" "-Dproject.basedir=$staging") >&2
   else

@@ -1,7 +1,7 @@
 # find_jdk N: prints the home of a JDK of release N or newer: JAVA_HOME, then /usr/lib/jvm, then PATH.
 # Sourced by ./aplomb and ./mvnw; plain sh, no external command beyond sed and the JDK's own `release` file.
 
-jdk_release() { # HOME -> feature release on standard output, nothing when HOME is no JDK
+jdk_release() { # HOME -> feature release on standard output, nothing when HOME is not a JDK
   [ -x "$1/bin/java" ] && [ -r "$1/release" ] || return 0
   sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release"
 }
@@ -29,7 +29,7 @@ find_jdk() {
   {
     echo "aplomb: Java $wanted is needed, and was not found in JAVA_HOME, in /usr/lib/jvm or on PATH."
     echo "        Debian/Ubuntu: apt-get install openjdk-$wanted-jdk    Fedora: dnf install java-$wanted-openjdk-devel"
-    echo "        or any JDK $wanted (Temurin for instance), with JAVA_HOME set to its folder."
+    echo "        or any JDK $wanted (Temurin for instance), with JAVA_HOME set to its directory."
   } >&2
   return 1
 }

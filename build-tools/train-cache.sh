@@ -1,3 +1,3 @@
-# train-cache.sh JAVA_HOME JAR: the start-up cache for a jar that Maven has built without the launcher (app/pom.xml).
+# train-cache.sh JAVA_HOME JAR: creates the start-up cache for a jar that Maven built directly (see app/pom.xml).
 . "${0%/*}/build-jar.sh"
 train_cache "$1" "$2"
