@@ -87,8 +87,9 @@ final class CommandLineProgram {
 
     /**
      * @param foreign the commands with their own syntax; each takes the remaining arguments and
-     *     returns the exit code @param daemon runs {@code aplomb daemon} on a state directory, or
-     *     on the default one if the string is empty
+     *     returns the exit code
+     * @param daemon runs {@code aplomb daemon} on a state directory, or on the default one if the
+     *     string is empty
      */
     CommandLineProgram(
             Map<String, ToIntFunction<List<String>>> foreign,

@@ -117,8 +117,9 @@ public final class Console implements Closeable {
 
     /**
      * Returns the URL fragment of a link that logs the administrator in once, within ten minutes.
-     * Browsers do not send fragments, so servers do not log them. @return empty if there is no
-     * administrator
+     * Browsers do not send fragments, so servers do not log them.
+     *
+     * @return empty if there is no administrator
      */
     public Optional<String> invitation() throws IOException {
         return sessions.invite().map(code -> "#log-in=" + code);

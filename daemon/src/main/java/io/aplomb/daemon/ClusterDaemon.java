@@ -94,9 +94,11 @@ public final class ClusterDaemon implements AutoCloseable {
     }
 
     /**
-     * Opens the sockets and starts the node if it is enabled. @param services serves local and
-     * remote console requests about this machine @throws IOException if another daemon is running
-     * on the directory or the directory is unusable; the message is suitable for the operator
+     * Opens the sockets and starts the node if it is enabled.
+     *
+     * @param services serves local and remote console requests about this machine
+     * @throws IOException if another daemon is running on the directory or the directory is
+     *     unusable; the message is suitable for the operator
      */
     public static ClusterDaemon start(
             DaemonSettings settings,

@@ -37,8 +37,10 @@ public final class DaemonRun {
     private final String version;
 
     /**
-     * Creates the command. @param version the program version @param services serves console
-     * requests about this machine
+     * Creates the command.
+     *
+     * @param version the program version
+     * @param services serves console requests about this machine
      */
     public DaemonRun(
             String version,
@@ -58,8 +60,10 @@ public final class DaemonRun {
     }
 
     /**
-     * Runs until SIGINT or SIGTERM. @param state the directory of the daemon's persistent
-     * state @return 0, or 1 if the daemon could not start
+     * Runs until SIGINT or SIGTERM.
+     *
+     * @param state the directory of the daemon's persistent state
+     * @return 0, or 1 if the daemon could not start
      */
     public int run(StateDirectory state) {
         ProcessSignals requests = signals.get();

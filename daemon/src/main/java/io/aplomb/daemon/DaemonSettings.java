@@ -10,9 +10,12 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Immutable settings of the cluster daemon. @param name this machine's node name @param listen the
- * address on which other machines reach it @param provisioned the file in which a provisioning
- * system places a token shared by all its machines
+ * Immutable settings of the cluster daemon.
+ *
+ * @param name this machine's node name
+ * @param listen the address on which other machines reach it
+ * @param provisioned the file in which a provisioning system places a token shared by all its
+ *     machines
  */
 public record DaemonSettings(
         StateDirectory state,
@@ -30,8 +33,9 @@ public record DaemonSettings(
     }
 
     /**
-     * Returns the default settings. The node name is {@code $APLOMB_NODE}, or else the host
-     * name. @throws IOException if the host name cannot be read
+     * Returns the default settings. The node name is {@code $APLOMB_NODE}, or else the host name.
+     *
+     * @throws IOException if the host name cannot be read
      */
     public static DaemonSettings of(
             StateDirectory state, String version, Map<String, String> environment)

@@ -30,8 +30,10 @@ final class MachineCommands {
     private final Tool events;
 
     /**
-     * Creates the commands. @param join the implementation of {@code cluster join} @param events
-     * the implementation of {@code cluster events}
+     * Creates the commands.
+     *
+     * @param join the implementation of {@code cluster join}
+     * @param events the implementation of {@code cluster events}
      */
     MachineCommands(
             StateDirectory state,

@@ -7,9 +7,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable status that a machine reports to the others. @param links its node's links to the other
- * nodes @param cluster the cluster as its node sees it, or null if no node is running or it was not
- * requested
+ * Immutable status that a machine reports to the others.
+ *
+ * @param links its node's links to the other nodes
+ * @param cluster the cluster as its node sees it, or null if no node is running or it was not
+ *     requested
  */
 record MachineReport(
         MachineStatus machine, List<LinkStatus> links, @Nullable ClusterOverview cluster) {

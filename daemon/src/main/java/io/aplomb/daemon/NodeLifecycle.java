@@ -37,7 +37,11 @@ public final class NodeLifecycle {
         }
     }
 
-    /** Stops the node. @return true if it left gracefully or was not running */
+    /**
+     * Stops the node.
+     *
+     * @return true if it left gracefully or was not running
+     */
     public synchronized boolean stop(Duration timeout) {
         ClusterNode node = running;
         if (node == null) {

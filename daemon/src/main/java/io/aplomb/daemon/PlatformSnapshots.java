@@ -21,8 +21,10 @@ final class PlatformSnapshots {
 
     /**
      * Builds the snapshot. The cluster status is that of this machine or, if its node is not
-     * running or is a witness, that of the first other machine that has one. @param membership null
-     * if this machine is not in a cluster @param reports the reports, with this machine's first
+     * running or is a witness, that of the first other machine that has one.
+     *
+     * @param membership null if this machine is not in a cluster
+     * @param reports the reports, with this machine's first
      */
     static PlatformSnapshot of(
             long atMs, String self, @Nullable Membership membership, List<MachineReport> reports) {

@@ -37,8 +37,9 @@ final class RemoteMachineClient {
     }
 
     /**
-     * Authenticates a host, unless it is already known and no token is given. @param explicitToken
-     * a token; if none is given or configured, the user is prompted
+     * Authenticates a host, unless it is already known and no token is given.
+     *
+     * @param explicitToken a token; if none is given or configured, the user is prompted
      */
     void authenticate(
             String host, List<String> addresses, Optional<String> explicitToken, ToolCall call)

@@ -58,10 +58,11 @@ final class RemoteMachineStatus implements AutoCloseable {
     }
 
     /**
-     * Refreshes the status, unless a refresh is in progress or has just finished. @param request
-     * the request that returns a {@link MachineReport} @return a future that completes when the
-     * refresh succeeds or fails, or immediately if the machine did not respond last time, so that
-     * callers do not wait for it
+     * Refreshes the status, unless a refresh is in progress or has just finished.
+     *
+     * @param request the request that returns a {@link MachineReport}
+     * @return a future that completes when the refresh succeeds or fails, or immediately if the
+     *     machine did not respond last time, so that callers do not wait for it
      */
     synchronized CompletableFuture<Void> refresh(List<String> request) {
         CompletableFuture<Void> result = inFlight;

@@ -19,7 +19,9 @@ final class UnitLinks {
     private UnitLinks() {}
 
     /**
-     * Returns whether the daemon's unit is enabled. @param units {@link #SYSTEM}, except in tests
+     * Returns whether the daemon's unit is enabled.
+     *
+     * @param units {@link #SYSTEM}, except in tests
      */
     static boolean isEnabled(Path units) {
         try (DirectoryStream<Path> wants = Files.newDirectoryStream(units, "*.wants")) {

@@ -48,8 +48,10 @@ public final class Doctor {
         String machine();
 
         /**
-         * The machine returned its report. @param report a line from {@link Doctor#report} @param
-         * receivedMs the local time of arrival
+         * The machine returned its report.
+         *
+         * @param report a line from {@link Doctor#report}
+         * @param receivedMs the local time of arrival
          */
         record Examined(String machine, String report, long askedMs, long receivedMs)
                 implements MachineResponse {}
@@ -76,8 +78,9 @@ public final class Doctor {
     }
 
     /**
-     * Returns the findings for this machine, followed by those for the others. @param cib the CIB
-     * of the local cluster; empty if there is none
+     * Returns the findings for this machine, followed by those for the others.
+     *
+     * @param cib the CIB of the local cluster; empty if there is none
      */
     List<Finding> platform(Optional<Element> cib, List<MachineResponse> others) {
         Report local = examine(cib);

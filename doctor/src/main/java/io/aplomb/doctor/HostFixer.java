@@ -5,9 +5,10 @@ package io.aplomb.doctor;
 public interface HostFixer {
 
     /**
-     * Shows the planned changes and applies them if the operator confirms. @param confirmed whether
-     * the operator has already confirmed @return false if the changes could not be applied; the
-     * reason has been printed
+     * Shows the planned changes and applies them if the operator confirms.
+     *
+     * @param confirmed whether the operator has already confirmed
+     * @return false if the changes could not be applied; the reason has been printed
      */
     boolean offer(boolean confirmed);
 }

@@ -32,7 +32,8 @@ public final class LocalDiagnostics {
     private final FactGatherer gatherer;
 
     /**
-     * @param machine this machine's name in the cluster @param version the Aplomb version
+     * @param machine this machine's name in the cluster
+     * @param version the Aplomb version
      */
     public LocalDiagnostics(Map<String, String> environment, String machine, String version) {
         this.environment = Map.copyOf(environment);

@@ -24,8 +24,10 @@ public interface RemoteMachines {
     List<String> names() throws IOException;
 
     /**
-     * Sends a request to a machine and waits for the response. @param request the service name,
-     * followed by its arguments @throws IOException with a message for the operator
+     * Sends a request to a machine and waits for the response.
+     *
+     * @param request the service name, followed by its arguments
+     * @throws IOException with a message for the operator
      */
     String ask(String machine, List<String> request) throws IOException;
 }

@@ -22,8 +22,10 @@ final class EachProblemTest {
     @TempDir private Path directory;
 
     /**
-     * Two machines that differ in one respect. @param faulty the findings for the faulty one @param
-     * healthy the findings for the healthy one
+     * Two machines that differ in one respect.
+     *
+     * @param faulty the findings for the faulty one
+     * @param healthy the findings for the healthy one
      */
     record Case(List<DetectedProblem> faulty, List<DetectedProblem> healthy) {}
 

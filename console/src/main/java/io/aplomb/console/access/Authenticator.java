@@ -23,8 +23,9 @@ public final class Authenticator {
     }
 
     /**
-     * Returns the caller, or empty if the request has neither a token nor a valid session. @throws
-     * HttpStatusException if the Authorization header is invalid
+     * Returns the caller, or empty if the request has neither a token nor a valid session.
+     *
+     * @throws HttpStatusException if the Authorization header is invalid
      */
     public Optional<Caller> caller(Request request) throws IOException, HttpStatusException {
         Optional<String> authorization = request.field("Authorization");

@@ -38,8 +38,9 @@ public final class OriginCheck {
     }
 
     /**
-     * Checks the host and origin of a request. @throws HttpStatusException if either is not
-     * acceptable
+     * Checks the host and origin of a request.
+     *
+     * @throws HttpStatusException if either is not acceptable
      */
     public void check(Request request) throws HttpStatusException {
         String authority =

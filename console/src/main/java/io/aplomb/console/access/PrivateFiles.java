@@ -40,8 +40,9 @@ public final class PrivateFiles {
     }
 
     /**
-     * Acquires an exclusive file lock, waiting for other processes to release it. @return a channel
-     * that releases the lock when closed
+     * Acquires an exclusive file lock, waiting for other processes to release it.
+     *
+     * @return a channel that releases the lock when closed
      */
     public static FileChannel lock(Path file) throws IOException {
         FileChannel channel = FileChannel.open(ensureFile(file), StandardOpenOption.WRITE);

@@ -47,7 +47,9 @@ public final class Sessions {
 
     /**
      * Returns a one-time code that opens an administrator session within ten minutes. It replaces
-     * any earlier code. @return empty if there is no administrator
+     * any earlier code.
+     *
+     * @return empty if there is no administrator
      */
     public synchronized Optional<String> invite() throws IOException {
         Optional<String> administrator = tokens.hashOfAdministrator();
@@ -64,8 +66,9 @@ public final class Sessions {
     }
 
     /**
-     * Opens a session for a token or invitation code. @return the session identifier for the
-     * cookie; empty if the token is invalid
+     * Opens a session for a token or invitation code.
+     *
+     * @return the session identifier for the cookie; empty if the token is invalid
      */
     public synchronized Optional<String> open(String token) throws IOException {
         String tokenHash = redeemInvitation(Secret.hash(token));

@@ -42,7 +42,11 @@ public final class TokenStore {
     private List<Entry> entries = List.of();
     private String loadedVersion = "";
 
-    /** The public attributes of a token. @param madeMs the creation time, in epoch milliseconds */
+    /**
+     * The public attributes of a token.
+     *
+     * @param madeMs the creation time, in epoch milliseconds
+     */
     public record Token(String name, Role role, long madeMs) {}
 
     private record Entry(String name, Role role, long madeMs, String hash) {}
@@ -55,8 +59,9 @@ public final class TokenStore {
     }
 
     /**
-     * Creates an administrator token and writes it to a file, unless a token already
-     * exists. @return the file; empty if a token already exists
+     * Creates an administrator token and writes it to a file, unless a token already exists.
+     *
+     * @return the file; empty if a token already exists
      */
     public synchronized Optional<Path> createInitialToken() throws IOException {
         if (!tokens().isEmpty()) {
@@ -77,8 +82,9 @@ public final class TokenStore {
     }
 
     /**
-     * Creates a token. @return its secret, which cannot be retrieved later; empty if the name is
-     * taken
+     * Creates a token.
+     *
+     * @return its secret, which cannot be retrieved later; empty if the name is taken
      */
     public synchronized Optional<String> add(String name, Role role) throws IOException {
         if (!isValidName(name)) {

@@ -46,8 +46,10 @@ public final class Api {
     }
 
     /**
-     * Executes the requested operation. @throws HttpStatusException if the request is invalid or
-     * unauthorized, or the platform does not respond
+     * Executes the requested operation.
+     *
+     * @throws HttpStatusException if the request is invalid or unauthorized, or the platform does
+     *     not respond
      */
     public Reply handle(Request request) throws HttpStatusException {
         List<String> segments = request.segments();

@@ -10,9 +10,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An authorized and parsed API request. @param caller empty for an anonymous call to a public
- * operation @param names the path parameters, by placeholder name @param queries the query
- * parameters @param body null if the operation takes none
+ * An authorized and parsed API request.
+ *
+ * @param caller empty for an anonymous call to a public operation
+ * @param names the path parameters, by placeholder name
+ * @param queries the query parameters
+ * @param body null if the operation takes none
  */
 record ApiCall(
         Request request,

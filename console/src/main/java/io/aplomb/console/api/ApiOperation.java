@@ -9,11 +9,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One API endpoint. @param path the path below the base path, with placeholders in braces: {@code
- * /nodes/{node}/standby} @param role the required role; empty for a public operation @param summary
- * a one-sentence description @param queries the supported query parameters @param body the record
- * type of the request body; empty if there is none @param responseType the type of the response
- * body @param auditMode when the call is written to the audit log
+ * One API endpoint.
+ *
+ * @param path the path below the base path, with placeholders in braces: {@code
+ *     /nodes/{node}/standby}
+ * @param role the required role; empty for a public operation
+ * @param summary a one-sentence description
+ * @param queries the supported query parameters
+ * @param body the record type of the request body; empty if there is none
+ * @param responseType the type of the response body
+ * @param auditMode when the call is written to the audit log
  */
 record ApiOperation(
         Method method,
@@ -47,7 +52,11 @@ record ApiOperation(
         BEFORE
     }
 
-    /** An optional query parameter. @param example an example value, which is also the default */
+    /**
+     * An optional query parameter.
+     *
+     * @param example an example value, which is also the default
+     */
     record Query(String name, Kind kind, String example, String summary) {}
 
     /** The type of a query parameter. */
@@ -61,7 +70,11 @@ record ApiOperation(
     /** The implementation of an operation. */
     @FunctionalInterface
     interface Handler {
-        /** Executes the call. @throws IOException if a machine does not respond */
+        /**
+         * Executes the call.
+         *
+         * @throws IOException if a machine does not respond
+         */
         Reply handle(ApiCall call) throws IOException, HttpStatusException;
     }
 

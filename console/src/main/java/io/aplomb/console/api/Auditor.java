@@ -122,7 +122,9 @@ final class Auditor {
 
     /**
      * Audits a refusal if it is relevant to security: an invalid token, an insufficient role, or an
-     * invalid request for a change. @return the error to send
+     * invalid request for a change.
+     *
+     * @return the error to send
      */
     HttpStatusException auditRefusal(
             ApiOperation operation,

@@ -33,8 +33,10 @@ final class ConfigurationOperations {
     record Text(String text) {}
 
     /**
-     * A request to apply a configuration. @param seen the version that the user edited @param
-     * alsoOn further machines that have a configuration of this name
+     * A request to apply a configuration.
+     *
+     * @param seen the version that the user edited
+     * @param alsoOn further machines that have a configuration of this name
      */
     record ApplyRequest(String text, int seen, String why, List<String> alsoOn) {}
 

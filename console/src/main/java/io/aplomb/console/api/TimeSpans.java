@@ -19,8 +19,9 @@ final class TimeSpans {
     private TimeSpans() {}
 
     /**
-     * Parses a time span, capped at about ten years. @param name the parameter name for the error
-     * message
+     * Parses a time span, capped at about ten years.
+     *
+     * @param name the parameter name for the error message
      */
     static Duration read(String name, String text) throws HttpStatusException {
         Matcher matcher = FORM.matcher(text);

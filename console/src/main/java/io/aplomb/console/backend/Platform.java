@@ -18,7 +18,11 @@ public interface Platform {
     /** Returns the current status. Machines that do not respond are included as unreachable. */
     PlatformSnapshot snapshot() throws IOException;
 
-    /** Executes an operator action. @param author the user name to record in the history */
+    /**
+     * Executes an operator action.
+     *
+     * @param author the user name to record in the history
+     */
     ActionOutcome act(Action action, String author) throws IOException;
 
     /**
@@ -37,8 +41,9 @@ public interface Platform {
     List<Document> documents() throws IOException;
 
     /**
-     * Returns the text of a configuration. @param version a version from its history; empty for the
-     * active one
+     * Returns the text of a configuration.
+     *
+     * @param version a version from its history; empty for the active one
      */
     String text(DocumentName document, Optional<Integer> version) throws IOException;
 
@@ -50,8 +55,11 @@ public interface Platform {
 
     /**
      * Applies a text to all named configurations or to none: if one machine rejects it, the others
-     * are rolled back. @param baseVersion the version that the user edited; nothing is applied if
-     * another version has become active @param why the user's reason for the change
+     * are rolled back.
+     *
+     * @param baseVersion the version that the user edited; nothing is applied if another version
+     *     has become active
+     * @param why the user's reason for the change
      */
     ActionOutcome apply(
             List<DocumentName> documents, int baseVersion, String text, String author, String why)
@@ -61,22 +69,28 @@ public interface Platform {
     List<String> log(String machine, int lines) throws IOException;
 
     /**
-     * Identifies a configuration on a machine. @param name {@code cluster}, or the name of the file
-     * that a process was started with ({@code haproxy.cfg}, {@code keepalived.conf}, {@code
-     * mon.cf}), with parent directories if needed to make it unique
+     * Identifies a configuration on a machine.
+     *
+     * @param name {@code cluster}, or the name of the file that a process was started with ({@code
+     *     haproxy.cfg}, {@code keepalived.conf}, {@code mon.cf}), with parent directories if needed
+     *     to make it unique
      */
     record DocumentName(String machine, String name) {}
 
     /**
-     * An active configuration. @param language {@code haproxy}, {@code keepalived}, {@code mon} or
-     * {@code cib}
+     * An active configuration.
+     *
+     * @param language {@code haproxy}, {@code keepalived}, {@code mon} or {@code cib}
      */
     record Document(DocumentName name, String language, Version current) {}
 
     /**
-     * One version of a configuration. @param number the version number, from 1 @param atMs the time
-     * of the change, in epoch milliseconds @param author empty if the file was changed by other
-     * means @param why the author's reason; may be empty
+     * One version of a configuration.
+     *
+     * @param number the version number, from 1
+     * @param atMs the time of the change, in epoch milliseconds
+     * @param author empty if the file was changed by other means
+     * @param why the author's reason; may be empty
      */
     record Version(int number, long atMs, String author, String why) {}
 }

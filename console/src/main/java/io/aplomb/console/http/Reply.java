@@ -51,7 +51,11 @@ public sealed interface Reply {
     /** Writes a stream on the connection's thread and returns when it ends. */
     @FunctionalInterface
     interface Source {
-        /** Writes the stream. @throws IOException if the client has disconnected or is too slow */
+        /**
+         * Writes the stream.
+         *
+         * @throws IOException if the client has disconnected or is too slow
+         */
         void writeTo(Sink sink) throws IOException, InterruptedException;
     }
 

@@ -13,9 +13,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * An HTTP request whose head has been read. @param path the raw, percent-encoded path @param query
- * the raw query without the question mark; empty if there is none @param from the client's
- * address @param encrypted whether the request arrived over TLS
+ * An HTTP request whose head has been read.
+ *
+ * @param path the raw, percent-encoded path
+ * @param query the raw query without the question mark; empty if there is none
+ * @param from the client's address
+ * @param encrypted whether the request arrived over TLS
  */
 public record Request(
         String method,
@@ -72,7 +75,11 @@ public record Request(
         return parameters;
     }
 
-    /** Reads the body. @throws HttpStatusException if it exceeds the limit or is truncated */
+    /**
+     * Reads the body.
+     *
+     * @throws HttpStatusException if it exceeds the limit or is truncated
+     */
     public byte[] body(int maxBytes) throws HttpStatusException {
         try {
             byte[] body = content.readNBytes(maxBytes + 1);

@@ -28,7 +28,11 @@ final class WriteDeadline implements Closeable {
         void run() throws IOException;
     }
 
-    /** Runs the write on the calling thread. @throws IOException if it fails or times out */
+    /**
+     * Runs the write on the calling thread.
+     *
+     * @throws IOException if it fails or times out
+     */
     void run(Write write) throws IOException {
         Interrupter interrupter = new Interrupter(Thread.currentThread());
         var timeoutTask = timer.schedule(interrupter::interrupt, limitMs, TimeUnit.MILLISECONDS);

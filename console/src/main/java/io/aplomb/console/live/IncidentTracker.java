@@ -20,7 +20,9 @@ final class IncidentTracker {
 
     /**
      * Returns the newly ended incidents, oldest first. The first poll returns none, because a new
-     * viewer fetches the timeline itself. @param incidents the platform's JSON array, newest first
+     * viewer fetches the timeline itself.
+     *
+     * @param incidents the platform's JSON array, newest first
      */
     List<JsonObject> newlyEnded(String incidents) {
         List<JsonObject> ended = new ArrayList<>();

@@ -101,9 +101,10 @@ public final class StatusSampler implements Closeable {
     }
 
     /**
-     * Returns an event stream for a new viewer. @param allowed checked before each event; the
-     * stream ends when it returns false @param gzip whether to compress, which makes patches about
-     * ten times smaller
+     * Returns an event stream for a new viewer.
+     *
+     * @param allowed checked before each event; the stream ends when it returns false
+     * @param gzip whether to compress, which makes patches about ten times smaller
      */
     public Reply.Stream stream(BooleanSupplier allowed, boolean gzip) {
         return new Reply.Stream(

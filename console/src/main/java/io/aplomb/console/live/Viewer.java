@@ -34,8 +34,8 @@ final class Viewer {
     private boolean hasSnapshot;
 
     /**
-     * @param allowed whether the client is still authorized @param gzip whether to compress the
-     *     stream
+     * @param allowed whether the client is still authorized
+     * @param gzip whether to compress the stream
      */
     Viewer(BooleanSupplier allowed, boolean gzip) {
         this.allowed = allowed;
@@ -66,8 +66,9 @@ final class Viewer {
     }
 
     /**
-     * Sends events until the client falls behind or loses its authorization. @throws IOException if
-     * the client disconnects
+     * Sends events until the client falls behind or loses its authorization.
+     *
+     * @throws IOException if the client disconnects
      */
     void serve(Sink sink) throws IOException, InterruptedException {
         if (gzip) {

@@ -77,8 +77,9 @@ final class Viewers {
     }
 
     /**
-     * Waits until the next sample is due, which is immediately after a new viewer or an
-     * action. @return false if the console is closed
+     * Waits until the next sample is due, which is immediately after a new viewer or an action.
+     *
+     * @return false if the console is closed
      */
     boolean awaitDue(long watchedMs, long unwatchedMs) throws InterruptedException {
         lock.lock();

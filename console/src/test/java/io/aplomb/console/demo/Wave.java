@@ -4,7 +4,10 @@ import io.aplomb.api.platform.ProxyStatus.Traffic;
 
 /**
  * Sinusoidal fake traffic. Counters are the integral of the rate, so all metrics are consistent at
- * any time. @param meanRate requests per second @param periodS the period in seconds
+ * any time.
+ *
+ * @param meanRate requests per second
+ * @param periodS the period in seconds
  */
 record Wave(double meanRate, double periodS, double phase) {
 

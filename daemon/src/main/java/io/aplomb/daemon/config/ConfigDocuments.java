@@ -30,8 +30,8 @@ public final class ConfigDocuments {
     private final LongSupplier clockMs;
 
     /**
-     * @param warnings receives a message for each unreachable machine that is skipped @param
-     *     clockMs a monotonic clock
+     * @param warnings receives a message for each unreachable machine that is skipped
+     * @param clockMs a monotonic clock
      */
     public ConfigDocuments(
             MachineSource machines, Consumer<String> warnings, LongSupplier clockMs) {
@@ -95,9 +95,10 @@ public final class ConfigDocuments {
     }
 
     /**
-     * Applies a text to all documents or to none. @param baseVersion the version of the first
-     * document that the user edited, in which case the others must have the same text; {@code 0} to
-     * replace any version
+     * Applies a text to all documents or to none.
+     *
+     * @param baseVersion the version of the first document that the user edited, in which case the
+     *     others must have the same text; {@code 0} to replace any version
      */
     public ActionOutcome apply(
             List<DocumentName> documents, int baseVersion, String text, String author, String why)

@@ -35,15 +35,17 @@ public final class ConfigRpc {
     /** The transport to another machine. */
     public interface Transport {
         /**
-         * Sends a request and returns the response. @throws IOException with a message for the
-         * operator
+         * Sends a request and returns the response.
+         *
+         * @throws IOException with a message for the operator
          */
         String ask(List<String> arguments) throws IOException;
     }
 
     /**
-     * Handles a request on the target machine. @throws IOException if the request fails, or comes
-     * from an incompatible version
+     * Handles a request on the target machine.
+     *
+     * @throws IOException if the request fails, or comes from an incompatible version
      */
     public static String handle(MachineDocuments machine, List<String> arguments)
             throws IOException {

@@ -192,8 +192,10 @@ public final class ConfigurationCommand {
     }
 
     /**
-     * Resolves the target document on each machine. @param arguments the document name, if the user
-     * gave one @param file the file to apply, whose name is the default document name
+     * Resolves the target document on each machine.
+     *
+     * @param arguments the document name, if the user gave one
+     * @param file the file to apply, whose name is the default document name
      */
     private List<DocumentName> resolveTargets(
             List<String> machines, List<String> arguments, String file) throws IOException {

@@ -4,8 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A running process and its configuration files. @param language {@code haproxy}, {@code
- * keepalived} or {@code mon} @param files the absolute paths it was started with, in reading order
+ * A running process and its configuration files.
+ *
+ * @param language {@code haproxy}, {@code keepalived} or {@code mon}
+ * @param files the absolute paths it was started with, in reading order
  */
 record ConfiguredProcess(String language, List<Path> files, ReloadableProcess process) {
     ConfiguredProcess {

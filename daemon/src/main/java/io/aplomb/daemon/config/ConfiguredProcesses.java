@@ -26,9 +26,11 @@ public final class ConfiguredProcesses {
     private ConfiguredProcesses() {}
 
     /**
-     * Returns the configuration documents of this machine. @param name the machine's name @param
-     * environment locates its processes and the history directory @throws IOException if there is
-     * no directory for histories
+     * Returns the configuration documents of this machine.
+     *
+     * @param name the machine's name
+     * @param environment locates its processes and the history directory
+     * @throws IOException if there is no directory for histories
      */
     public static MachineDocuments machine(String name, Map<String, String> environment)
             throws IOException {

@@ -13,7 +13,11 @@ import java.util.TreeSet;
 final class DocumentNames {
     private DocumentNames() {}
 
-    /** Returns the files by short name, in path order. @param files absolute paths */
+    /**
+     * Returns the files by short name, in path order.
+     *
+     * @param files absolute paths
+     */
     static Map<String, Path> of(Collection<Path> files) {
         List<Path> sorted = List.copyOf(new TreeSet<>(files));
         Map<String, Path> names = new LinkedHashMap<>();

@@ -41,7 +41,11 @@ final class Histories {
         }
     }
 
-    /** Returns the history of a file. @param file an absolute path */
+    /**
+     * Returns the history of a file.
+     *
+     * @param file an absolute path
+     */
     VersionHistory of(Path file) throws IOException {
         // The name keeps the directory recognizable; the hash separates files with the same name.
         UUID path = UUID.nameUUIDFromBytes(file.toString().getBytes(StandardCharsets.UTF_8));

@@ -39,9 +39,10 @@ final class LocalDocuments implements MachineDocuments {
     private final InstantSource clock;
 
     /**
-     * @param name the machine's name @param directory the history directory; created if
-     *     missing @param processes finds the running processes @param delayedExecutor runs its
-     *     tasks after {@link FileDocument#TIME_TO_CONFIRM}
+     * @param name the machine's name
+     * @param directory the history directory; created if missing
+     * @param processes finds the running processes
+     * @param delayedExecutor runs its tasks after {@link FileDocument#TIME_TO_CONFIRM}
      */
     LocalDocuments(
             String name,

@@ -33,6 +33,10 @@ public interface MachineDocuments {
     /** Activates a text, or leaves everything unchanged. */
     PrepareResult begin(String document, ConfigChange change) throws IOException;
 
-    /** Finishes a pending change. @param keep true to commit it, false to roll it back */
+    /**
+     * Finishes a pending change.
+     *
+     * @param keep true to commit it, false to roll it back
+     */
     ActionOutcome end(String document, String change, boolean keep) throws IOException;
 }

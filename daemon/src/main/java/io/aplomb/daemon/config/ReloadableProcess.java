@@ -11,14 +11,16 @@ interface ReloadableProcess {
     String name();
 
     /**
-     * Validates new content for a file without applying it. @throws IOException if the process does
-     * not respond
+     * Validates new content for a file without applying it.
+     *
+     * @throws IOException if the process does not respond
      */
     ActionOutcome check(Path file, byte[] content) throws IOException;
 
     /**
-     * Makes the process reload its files. If it rejects them, it keeps its current
-     * configuration. @throws IOException if the process does not respond
+     * Makes the process reload its files. If it rejects them, it keeps its current configuration.
+     *
+     * @throws IOException if the process does not respond
      */
     ActionOutcome reload() throws IOException;
 }

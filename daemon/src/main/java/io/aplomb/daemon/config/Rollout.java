@@ -47,7 +47,8 @@ final class Rollout {
     }
 
     /**
-     * @param change its base version refers to the first target @param clockMs a monotonic clock
+     * @param change its base version refers to the first target
+     * @param clockMs a monotonic clock
      */
     Rollout(List<Target> targets, ConfigChange change, LongSupplier clockMs) {
         this.targets = List.copyOf(targets);

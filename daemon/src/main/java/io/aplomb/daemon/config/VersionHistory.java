@@ -64,8 +64,9 @@ final class VersionHistory {
     }
 
     /**
-     * Returns the content of a version. @throws IOException with a message for the operator, if the
-     * version does not exist
+     * Returns the content of a version.
+     *
+     * @throws IOException with a message for the operator, if the version does not exist
      */
     byte[] content(int number) throws IOException {
         try {

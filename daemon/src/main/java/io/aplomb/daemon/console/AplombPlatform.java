@@ -92,7 +92,9 @@ public final class AplombPlatform implements Platform {
 
     /**
      * Returns the platform of a lab, whose machines' files this process can access without running
-     * on any of them. @param machines supplies the machines that are currently running
+     * on any of them.
+     *
+     * @param machines supplies the machines that are currently running
      */
     public static AplombPlatform ofLab(
             Supplier<List<LabNodeView>> machines, LabEventSource events) {
@@ -242,8 +244,9 @@ public final class AplombPlatform implements Platform {
     }
 
     /**
-     * Sends a request to the {@link ConsoleRpcServices} of this or another machine. @throws
-     * IOException with a message for the operator, if there is no response
+     * Sends a request to the {@link ConsoleRpcServices} of this or another machine.
+     *
+     * @throws IOException with a message for the operator, if there is no response
      */
     String ask(String name, List<String> request) throws IOException {
         return name.equals(self) ? services.handle(request) : nodeClient.ask(name, request);
@@ -272,8 +275,9 @@ public final class AplombPlatform implements Platform {
     }
 
     /**
-     * Returns the availability ledgers of all machines that respond. @throws IOException if the
-     * machines cannot be listed
+     * Returns the availability ledgers of all machines that respond.
+     *
+     * @throws IOException if the machines cannot be listed
      */
     public List<String> ledgers() throws IOException {
         List<Callable<String>> calls = new ArrayList<>();

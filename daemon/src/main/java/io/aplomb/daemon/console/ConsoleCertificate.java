@@ -10,8 +10,9 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 
 /**
- * The TLS certificate that the console presents. @param notice a notice to print at startup; may be
- * empty
+ * The TLS certificate that the console presents.
+ *
+ * @param notice a notice to print at startup; may be empty
  */
 record ConsoleCertificate(SSLContext context, String notice) {
 

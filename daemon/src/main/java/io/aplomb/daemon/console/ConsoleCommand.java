@@ -35,8 +35,8 @@ public final class ConsoleCommand {
     private final PrintStream err;
 
     /**
-     * @param environment locates this machine's processes and its daemon @param signals installs
-     *     the signal handlers; called once, before anything is opened
+     * @param environment locates this machine's processes and its daemon
+     * @param signals installs the signal handlers; called once, before anything is opened
      */
     public ConsoleCommand(
             Map<String, String> environment,

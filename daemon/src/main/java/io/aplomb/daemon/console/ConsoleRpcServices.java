@@ -24,7 +24,11 @@ public final class ConsoleRpcServices {
 
     private ConsoleRpcServices() {}
 
-    /** Returns all services. @param environment the environment of the serving process */
+    /**
+     * Returns all services.
+     *
+     * @param environment the environment of the serving process
+     */
     public static MachineServices of(Map<String, String> environment) {
         String name = EventJournal.nodeName(environment);
         String version = ProgramVersion.number();

@@ -5,8 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A running lab machine whose files this process can access. @param root its root directory, which
- * changes with each boot
+ * A running lab machine whose files this process can access.
+ *
+ * @param root its root directory, which changes with each boot
  */
 public record LabNodeView(String name, Path root) {
 

@@ -38,7 +38,11 @@ final class MachineLog {
 
     private MachineLog() {}
 
-    /** Handles the request on the target machine. @param arguments the number of lines */
+    /**
+     * Handles the request on the target machine.
+     *
+     * @param arguments the number of lines
+     */
     static String handle(Map<String, String> environment, List<String> arguments)
             throws IOException {
         int maxLines = Math.clamp(Integer.parseInt(arguments.getFirst()), 0, MAX_LINES);

@@ -10,14 +10,16 @@ import java.util.Optional;
 interface NodeClient {
 
     /**
-     * Returns the status of all machines. @return empty if there is no daemon, so this machine is
-     * standalone
+     * Returns the status of all machines.
+     *
+     * @return empty if there is no daemon, so this machine is standalone
      */
     Optional<PlatformSnapshot> snapshot() throws IOException;
 
     /**
-     * Returns the recorded events of all machines, one per line. @return empty if there is no
-     * daemon
+     * Returns the recorded events of all machines, one per line.
+     *
+     * @return empty if there is no daemon
      */
     Optional<String> events() throws IOException;
 
@@ -25,8 +27,10 @@ interface NodeClient {
     String ask(String machine, List<String> request) throws IOException;
 
     /**
-     * Runs a pcs command. @param author the user name to record in the history @throws
-     * NotListeningException if there is no daemon
+     * Runs a pcs command.
+     *
+     * @param author the user name to record in the history
+     * @throws NotListeningException if there is no daemon
      */
     BufferingCaller.CommandResult pcs(List<String> arguments, String author) throws IOException;
 }

@@ -28,7 +28,8 @@ final class TokenCommandRunner {
     private final PrintStream out;
 
     /**
-     * @param directory the console's directory @param user the calling user, for the audit log
+     * @param directory the console's directory
+     * @param user the calling user, for the audit log
      */
     TokenCommandRunner(Path directory, String user, PrintStream out) {
         this.directory = directory;
@@ -37,7 +38,9 @@ final class TokenCommandRunner {
     }
 
     /**
-     * Runs the subcommand after {@code token}. @throws IOException with a message for the operator
+     * Runs the subcommand after {@code token}.
+     *
+     * @throws IOException with a message for the operator
      */
     void run(ParseResult token) throws IOException {
         if (!token.hasSubcommand()) {

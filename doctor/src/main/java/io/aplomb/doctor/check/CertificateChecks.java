@@ -19,7 +19,11 @@ public final class CertificateChecks {
 
     private CertificateChecks() {}
 
-    /** Checks the certificates. @param nowMs the current time, in epoch milliseconds */
+    /**
+     * Checks the certificates.
+     *
+     * @param nowMs the current time, in epoch milliseconds
+     */
     public static List<DetectedProblem> of(List<CertificateFile> certificates, long nowMs) {
         List<DetectedProblem> found = new ArrayList<>();
         for (CertificateFile certificate : certificates) {

@@ -13,7 +13,11 @@ public final class ClusterChecks {
 
     private ClusterChecks() {}
 
-    /** Checks one cluster. @param now the time at which to evaluate date rules */
+    /**
+     * Checks one cluster.
+     *
+     * @param now the time at which to evaluate date rules
+     */
     public static List<DetectedProblem> of(ClusterFile cluster, OffsetDateTime now) {
         List<DetectedProblem> found =
                 new ArrayList<>(ConfigurationChecks.diagnostics(cluster.diagnostics()));

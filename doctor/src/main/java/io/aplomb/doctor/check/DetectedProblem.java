@@ -6,8 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * An occurrence of a problem, not yet localized. @param values the values of the placeholders in
- * the problem's messages
+ * An occurrence of a problem, not yet localized.
+ *
+ * @param values the values of the placeholders in the problem's messages
  */
 public record DetectedProblem(Problem problem, Severity severity, Map<String, String> values) {
     public DetectedProblem {
@@ -15,8 +16,9 @@ public record DetectedProblem(Problem problem, Severity severity, Map<String, St
     }
 
     /**
-     * Creates an occurrence with the problem's default severity. @param namesAndValues alternating
-     * names and values
+     * Creates an occurrence with the problem's default severity.
+     *
+     * @param namesAndValues alternating names and values
      */
     public static DetectedProblem of(Problem problem, Object... namesAndValues) {
         return withSeverity(problem, problem.severity(), namesAndValues);

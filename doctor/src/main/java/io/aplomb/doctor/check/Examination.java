@@ -16,8 +16,9 @@ public final class Examination {
     private Examination() {}
 
     /**
-     * Checks a machine. @param french whether messages that come from other Aplomb components are
-     * in French
+     * Checks a machine.
+     *
+     * @param french whether messages that come from other Aplomb components are in French
      */
     public static List<DetectedProblem> of(
             MachineFacts machine, OffsetDateTime now, boolean french) {

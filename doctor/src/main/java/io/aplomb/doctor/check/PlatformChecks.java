@@ -17,9 +17,10 @@ public final class PlatformChecks {
     private PlatformChecks() {}
 
     /**
-     * Compares another machine with this one. The problems are attributed to the other
-     * machine. @param askedMs the local time of the request @param receivedMs the local time of the
-     * response
+     * Compares another machine with this one. The problems are attributed to the other machine.
+     *
+     * @param askedMs the local time of the request
+     * @param receivedMs the local time of the response
      */
     public static List<DetectedProblem> compare(
             NodeSummary here, NodeSummary other, long askedMs, long receivedMs) {

@@ -4,8 +4,9 @@ import io.aplomb.cluster.controller.Member;
 import java.util.List;
 
 /**
- * All configurations of a machine. @param members the members of its cluster; empty if it is not in
- * one
+ * All configurations of a machine.
+ *
+ * @param members the members of its cluster; empty if it is not in one
  */
 public record Configurations(
         List<ProxyFile> proxies,

@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The packet filter's rules, as far as they can be interpreted. @param manager the tool that
- * manages them: {@code nftables}, {@code firewalld} or {@code ufw}; empty if unknown @param chains
- * all chains, including the input chains
+ * The packet filter's rules, as far as they can be interpreted.
+ *
+ * @param manager the tool that manages them: {@code nftables}, {@code firewalld} or {@code ufw};
+ *     empty if unknown
+ * @param chains all chains, including the input chains
  */
 public record Firewall(String manager, List<Chain> chains) {
 
@@ -18,9 +20,11 @@ public record Firewall(String manager, List<Chain> chains) {
     }
 
     /**
-     * A chain of rules. @param table the table with its family, as in nft(8): {@code inet
-     * filter} @param input whether the chain is attached to the input hook @param policy the
-     * verdict if no rule decides
+     * A chain of rules.
+     *
+     * @param table the table with its family, as in nft(8): {@code inet filter}
+     * @param input whether the chain is attached to the input hook
+     * @param policy the verdict if no rule decides
      */
     public record Chain(
             String table, String name, boolean input, Verdict policy, List<Rule> rules) {
@@ -30,9 +34,11 @@ public record Firewall(String manager, List<Chain> chains) {
     }
 
     /**
-     * A rule, whose verdict applies if all its conditions hold. @param target the chain to jump to;
-     * empty for other verdicts @param handle the kernel's handle for the rule @param comment the
-     * rule's comment
+     * A rule, whose verdict applies if all its conditions hold.
+     *
+     * @param target the chain to jump to; empty for other verdicts
+     * @param handle the kernel's handle for the rule
+     * @param comment the rule's comment
      */
     public record Rule(
             List<Condition> conditions,
@@ -84,8 +90,9 @@ public record Firewall(String manager, List<Chain> chains) {
         }
 
         /**
-         * Matches the destination port. @param protocol the required protocol; empty for any
-         * protocol with ports
+         * Matches the destination port.
+         *
+         * @param protocol the required protocol; empty for any protocol with ports
          */
         record Port(String protocol, List<Range> ranges, boolean negated) implements Condition {
             public Port {

@@ -3,9 +3,10 @@ package io.aplomb.doctor.facts;
 import java.util.List;
 
 /**
- * Other software on a machine that affects Aplomb. @param startAtBoot other products' enabled
- * systemd units, such as {@code haproxy} @param protectionsOff permanently disabled security
- * features: {@code SELinux}, {@code firewalld}
+ * Other software on a machine that affects Aplomb.
+ *
+ * @param startAtBoot other products' enabled systemd units, such as {@code haproxy}
+ * @param protectionsOff permanently disabled security features: {@code SELinux}, {@code firewalld}
  */
 public record HostEnvironment(List<String> startAtBoot, List<String> protectionsOff) {
     public HostEnvironment {

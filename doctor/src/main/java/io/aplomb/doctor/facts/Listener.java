@@ -4,8 +4,11 @@ import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A listening TCP socket on this machine. @param address null for the wildcard address @param pid 0
- * if not visible to this user @param program the process name; empty if not visible to this user
+ * A listening TCP socket on this machine.
+ *
+ * @param address null for the wildcard address
+ * @param pid 0 if not visible to this user
+ * @param program the process name; empty if not visible to this user
  */
 public record Listener(@Nullable IpAddress address, int port, int pid, String program) {
 

@@ -3,8 +3,9 @@ package io.aplomb.doctor.facts;
 import java.util.List;
 
 /**
- * Immutable snapshot of everything gathered about a machine. @param card the attributes for
- * comparison with other machines
+ * Immutable snapshot of everything gathered about a machine.
+ *
+ * @param card the attributes for comparison with other machines
  */
 public record MachineFacts(
         NodeSummary card,

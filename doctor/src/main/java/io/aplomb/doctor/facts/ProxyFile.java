@@ -6,8 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parsed load balancer configuration. @param files its files, in order @param config null if it
- * is invalid
+ * A parsed load balancer configuration.
+ *
+ * @param files its files, in order
+ * @param config null if it is invalid
  */
 public record ProxyFile(
         List<String> files, @Nullable ProxyConfig config, List<Diagnostic> diagnostics) {

@@ -3,8 +3,10 @@ package io.aplomb.doctor.facts;
 import java.util.List;
 
 /**
- * A VRRP advert received from another master. @param interfaceName the receiving interface @param
- * trouble why the local instance with this VRID discards it; empty if it is accepted
+ * A VRRP advert received from another master.
+ *
+ * @param interfaceName the receiving interface
+ * @param trouble why the local instance with this VRID discards it; empty if it is accepted
  */
 public record ReceivedAdvert(
         String interfaceName,

@@ -3,9 +3,11 @@ package io.aplomb.doctor.facts;
 import java.util.Comparator;
 
 /**
- * A protocol and port on which this machine must be reachable. @param protocol the packet filter's
- * name for it: {@code tcp}, {@code udp} or {@code vrrp} @param port 0 for protocols without
- * ports @param user a description of the peers that need it
+ * A protocol and port on which this machine must be reachable.
+ *
+ * @param protocol the packet filter's name for it: {@code tcp}, {@code udp} or {@code vrrp}
+ * @param port 0 for protocols without ports
+ * @param user a description of the peers that need it
  */
 public record RequiredPort(String protocol, int port, String user)
         implements Comparable<RequiredPort> {

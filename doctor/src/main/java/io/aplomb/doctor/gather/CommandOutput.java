@@ -17,8 +17,9 @@ final class CommandOutput {
     private CommandOutput() {}
 
     /**
-     * Returns a program's standard output; empty if it is not installed. @throws IOException with
-     * its error output, if it fails or times out
+     * Returns a program's standard output; empty if it is not installed.
+     *
+     * @throws IOException with its error output, if it fails or times out
      */
     static Optional<String> of(String program, String... arguments) throws IOException {
         Optional<Path> file = find(program);

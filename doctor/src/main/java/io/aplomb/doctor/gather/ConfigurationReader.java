@@ -61,9 +61,11 @@ public final class ConfigurationReader {
     }
 
     /**
-     * Returns a reader for this machine's file system. @param host the machine's name @param local
-     * whether the configurations are meant for this machine, so that its programs, users and
-     * interfaces are checked
+     * Returns a reader for this machine's file system.
+     *
+     * @param host the machine's name
+     * @param local whether the configurations are meant for this machine, so that its programs,
+     *     users and interfaces are checked
      */
     public static ConfigurationReader ofMachine(String host, boolean local) {
         return new ConfigurationReader(
@@ -101,8 +103,9 @@ public final class ConfigurationReader {
     }
 
     /**
-     * Verifies that all configurations could be read completely. @throws IOException listing each
-     * error with its position
+     * Verifies that all configurations could be read completely.
+     *
+     * @throws IOException listing each error with its position
      */
     static void requireAll(Configurations read) throws IOException {
         for (Path defaultPath : List.of(HAPROXY, KEEPALIVED)) {
@@ -140,8 +143,9 @@ public final class ConfigurationReader {
     }
 
     /**
-     * Reads the given files, detecting the type of each. @throws UnknownFileException if a file is
-     * of no known type
+     * Reads the given files, detecting the type of each.
+     *
+     * @throws UnknownFileException if a file is of no known type
      */
     public Configurations read(List<Path> paths, OffsetDateTime now)
             throws IOException, UnknownFileException {
@@ -187,8 +191,9 @@ public final class ConfigurationReader {
     }
 
     /**
-     * Reads a load balancer configuration. @param variables variables available to it in addition
-     * to this process's environment
+     * Reads a load balancer configuration.
+     *
+     * @param variables variables available to it in addition to this process's environment
      */
     private ProxyFile proxy(List<String> names, Map<String, String> variables) {
         List<ConfigSource> sources = new ArrayList<>();

@@ -53,8 +53,9 @@ public final class FactGatherer {
     private final Path state;
 
     /**
-     * @param machine the machine's name in the cluster @param version the Aplomb version @param
-     *     state the state directory of the cluster daemon
+     * @param machine the machine's name in the cluster
+     * @param version the Aplomb version
+     * @param state the state directory of the cluster daemon
      */
     public FactGatherer(String machine, String version, Path state) {
         this.machine = machine;
@@ -77,8 +78,9 @@ public final class FactGatherer {
     }
 
     /**
-     * Collects all facts visible to this user. @param cib the CIB of the local cluster; empty if
-     * there is none
+     * Collects all facts visible to this user.
+     *
+     * @param cib the CIB of the local cluster; empty if there is none
      */
     public MachineFacts gather(Optional<Element> cib) {
         long startNs = System.nanoTime();
@@ -107,8 +109,10 @@ public final class FactGatherer {
 
     /**
      * Collects the facts from which the operating system settings are derived. Omits the slow ones:
-     * adverts, name lookups, certificates and disks. @throws IOException if anything cannot be
-     * read, since an unknown requirement would be mistaken for an absent one
+     * adverts, name lookups, certificates and disks.
+     *
+     * @throws IOException if anything cannot be read, since an unknown requirement would be
+     *     mistaken for an absent one
      */
     public MachineFacts gatherForChanges(Optional<Element> cib) throws IOException {
         if (Files.isDirectory(state) && !Files.isReadable(state)) {

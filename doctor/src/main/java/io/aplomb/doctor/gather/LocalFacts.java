@@ -179,8 +179,9 @@ final class LocalFacts {
     }
 
     /**
-     * Examines the file system of a directory, or of its nearest existing ancestor. @param
-     * measureWrites whether to measure the write latency
+     * Examines the file system of a directory, or of its nearest existing ancestor.
+     *
+     * @param measureWrites whether to measure the write latency
      */
     static Disk disk(Path directory, boolean measureWrites) throws IOException {
         Path existing = directory;

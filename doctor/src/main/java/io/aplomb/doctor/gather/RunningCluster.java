@@ -20,7 +20,9 @@ public final class RunningCluster {
     private RunningCluster() {}
 
     /**
-     * Returns the CIB; empty if no daemon runs or responds. @param environment locates the daemon
+     * Returns the CIB; empty if no daemon runs or responds.
+     *
+     * @param environment locates the daemon
      */
     public static Optional<Element> cib(Map<String, String> environment) {
         if (!Files.exists(StateDirectory.of(environment).socket())) {

@@ -10,8 +10,9 @@ public final class RunningFirewall {
     private RunningFirewall() {}
 
     /**
-     * Returns the rules; there are none if nft(8) is not installed. @throws IOException if this
-     * user may not read them
+     * Returns the rules; there are none if nft(8) is not installed.
+     *
+     * @throws IOException if this user may not read them
      */
     public static Firewall read() throws IOException {
         List<Chain> chains =

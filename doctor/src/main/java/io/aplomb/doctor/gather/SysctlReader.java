@@ -13,8 +13,9 @@ public final class SysctlReader {
     private SysctlReader() {}
 
     /**
-     * Returns the value with its whitespace normalized to single spaces. @throws IOException if the
-     * kernel lacks the setting
+     * Returns the value with its whitespace normalized to single spaces.
+     *
+     * @throws IOException if the kernel lacks the setting
      */
     public static String read(Path file) throws IOException {
         byte[] value = new byte[LONGEST_BYTES];

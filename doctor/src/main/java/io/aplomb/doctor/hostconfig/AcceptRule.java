@@ -7,8 +7,10 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * An accept rule in a packet filter chain, written as {@code inet filter input tcp 80}. @param
- * chain the family, table and chain @param port the protocol and port
+ * An accept rule in a packet filter chain, written as {@code inet filter input tcp 80}.
+ *
+ * @param chain the family, table and chain
+ * @param port the protocol and port
  */
 record AcceptRule(String chain, String port) {
     private static final int CHAIN_TOKENS = 3;

@@ -76,9 +76,11 @@ final class DesiredHostState {
     private record Setting(String value, String reason) {}
 
     /**
-     * The desired state, and the steps left to the operator. @param texts the content of each item;
-     * null if it must not exist @param manualSteps commands for a firewall that another tool
-     * manages @param missingAddresses this machine's cluster addresses that no interface has
+     * The desired state, and the steps left to the operator.
+     *
+     * @param texts the content of each item; null if it must not exist
+     * @param manualSteps commands for a firewall that another tool manages
+     * @param missingAddresses this machine's cluster addresses that no interface has
      */
     record Result(
             Map<HostItem, @Nullable String> texts,
@@ -96,8 +98,9 @@ final class DesiredHostState {
     }
 
     /**
-     * Computes the desired state. @param currentContent returns an item's current content, or null
-     * if it does not exist
+     * Computes the desired state.
+     *
+     * @param currentContent returns an item's current content, or null if it does not exist
      */
     static Result of(
             MachineFacts facts,

@@ -6,8 +6,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The change of one item from its current to its desired content. @param before the current
- * content; null if the item does not exist @param after the new content; null to remove the item
+ * The change of one item from its current to its desired content.
+ *
+ * @param before the current content; null if the item does not exist
+ * @param after the new content; null to remove the item
  */
 record HostChange(HostItem item, @Nullable String before, @Nullable String after) {
 

@@ -44,7 +44,8 @@ public final class HostConfigurator {
     private final SystemChanges changes;
 
     /**
-     * @param machine this machine's name in the cluster @param version the Aplomb version
+     * @param machine this machine's name in the cluster
+     * @param version the Aplomb version
      */
     public HostConfigurator(Map<String, String> environment, String machine, String version) {
         Path state = StateDirectory.of(environment).path();
@@ -62,10 +63,11 @@ public final class HostConfigurator {
     }
 
     /**
-     * Handles a request from the command line or another machine. @param arguments {@code diff},
-     * {@code apply} or {@code undo}, then {@code en} or {@code fr} @return the text to show; for
-     * {@code diff}, empty if nothing needs to change @throws IOException with a message for the
-     * operator
+     * Handles a request from the command line or another machine.
+     *
+     * @param arguments {@code diff}, {@code apply} or {@code undo}, then {@code en} or {@code fr}
+     * @return the text to show; for {@code diff}, empty if nothing needs to change
+     * @throws IOException with a message for the operator
      */
     public synchronized String handle(List<String> arguments) throws IOException {
         Messages messages = Messages.of(HostConfigurator.class, arguments.contains(FRENCH));
@@ -78,9 +80,10 @@ public final class HostConfigurator {
     }
 
     /**
-     * Applies exactly the changes that the operator confirms. @param confirmation receives the
-     * diff; not called if there is nothing to change @throws IOException with a message for the
-     * operator
+     * Applies exactly the changes that the operator confirms.
+     *
+     * @param confirmation receives the diff; not called if there is nothing to change
+     * @throws IOException with a message for the operator
      */
     synchronized void offer(Predicate<String> confirmation) throws IOException {
         List<HostChange> plan = changes.plan(desired().texts());

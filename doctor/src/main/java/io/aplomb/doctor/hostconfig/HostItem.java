@@ -3,9 +3,10 @@ package io.aplomb.doctor.hostconfig;
 import io.aplomb.base.Check;
 
 /**
- * An operating system object whose state is represented as text, or which is absent. @param name
- * its name within its kind: a path, a sysctl such as {@code net.ipv4.ip_nonlocal_bind}, or a user;
- * empty for singletons
+ * An operating system object whose state is represented as text, or which is absent.
+ *
+ * @param name its name within its kind: a path, a sysctl such as {@code net.ipv4.ip_nonlocal_bind},
+ *     or a user; empty for singletons
  */
 record HostItem(Kind kind, String name) {
     HostItem {

@@ -10,9 +10,10 @@ interface HostItems {
     @Nullable String read(HostItem item) throws IOException;
 
     /**
-     * Sets an item's content, persistently or at runtime depending on its kind. Idempotent. @param
-     * text null to remove the item @throws IOException with a message for the operator; the item is
-     * then unchanged
+     * Sets an item's content, persistently or at runtime depending on its kind. Idempotent.
+     *
+     * @param text null to remove the item
+     * @throws IOException with a message for the operator; the item is then unchanged
      */
     void write(HostItem item, @Nullable String text) throws IOException;
 }

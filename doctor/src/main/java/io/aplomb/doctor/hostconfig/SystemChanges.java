@@ -23,9 +23,11 @@ final class SystemChanges {
     }
 
     /**
-     * The result of an undo. @param changes the changes made @param kept items left alone because
-     * they have been modified since @param refused the errors of items that could not be restored;
-     * the undo can be retried
+     * The result of an undo.
+     *
+     * @param changes the changes made
+     * @param kept items left alone because they have been modified since
+     * @param refused the errors of items that could not be restored; the undo can be retried
      */
     record UndoResult(List<HostChange> changes, List<HostItem> kept, List<String> refused) {}
 
@@ -43,8 +45,10 @@ final class SystemChanges {
     }
 
     /**
-     * Applies the changes. If one fails, all are rolled back. @param at the timestamp to
-     * record @throws IOException with a message for the operator
+     * Applies the changes. If one fails, all are rolled back.
+     *
+     * @param at the timestamp to record
+     * @throws IOException with a message for the operator
      */
     void apply(List<HostChange> changes, String at) throws IOException {
         Entry entry = undo.begin(changes, at);

@@ -38,8 +38,9 @@ public final class SystemCommand {
     private final PrintStream err;
 
     /**
-     * @param self this machine's name in the cluster @param french whether to print French
-     *     messages @param in the source of confirmations
+     * @param self this machine's name in the cluster
+     * @param french whether to print French messages
+     * @param in the source of confirmations
      */
     public SystemCommand(
             HostConfigurator system,
@@ -123,8 +124,10 @@ public final class SystemCommand {
     /**
      * Shows what {@code aplomb system apply} would change on this machine, and applies it if the
      * operator confirms. Prints to standard error, since standard output may be parsed by a
-     * program. @param confirmed whether the operator has already confirmed @return false if the
-     * changes could not be applied
+     * program.
+     *
+     * @param confirmed whether the operator has already confirmed
+     * @return false if the changes could not be applied
      */
     public boolean offer(boolean confirmed) {
         try {

@@ -34,7 +34,11 @@ final class UndoLog {
         this.directory = directory;
     }
 
-    /** The record of one run. @param done whether the run completed */
+    /**
+     * The record of one run.
+     *
+     * @param done whether the run completed
+     */
     record Entry(int number, boolean done, String at, List<HostChange> changes) {
         Entry {
             changes = List.copyOf(changes);

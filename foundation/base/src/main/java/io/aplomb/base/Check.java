@@ -11,8 +11,9 @@ public final class Check {
     private Check() {}
 
     /**
-     * Checks a precondition on an argument. @throws IllegalArgumentException if the condition is
-     * false
+     * Checks a precondition on an argument.
+     *
+     * @throws IllegalArgumentException if the condition is false
      */
     public static void argument(boolean condition, String message) {
         if (!condition) {
@@ -21,8 +22,9 @@ public final class Check {
     }
 
     /**
-     * Checks that the component's state permits the operation. @throws IllegalStateException if the
-     * condition is false
+     * Checks that the component's state permits the operation.
+     *
+     * @throws IllegalStateException if the condition is false
      */
     public static void state(boolean condition, String message) {
         if (!condition) {
@@ -31,8 +33,9 @@ public final class Check {
     }
 
     /**
-     * Returns the value after checking that it is not null. @throws IllegalStateException if it is
-     * null
+     * Returns the value after checking that it is not null.
+     *
+     * @throws IllegalStateException if it is null
      */
     public static <T> T present(@Nullable T value, String description) {
         if (value == null) {
@@ -42,8 +45,9 @@ public final class Check {
     }
 
     /**
-     * Returns the index after checking its bounds. @throws IndexOutOfBoundsException if it is
-     * negative or not less than {@code size}
+     * Returns the index after checking its bounds.
+     *
+     * @throws IndexOutOfBoundsException if it is negative or not less than {@code size}
      */
     public static int index(int index, int size) {
         if (index < 0 || index >= size) {

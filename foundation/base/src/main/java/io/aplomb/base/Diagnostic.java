@@ -4,10 +4,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Immutable error, warning or notice about a configuration file, with its position and an optional
- * suggested fix. @param position the first character that the diagnostic refers to @param width the
- * number of characters it refers to, or 0 for the whole line @param sourceLine the original text of
- * the line, or null if unavailable @param suggestion a complete sentence such as {@code did you
- * mean 'bind'?}, or null
+ * suggested fix.
+ *
+ * @param position the first character that the diagnostic refers to
+ * @param width the number of characters it refers to, or 0 for the whole line
+ * @param sourceLine the original text of the line, or null if unavailable
+ * @param suggestion a complete sentence such as {@code did you mean 'bind'?}, or null
  */
 public record Diagnostic(
         Severity severity,

@@ -1,9 +1,11 @@
 package io.aplomb.base;
 
 /**
- * Position in a configuration file. @param file the name under which the file was loaded @param
- * line 1-based, or 0 for the whole file @param column 1-based and counted in characters, or 0 for
- * the whole line
+ * Position in a configuration file.
+ *
+ * @param file the name under which the file was loaded
+ * @param line 1-based, or 0 for the whole file
+ * @param column 1-based and counted in characters, or 0 for the whole line
  */
 public record SourcePosition(String file, int line, int column)
         implements Comparable<SourcePosition> {

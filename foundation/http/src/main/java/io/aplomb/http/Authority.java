@@ -18,8 +18,9 @@ public final class Authority {
     }
 
     /**
-     * Copies an edited Host field into the target's authority, if the target has one. @return false
-     * if the target cannot be updated
+     * Copies an edited Host field into the target's authority, if the target has one.
+     *
+     * @return false if the target cannot be updated
      */
     public static boolean syncWithHost(HttpHead head) {
         if (head.start.authorityLength == 0) {

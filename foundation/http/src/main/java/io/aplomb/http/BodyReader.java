@@ -18,8 +18,9 @@ public final class BodyReader {
     private long consumedBytes;
 
     /**
-     * Starts a new body. @param length the body length in bytes, used for {@link BodyKind#LENGTH}
-     * only
+     * Starts a new body.
+     *
+     * @param length the body length in bytes, used for {@link BodyKind#LENGTH} only
      */
     public void start(BodyKind bodyKind, long length, Compliance compliance) {
         if (bodyKind == BodyKind.LENGTH && length < 0) {
@@ -81,9 +82,10 @@ public final class BodyReader {
     }
 
     /**
-     * Returns the size of the body read so far, as the dialect counts it (see {@link
-     * HtxSizes}). @param majorVersion the HTTP version of the received message; only HTTP/1 counts
-     * an end mark when there are no trailers
+     * Returns the size of the body read so far, as the dialect counts it (see {@link HtxSizes}).
+     *
+     * @param majorVersion the HTTP version of the received message; only HTTP/1 counts an end mark
+     *     when there are no trailers
      */
     public long countedBytes(Dialect dialect, int majorVersion) {
         return kind == BodyKind.CHUNKED && dialect == Dialect.HAPROXY
@@ -103,16 +105,19 @@ public final class BodyReader {
 
     /**
      * Validates the buffered part of a body before any of it is consumed. The next {@link #scan}
-     * resumes where this call stopped. @return false if the body is malformed
+     * resumes where this call stopped.
+     *
+     * @return false if the body is malformed
      */
     public boolean lookAhead(ByteBuf in) {
         return kind != BodyKind.CHUNKED || chunks.lookAhead(in);
     }
 
     /**
-     * Scans the readable bytes without consuming them, for forwarding the body unchanged. @return
-     * the number of bytes that belong to this body, exactly which the caller must consume before
-     * the next call, or {@link #ERROR} if the body is malformed
+     * Scans the readable bytes without consuming them, for forwarding the body unchanged.
+     *
+     * @return the number of bytes that belong to this body, exactly which the caller must consume
+     *     before the next call, or {@link #ERROR} if the body is malformed
      */
     public int scan(ByteBuf in) {
         int count = kind == BodyKind.CHUNKED ? chunks.scan(in) : scanUnchunked(in);
@@ -121,9 +126,11 @@ public final class BodyReader {
     }
 
     /**
-     * Consumes framing up to the next payload, for forwarding only the payload. @return the number
-     * of payload bytes at the reader index, which the caller must consume before the next call; 0
-     * if the input is exhausted or the body is finished; {@link #ERROR} if the body is malformed
+     * Consumes framing up to the next payload, for forwarding only the payload.
+     *
+     * @return the number of payload bytes at the reader index, which the caller must consume before
+     *     the next call; 0 if the input is exhausted or the body is finished; {@link #ERROR} if the
+     *     body is malformed
      */
     public int nextData(ByteBuf in) {
         int count = kind == BodyKind.CHUNKED ? chunks.nextData(in) : scanUnchunked(in);

@@ -144,9 +144,10 @@ public final class ChunkedDecoder {
     }
 
     /**
-     * Scans the readable bytes without consuming them. @return the number of bytes that belong to
-     * this body, exactly which the caller must consume before the next call, or {@link #ERROR} if
-     * the body is malformed
+     * Scans the readable bytes without consuming them.
+     *
+     * @return the number of bytes that belong to this body, exactly which the caller must consume
+     *     before the next call, or {@link #ERROR} if the body is malformed
      */
     public int scan(ByteBuf in) {
         int count = lookAhead(in) ? aheadBytes : ERROR;
@@ -183,9 +184,11 @@ public final class ChunkedDecoder {
     }
 
     /**
-     * Consumes framing up to the next payload. @return the number of payload bytes at the reader
-     * index, which the caller must consume before the next call; 0 if the input is exhausted or the
-     * body is finished; {@link #ERROR} if the body is malformed
+     * Consumes framing up to the next payload.
+     *
+     * @return the number of payload bytes at the reader index, which the caller must consume before
+     *     the next call; 0 if the input is exhausted or the body is finished; {@link #ERROR} if the
+     *     body is malformed
      */
     public int nextData(ByteBuf in) {
         discardLookAhead();

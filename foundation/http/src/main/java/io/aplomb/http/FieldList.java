@@ -188,8 +188,10 @@ final class FieldList {
     }
 
     /**
-     * Writes all field lines. @param pendingStart the start of a preceding unwritten run (the start
-     * line), or -1 @param pendingEnd the end of that run
+     * Writes all field lines.
+     *
+     * @param pendingStart the start of a preceding unwritten run (the start line), or -1
+     * @param pendingEnd the end of that run
      */
     void encodeTo(ByteBuf out, int pendingStart, int pendingEnd) {
         byte[] source = bytes.array;

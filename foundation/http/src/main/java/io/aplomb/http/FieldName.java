@@ -62,8 +62,10 @@ public final class FieldName {
     }
 
     /**
-     * Creates a field name. @throws IllegalArgumentException if the name is not a token; check
-     * untrusted text with {@link #isValid} first
+     * Creates a field name.
+     *
+     * @throws IllegalArgumentException if the name is not a token; check untrusted text with {@link
+     *     #isValid} first
      */
     public static FieldName of(String name) {
         if (!isValid(name)) {

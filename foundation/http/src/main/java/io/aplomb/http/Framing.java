@@ -23,8 +23,9 @@ public final class Framing {
     }
 
     /**
-     * Returns the framing of a response body. @param requestMethod the method of the corresponding
-     * request
+     * Returns the framing of a response body.
+     *
+     * @param requestMethod the method of the corresponding request
      */
     public static BodyKind ofResponse(HttpHead response, HttpMethod requestMethod) {
         int status = response.status();
@@ -78,8 +79,9 @@ public final class Framing {
     }
 
     /**
-     * Sets the framing fields and flags of a locally built head. @param lengthBytes the body
-     * length, or -1 for chunked
+     * Sets the framing fields and flags of a locally built head.
+     *
+     * @param lengthBytes the body length, or -1 for chunked
      */
     public static void declare(HttpHead head, long lengthBytes) {
         head.contentLength = lengthBytes;

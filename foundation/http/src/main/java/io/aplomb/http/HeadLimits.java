@@ -1,10 +1,12 @@
 package io.aplomb.http;
 
 /**
- * Size limits and dialect of a message head. @param maxHeadBytes the maximum size of a received
- * head, including its last CRLF ({@code tune.bufsize} minus {@code tune.maxrewrite}) @param
- * rewriteReserveBytes the additional space available to edits ({@code tune.maxrewrite}) @param
- * maxFields the maximum number of received fields ({@code tune.http.maxhdr})
+ * Size limits and dialect of a message head.
+ *
+ * @param maxHeadBytes the maximum size of a received head, including its last CRLF ({@code
+ *     tune.bufsize} minus {@code tune.maxrewrite})
+ * @param rewriteReserveBytes the additional space available to edits ({@code tune.maxrewrite})
+ * @param maxFields the maximum number of received fields ({@code tune.http.maxhdr})
  */
 public record HeadLimits(
         int maxHeadBytes, int rewriteReserveBytes, int maxFields, Dialect dialect) {

@@ -110,9 +110,11 @@ public final class HeadParser {
     }
 
     /**
-     * Continues parsing. @param in the input, which must start at the head's first byte until
-     * {@link Result#COMPLETE} @param head the destination, which must be the same object until
-     * then; cleared at the start of each head
+     * Continues parsing.
+     *
+     * @param in the input, which must start at the head's first byte until {@link Result#COMPLETE}
+     * @param head the destination, which must be the same object until then; cleared at the start
+     *     of each head
      */
     public Result parse(ByteBuf in, HttpHead head) {
         if (!started) {

@@ -115,8 +115,9 @@ final class HttpChars {
      * #findControl}.
      *
      * <p>With the high bits cleared, no sum carries into the next byte, so the high bit of {@code
-     * byte + (0x80 - bound)} shows whether the byte is at or above the bound. @param lower whether
-     * to lowercase the skipped letters in place
+     * byte + (0x80 - bound)} shows whether the byte is at or above the bound.
+     *
+     * @param lower whether to lowercase the skipped letters in place
      */
     static int skipLettersAndHyphens(byte[] bytes, int from, int end, boolean lower) {
         for (int i = from; i < end; i += 8) {

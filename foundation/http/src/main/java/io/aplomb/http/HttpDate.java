@@ -45,9 +45,10 @@ public final class HttpDate {
     }
 
     /**
-     * Parses the three formats that a recipient must accept, and the dashed format of
-     * cookies. @param nowEpochSecond the reference time for two-digit years @return the epoch
-     * second, or empty if the text is not a date
+     * Parses the three formats that a recipient must accept, and the dashed format of cookies.
+     *
+     * @param nowEpochSecond the reference time for two-digit years
+     * @return the epoch second, or empty if the text is not a date
      */
     public static OptionalLong parse(String text, long nowEpochSecond) {
         for (DateTimeFormatter form :

@@ -90,9 +90,10 @@ public final class HttpHead {
     }
 
     /**
-     * Resets the head to a locally generated request without fields. @throws
-     * IllegalArgumentException if the method is not a token or the target has whitespace or control
-     * characters
+     * Resets the head to a locally generated request without fields.
+     *
+     * @throws IllegalArgumentException if the method is not a token or the target has whitespace or
+     *     control characters
      */
     public void startRequest(String method, String target, int minorVersion) {
         reset();
@@ -103,9 +104,10 @@ public final class HttpHead {
     }
 
     /**
-     * Resets the head to a locally generated response without fields. @throws
-     * IllegalArgumentException if the status does not have three digits or the reason has control
-     * characters
+     * Resets the head to a locally generated response without fields.
+     *
+     * @throws IllegalArgumentException if the status does not have three digits or the reason has
+     *     control characters
      */
     public void startResponse(int minorVersion, int status, String reason) {
         reset();
@@ -414,8 +416,9 @@ public final class HttpHead {
     }
 
     /**
-     * Rewrites each field name with its spelling from the map, or in lower case if it has
-     * none. @param spellings the spellings, keyed by lower-case name
+     * Rewrites each field name with its spelling from the map, or in lower case if it has none.
+     *
+     * @param spellings the spellings, keyed by lower-case name
      */
     public void adjustNameCase(Map<String, String> spellings) {
         for (int i = 0; i < fields.count; i++) {

@@ -12,9 +12,10 @@ final class TargetForm {
     private TargetForm() {}
 
     /**
-     * Locates the authority, path and query in the target of a start line. @param queryMark the
-     * index of the first {@code ?} in the target, or -1 @return whether the target has one of the
-     * four forms
+     * Locates the authority, path and query in the target of a start line.
+     *
+     * @param queryMark the index of the first {@code ?} in the target, or -1
+     * @return whether the target has one of the four forms
      */
     static boolean locate(StartLine line, byte[] bytes, int queryMark) {
         int offset = line.targetOffset;
@@ -147,7 +148,11 @@ final class TargetForm {
         return port;
     }
 
-    /** Validates the authority of the request target. @return the violation, or null */
+    /**
+     * Validates the authority of the request target.
+     *
+     * @return the violation, or null
+     */
     static @Nullable Violation checkAuthority(StartLine line, byte[] bytes) {
         int from = line.authorityOffset;
         int end = from + line.authorityLength;

@@ -52,8 +52,9 @@ public final class AbstractSockets {
 
     /**
      * Returns a new non-blocking, close-on-exec socket connected to the name. Does not block,
-     * because a unix socket connects or fails immediately. @throws SystemCallException with EAGAIN
-     * if the listener's backlog is full
+     * because a unix socket connects or fails immediately.
+     *
+     * @throws SystemCallException with EAGAIN if the listener's backlog is full
      */
     public static int connect(String name) throws SystemCallException {
         return openSocket("connect", CONNECT, name);

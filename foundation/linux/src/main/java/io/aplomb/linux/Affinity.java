@@ -38,8 +38,9 @@ public final class Affinity {
     }
 
     /**
-     * Binds the calling platform thread to the CPUs. @throws SystemCallException with EINVAL if
-     * none of them is permitted
+     * Binds the calling platform thread to the CPUs.
+     *
+     * @throws SystemCallException with EINVAL if none of them is permitted
      */
     public static void set(Set<Integer> processors) throws SystemCallException {
         BitSet bits = new BitSet();

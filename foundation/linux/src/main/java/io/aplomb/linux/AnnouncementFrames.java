@@ -41,9 +41,10 @@ final class AnnouncementFrames {
     private AnnouncementFrames() {}
 
     /**
-     * Returns the frame for an IPv4 or IPv6 address. @param mac the MAC address that now holds
-     * it @param router whether this machine forwards IPv6, which sets the advertisement's router
-     * flag
+     * Returns the frame for an IPv4 or IPv6 address.
+     *
+     * @param mac the MAC address that now holds it
+     * @param router whether this machine forwards IPv6, which sets the advertisement's router flag
      */
     static byte[] frame(IpAddress address, byte[] mac, boolean router) {
         return address.v6()

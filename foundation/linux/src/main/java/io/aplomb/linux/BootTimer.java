@@ -71,8 +71,10 @@ public final class BootTimer implements Closeable {
     }
 
     /**
-     * Arms the timer, replacing the previous deadline. @param atNs deadline on the {@link #nowNs}
-     * clock; a past deadline expires immediately and {@link Long#MAX_VALUE} disarms the timer
+     * Arms the timer, replacing the previous deadline.
+     *
+     * @param atNs deadline on the {@link #nowNs} clock; a past deadline expires immediately and
+     *     {@link Long#MAX_VALUE} disarms the timer
      */
     public void set(long atNs) throws SystemCallException {
         if (atNs == deadlineNs) {

@@ -12,8 +12,10 @@ import java.util.List;
 
 /**
  * Classic BPF program that the kernel runs to filter a socket's incoming packets (Linux
- * Documentation/networking/filter.rst). @param instructions the instructions in order; a jump
- * offset is the number of instructions to skip
+ * Documentation/networking/filter.rst).
+ *
+ * @param instructions the instructions in order; a jump offset is the number of instructions to
+ *     skip
  */
 public record BpfProgram(List<Instruction> instructions) {
 
@@ -84,9 +86,11 @@ public record BpfProgram(List<Instruction> instructions) {
 
     /**
      * Returns a filter that drops one packet type, accepts a second type only if a given byte
-     * matches, and accepts all other types. Types are in network order. @param typeOffset offset of
-     * the 16-bit type field @param droppedType the type to drop @param conditionalType the type
-     * that is accepted only if the byte matches
+     * matches, and accepts all other types. Types are in network order.
+     *
+     * @param typeOffset offset of the 16-bit type field
+     * @param droppedType the type to drop
+     * @param conditionalType the type that is accepted only if the byte matches
      */
     public static BpfProgram excludeTypes(
             int typeOffset,
@@ -106,15 +110,19 @@ public record BpfProgram(List<Instruction> instructions) {
     }
 
     /**
-     * Packet type for {@link #equalPairs}. @param kind the 32-bit value that identifies the type,
-     * in network order @param pairOffset offset of the two adjacent 32-bit values to compare
+     * Packet type for {@link #equalPairs}.
+     *
+     * @param kind the 32-bit value that identifies the type, in network order
+     * @param pairOffset offset of the two adjacent 32-bit values to compare
      */
     public record Pair(int kind, int pairOffset) {}
 
     /**
      * Returns a filter that accepts packets of the listed types whose two 32-bit values are equal,
-     * and all packets of one further type. @param typeOffset offset of the 32-bit type field @param
-     * acceptedType the type that is always accepted, in network order
+     * and all packets of one further type.
+     *
+     * @param typeOffset offset of the 32-bit type field
+     * @param acceptedType the type that is always accepted, in network order
      */
     public static BpfProgram equalPairs(int typeOffset, int acceptedType, List<Pair> pairs) {
         List<Instruction> instructions = new ArrayList<>();

@@ -31,8 +31,9 @@ public final class Capabilities {
     private Capabilities() {}
 
     /**
-     * Returns those of the given capabilities that the process lacks, in argument order. @throws
-     * IOException if /proc cannot be read
+     * Returns those of the given capabilities that the process lacks, in argument order.
+     *
+     * @throws IOException if /proc cannot be read
      */
     public static List<Capability> missing(Capability... wanted) throws IOException {
         long effective = effective(Files.readAllLines(STATUS));

@@ -101,10 +101,14 @@ public final class ChildProcess implements Closeable {
     }
 
     /**
-     * Specification of the program to start. @param executable path of the program @param arguments
-     * the complete argument vector, starting with the program name @param environment the complete
-     * environment @param directory the working directory @param logFile file to which the output is
-     * appended, or null to read it from {@link #outputFd} and {@link #errorFd}
+     * Specification of the program to start.
+     *
+     * @param executable path of the program
+     * @param arguments the complete argument vector, starting with the program name
+     * @param environment the complete environment
+     * @param directory the working directory
+     * @param logFile file to which the output is appended, or null to read it from {@link
+     *     #outputFd} and {@link #errorFd}
      */
     public record Command(
             String executable,
@@ -130,8 +134,9 @@ public final class ChildProcess implements Closeable {
     }
 
     /**
-     * Starts the program with an empty standard input, and returns after the exec. @throws
-     * SystemCallException with ENOENT, EACCES, ENOEXEC or EAGAIN, among others
+     * Starts the program with an empty standard input, and returns after the exec.
+     *
+     * @throws SystemCallException with ENOENT, EACCES, ENOEXEC or EAGAIN, among others
      */
     public static ChildProcess start(Command command) throws SystemCallException {
         if (command.logFile() != null) {
@@ -270,8 +275,9 @@ public final class ChildProcess implements Closeable {
     }
 
     /**
-     * Signals the child's process group. The PID cannot be reused until the child is
-     * reaped. @return false if the whole group has exited or the child has been reaped
+     * Signals the child's process group. The PID cannot be reused until the child is reaped.
+     *
+     * @return false if the whole group has exited or the child has been reaped
      */
     public synchronized boolean signal(int signal) throws SystemCallException {
         return !reaped && Processes.signal(-pid(), signal);

@@ -77,9 +77,10 @@ public final class Children {
     }
 
     /**
-     * Reaps a child that has exited, whether registered or not (waitpid(2)). @return the wait
-     * status, or empty if the child is still running @throws SystemCallException with ECHILD if the
-     * PID is not a child of this process
+     * Reaps a child that has exited, whether registered or not (waitpid(2)).
+     *
+     * @return the wait status, or empty if the child is still running
+     * @throws SystemCallException with ECHILD if the PID is not a child of this process
      */
     static OptionalInt reap(int pid) throws SystemCallException {
         PID_LOCK.writeLock().lock();
@@ -106,7 +107,9 @@ public final class Children {
 
     /**
      * Blocks until there is a child that has exited and has not been reaped (waitid(2)). The wait
-     * cannot be interrupted. @return the child's PID, or empty if this process has no children
+     * cannot be interrupted.
+     *
+     * @return the child's PID, or empty if this process has no children
      */
     public static OptionalInt awaitAnyExit() throws SystemCallException {
         try {

@@ -88,8 +88,9 @@ public final class DescriptorPassing {
     }
 
     /**
-     * Receives one message. An empty result means end of stream. @param descriptors collects the
-     * received close-on-exec descriptors, even if the call fails
+     * Receives one message. An empty result means end of stream.
+     *
+     * @param descriptors collects the received close-on-exec descriptors, even if the call fails
      */
     public static byte[] receive(int socket, int limitBytes, List<Integer> descriptors)
             throws IOException {

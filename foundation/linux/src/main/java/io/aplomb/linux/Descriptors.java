@@ -212,8 +212,9 @@ public final class Descriptors {
     }
 
     /**
-     * Starts listening on a bound stream socket (listen(2)). @param backlog maximum number of
-     * connections waiting to be accepted
+     * Starts listening on a bound stream socket (listen(2)).
+     *
+     * @param backlog maximum number of connections waiting to be accepted
      */
     public static void listen(int fd, int backlog) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
@@ -348,8 +349,9 @@ public final class Descriptors {
     }
 
     /**
-     * Writes as much as fits to a non-blocking descriptor. @return the number of bytes written, or
-     * 0 if the write would block
+     * Writes as much as fits to a non-blocking descriptor.
+     *
+     * @return the number of bytes written, or 0 if the write would block
      */
     public static int writeSome(int fd, byte[] bytes, int offset) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {

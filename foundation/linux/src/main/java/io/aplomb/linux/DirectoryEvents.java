@@ -85,9 +85,10 @@ public final class DirectoryEvents implements Closeable {
     }
 
     /**
-     * Starts watching the files in a directory. @return the watch descriptor that identifies the
-     * directory in events @throws SystemCallException with ENOENT, ENOTDIR, EACCES or ENOSPC, among
-     * others
+     * Starts watching the files in a directory.
+     *
+     * @return the watch descriptor that identifies the directory in events
+     * @throws SystemCallException with ENOENT, ENOTDIR, EACCES or ENOSPC, among others
      */
     public int watch(String directory) throws SystemCallException {
         return Libc.call(

@@ -31,8 +31,9 @@ public final class FrameSocket implements Closeable {
     }
 
     /**
-     * Announces that an address is now at this MAC address. @param router whether this machine
-     * forwards IPv6
+     * Announces that an address is now at this MAC address.
+     *
+     * @param router whether this machine forwards IPv6
      */
     public void announce(int linkIndex, IpAddress address, byte[] mac, boolean router)
             throws SystemCallException {

@@ -7,8 +7,9 @@ import java.nio.file.Path;
 /**
  * UID or GID mapping of this process's user namespace (user_namespaces(7)). Normally all IDs are
  * mapped, but a namespace created by an unprivileged user maps only one. Files of all other users,
- * including root, then appear to belong to an unmapped ID. @param ranges one line per range: first
- * ID inside the namespace, first ID outside, and length
+ * including root, then appear to belong to an unmapped ID.
+ *
+ * @param ranges one line per range: first ID inside the namespace, first ID outside, and length
  */
 public record IdMap(String ranges) {
 

@@ -95,8 +95,9 @@ final class Libc {
     }
 
     /**
-     * Runs a call in a temporary arena, retrying on EINTR. @param name the C function, for the
-     * error message
+     * Runs a call in a temporary arena, retrying on EINTR.
+     *
+     * @param name the C function, for the error message
      */
     static int call(String name, IntCall call) throws SystemCallException {
         while (true) {

@@ -20,9 +20,10 @@ public final class MemoryLock {
     private MemoryLock() {}
 
     /**
-     * Locks all current and future pages in memory on first use. @throws SystemCallException with
-     * ENOMEM or EPERM if RLIMIT_MEMLOCK is too low and CAP_IPC_LOCK is missing, or EINVAL before
-     * Linux 4.4
+     * Locks all current and future pages in memory on first use.
+     *
+     * @throws SystemCallException with ENOMEM or EPERM if RLIMIT_MEMLOCK is too low and
+     *     CAP_IPC_LOCK is missing, or EINVAL before Linux 4.4
      */
     public static void onFault() throws SystemCallException {
         int _ =

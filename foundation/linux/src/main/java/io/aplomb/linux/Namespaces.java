@@ -18,8 +18,9 @@ public final class Namespaces {
     /**
      * Moves the calling platform thread into a new network namespace that has only a loopback
      * interface, which is down. Sockets and processes that the thread creates belong to the
-     * namespace, which exists until the last of them is gone. @throws SystemCallException with
-     * EPERM if CAP_SYS_ADMIN is missing
+     * namespace, which exists until the last of them is gone.
+     *
+     * @throws SystemCallException with EPERM if CAP_SYS_ADMIN is missing
      */
     public static void unshareNetwork() throws SystemCallException {
         int _ = Libc.call("unshare", (_, state) -> (int) UNSHARE.invokeExact(state, CLONE_NEWNET));
@@ -27,9 +28,10 @@ public final class Namespaces {
 
     /**
      * Permanently moves the calling platform thread into the network namespace of a process.
-     * Sockets that it opens stay in that namespace, whichever thread uses them. @throws
-     * SystemCallException with ENOENT if the process has exited, or EPERM if CAP_SYS_ADMIN is
-     * missing
+     * Sockets that it opens stay in that namespace, whichever thread uses them.
+     *
+     * @throws SystemCallException with ENOENT if the process has exited, or EPERM if CAP_SYS_ADMIN
+     *     is missing
      */
     public static void enterNetwork(long pid) throws SystemCallException {
         enter("/proc/%d/ns/net".formatted(pid));
@@ -37,8 +39,10 @@ public final class Namespaces {
 
     /**
      * Runs {@code opener} on the calling platform thread inside a named namespace (ip-netns(8)),
-     * then restores the thread's namespace. @throws SystemCallException with ENOENT if the
-     * namespace does not exist, or EPERM if CAP_SYS_ADMIN is missing
+     * then restores the thread's namespace.
+     *
+     * @throws SystemCallException with ENOENT if the namespace does not exist, or EPERM if
+     *     CAP_SYS_ADMIN is missing
      */
     public static <T> T inNetwork(String name, Supplier<T> opener) throws SystemCallException {
         int original = Descriptors.openRead("/proc/thread-self/ns/net");

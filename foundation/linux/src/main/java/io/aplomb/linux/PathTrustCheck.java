@@ -12,8 +12,9 @@ import java.util.Map;
 /**
  * Check that an untrusted user cannot influence what a path resolves to through the file itself, a
  * parent directory or a symbolic link (path_resolution(7)). If the check passes, that user cannot
- * change the result later, so there is no race between checking and opening. @param untrustedUid
- * the untrusted user's UID
+ * change the result later, so there is no race between checking and opening.
+ *
+ * @param untrustedUid the untrusted user's UID
  */
 public record PathTrustCheck(int untrustedUid) {
 
@@ -62,9 +63,12 @@ public record PathTrustCheck(int untrustedUid) {
     }
 
     /**
-     * Returns the real path, with symbolic links resolved. @throws UntrustedPathException if the
-     * user could have redirected the path or can write to the target @throws
-     * java.nio.file.NoSuchFileException if the file does not exist and the user cannot create it
+     * Returns the real path, with symbolic links resolved.
+     *
+     * @throws UntrustedPathException if the user could have redirected the path or can write to the
+     *     target
+     * @throws java.nio.file.NoSuchFileException if the file does not exist and the user cannot
+     *     create it
      */
     public Path resolve(Path path) throws IOException {
         Path real = follow(path);
@@ -75,8 +79,10 @@ public record PathTrustCheck(int untrustedUid) {
     }
 
     /**
-     * Checks a temporary directory such as {@code /tmp}. @throws UntrustedPathException if the user
-     * could replace a file that another user creates there
+     * Checks a temporary directory such as {@code /tmp}.
+     *
+     * @throws UntrustedPathException if the user could replace a file that another user creates
+     *     there
      */
     public void checkTemporaryDirectory(Path directory) throws IOException {
         Path real = follow(directory);

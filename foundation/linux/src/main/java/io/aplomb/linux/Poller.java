@@ -52,9 +52,10 @@ public final class Poller implements Closeable {
     }
 
     /**
-     * Waits until a descriptor is readable, the timeout elapses or {@link #wake} is called. @param
-     * timeoutNs 0 to poll without blocking, negative to wait indefinitely @return the descriptors
-     * that are readable or have an error, in the order given
+     * Waits until a descriptor is readable, the timeout elapses or {@link #wake} is called.
+     *
+     * @param timeoutNs 0 to poll without blocking, negative to wait indefinitely
+     * @return the descriptors that are readable or have an error, in the order given
      */
     public List<Integer> await(List<Integer> descriptors, long timeoutNs)
             throws SystemCallException {

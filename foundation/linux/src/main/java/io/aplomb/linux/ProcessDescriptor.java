@@ -26,8 +26,10 @@ public final class ProcessDescriptor implements Closeable {
     }
 
     /**
-     * Opens a close-on-exec descriptor for a running process. @throws SystemCallException with
-     * ESRCH if the process does not exist, or ENOSYS before Linux 5.3
+     * Opens a close-on-exec descriptor for a running process.
+     *
+     * @throws SystemCallException with ESRCH if the process does not exist, or ENOSYS before Linux
+     *     5.3
      */
     public static ProcessDescriptor open(int pid) throws SystemCallException {
         int fd =

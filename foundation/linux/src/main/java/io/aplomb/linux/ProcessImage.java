@@ -23,8 +23,10 @@ public final class ProcessImage {
 
     /**
      * Replaces this process with another program, which keeps the PID, the terminal and the
-     * descriptors. Does not return on success. @param command the program, which is searched in
-     * PATH, and its arguments @return the error, such as ENOENT if the program does not exist
+     * descriptors. Does not return on success.
+     *
+     * @param command the program, which is searched in PATH, and its arguments
+     * @return the error, such as ENOENT if the program does not exist
      */
     public static SystemCallException replace(List<String> command) {
         try {

@@ -3,11 +3,15 @@ package io.aplomb.linux;
 import java.util.Optional;
 
 /**
- * Parsed content of {@code /proc/PID/stat} (proc_pid_stat(5)). @param name the executable's file
- * name unless the process changed it; at most 15 bytes @param state R running, S sleeping, D
- * waiting for disk, T stopped, Z zombie @param parent the parent's PID, or 0 for none @param group
- * the process group ID @param session the session ID @param startTicks start time in clock ticks
- * since boot; together with the PID it identifies a process uniquely
+ * Parsed content of {@code /proc/PID/stat} (proc_pid_stat(5)).
+ *
+ * @param name the executable's file name unless the process changed it; at most 15 bytes
+ * @param state R running, S sleeping, D waiting for disk, T stopped, Z zombie
+ * @param parent the parent's PID, or 0 for none
+ * @param group the process group ID
+ * @param session the session ID
+ * @param startTicks start time in clock ticks since boot; together with the PID it identifies a
+ *     process uniquely
  */
 public record ProcessStatus(
         int pid, String name, char state, int parent, int group, int session, long startTicks) {

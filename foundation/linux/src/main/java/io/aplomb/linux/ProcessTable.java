@@ -17,7 +17,11 @@ public final class ProcessTable {
 
     private ProcessTable() {}
 
-    /** Returns the PIDs of all processes. @throws IOException if /proc cannot be read */
+    /**
+     * Returns the PIDs of all processes.
+     *
+     * @throws IOException if /proc cannot be read
+     */
     public static List<Integer> pids() throws IOException {
         List<Integer> pids = new ArrayList<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(PROC, ProcessTable::isPid)) {

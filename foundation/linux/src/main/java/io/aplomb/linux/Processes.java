@@ -103,9 +103,12 @@ public final class Processes {
      * is not close-on-exec.
      *
      * <p>Arguments and environment are copied as raw bytes from {@code /proc/self/cmdline} and
-     * {@code environ}, so the locale cannot alter them. @param extraEnvironment {@code NAME=value}
-     * entries, which replace variables of the same name @return the child's PID @throws IOException
-     * if /proc is not readable, or a {@link SystemCallException} if the spawn fails
+     * {@code environ}, so the locale cannot alter them.
+     *
+     * @param extraEnvironment {@code NAME=value} entries, which replace variables of the same name
+     * @return the child's PID
+     * @throws IOException if /proc is not readable, or a {@link SystemCallException} if the spawn
+     *     fails
      */
     public static int spawnSelf(List<String> extraEnvironment) throws IOException {
         String executable = Files.readSymbolicLink(Path.of("/proc/self/exe")).toString();
@@ -128,9 +131,12 @@ public final class Processes {
 
     /**
      * Starts a program in a new session with no signals blocked. The child inherits every
-     * descriptor that is not close-on-exec. @param arguments the complete argument vector, starting
-     * with the program name; one character per byte (ISO 8859-1) @param environment {@code
-     * NAME=value} entries, one character per byte @return the child's PID
+     * descriptor that is not close-on-exec.
+     *
+     * @param arguments the complete argument vector, starting with the program name; one character
+     *     per byte (ISO 8859-1)
+     * @param environment {@code NAME=value} entries, one character per byte
+     * @return the child's PID
      */
     public static int spawn(String executable, List<String> arguments, List<String> environment)
             throws SystemCallException {
@@ -151,8 +157,9 @@ public final class Processes {
      * Like {@link #spawn}, but the child inherits only standard input, output and error, and no
      * ignored signals. A long-lived child must not hold this process's descriptors, because the
      * JDK's own process launch waits until all copies of an internal pipe are closed. Before glibc
-     * 2.34 the child does inherit them. @param standardInput the descriptor that the child reads
-     * from
+     * 2.34 the child does inherit them.
+     *
+     * @param standardInput the descriptor that the child reads from
      */
     public static int spawnIsolated(
             String executable, List<String> arguments, List<String> environment, int standardInput)
@@ -169,8 +176,9 @@ public final class Processes {
     }
 
     /**
-     * Like the other overload, but also redirects the child's standard output. @param
-     * standardOutput the descriptor that the child writes to
+     * Like the other overload, but also redirects the child's standard output.
+     *
+     * @param standardOutput the descriptor that the child writes to
      */
     public static int spawnIsolated(
             String executable,
@@ -287,8 +295,9 @@ public final class Processes {
     }
 
     /**
-     * Reaps a child that has exited, without blocking (waitpid(2)). @return false if it is still
-     * running or is not a child of this process
+     * Reaps a child that has exited, without blocking (waitpid(2)).
+     *
+     * @return false if it is still running or is not a child of this process
      */
     public static boolean reap(int pid) throws SystemCallException {
         try {
@@ -302,9 +311,12 @@ public final class Processes {
     }
 
     /**
-     * Sends a signal (kill(2)). @param target a PID, or a negated process group ID @param signal
-     * the signal, or 0 to test only whether the target exists @return false if the target does not
-     * exist @throws SystemCallException with EPERM if not permitted
+     * Sends a signal (kill(2)).
+     *
+     * @param target a PID, or a negated process group ID
+     * @param signal the signal, or 0 to test only whether the target exists
+     * @return false if the target does not exist
+     * @throws SystemCallException with EPERM if not permitted
      */
     public static boolean signal(int target, int signal) throws SystemCallException {
         try {

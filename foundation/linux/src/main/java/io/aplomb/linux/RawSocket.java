@@ -89,9 +89,11 @@ public final class RawSocket implements Closeable {
     }
 
     /**
-     * Opens a socket. @param family an address family such as AF_INET @param protocol a protocol of
-     * that family; for AF_PACKET, the EtherType in network order @throws SystemCallException with
-     * EPERM if the capability that the family requires is missing
+     * Opens a socket.
+     *
+     * @param family an address family such as AF_INET
+     * @param protocol a protocol of that family; for AF_PACKET, the EtherType in network order
+     * @throws SystemCallException with EPERM if the capability that the family requires is missing
      */
     public static RawSocket open(int family, int type, int protocol) throws SystemCallException {
         int fd =
@@ -210,8 +212,9 @@ public final class RawSocket implements Closeable {
     }
 
     /**
-     * Returns the next datagram, or empty if none is waiting. @throws SystemCallException with
-     * ENOBUFS if a netlink socket lost messages, among others
+     * Returns the next datagram, or empty if none is waiting.
+     *
+     * @throws SystemCallException with ENOBUFS if a netlink socket lost messages, among others
      */
     public Optional<Datagram> receive() throws SystemCallException {
         NAME_BYTES.set(message, 0L, STORAGE_BYTES);

@@ -28,8 +28,9 @@ public final class Redirections {
     private Redirections() {}
 
     /**
-     * Returns the destination of an accepted connection before any REDIRECT or DNAT. @return null
-     * if connections are not tracked, which is too common to warrant an exception
+     * Returns the destination of an accepted connection before any REDIRECT or DNAT.
+     *
+     * @return null if connections are not tracked, which is too common to warrant an exception
      */
     public static @Nullable Destination original(int fd, boolean v6) {
         try (Arena arena = Arena.ofConfined()) {

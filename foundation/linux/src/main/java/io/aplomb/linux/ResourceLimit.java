@@ -40,8 +40,9 @@ public enum ResourceLimit {
     }
 
     /**
-     * Sets the soft limit. Raises the hard limit if necessary, but never lowers it. @throws
-     * SystemCallException with EPERM if raising the hard limit is not permitted
+     * Sets the soft limit. Raises the hard limit if necessary, but never lowers it.
+     *
+     * @throws SystemCallException with EPERM if raising the hard limit is not permitted
      */
     public void set(long limit) throws SystemCallException {
         long hard = Long.compareUnsigned(limit, hard()) > 0 ? limit : hard();

@@ -26,18 +26,21 @@ public final class Scheduling {
     private Scheduling() {}
 
     /**
-     * Gives the calling platform thread real-time round-robin priority. @param priority 1 to
-     * 99 @throws SystemCallException with EPERM if neither CAP_SYS_NICE nor RLIMIT_RTPRIO permits
-     * it
+     * Gives the calling platform thread real-time round-robin priority.
+     *
+     * @param priority 1 to 99
+     * @throws SystemCallException with EPERM if neither CAP_SYS_NICE nor RLIMIT_RTPRIO permits it
      */
     public static void realTime(int priority) throws SystemCallException {
         realTime(CALLING_THREAD, priority);
     }
 
     /**
-     * Gives real-time priority to all existing threads of this process, including the JVM's
-     * own. @param priority 1 to 99 @throws IOException if /proc cannot be read, or a {@link
-     * SystemCallException} with EPERM if not permitted
+     * Gives real-time priority to all existing threads of this process, including the JVM's own.
+     *
+     * @param priority 1 to 99
+     * @throws IOException if /proc cannot be read, or a {@link SystemCallException} with EPERM if
+     *     not permitted
      */
     public static void allRealTime(int priority) throws IOException {
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {

@@ -42,8 +42,9 @@ public final class SocketAddresses {
     private SocketAddresses() {}
 
     /**
-     * Encodes a path as {@code sockaddr_un}. @throws IllegalArgumentException if it exceeds the
-     * kernel's limit of 107 bytes
+     * Encodes a path as {@code sockaddr_un}.
+     *
+     * @throws IllegalArgumentException if it exceeds the kernel's limit of 107 bytes
      */
     public static byte[] unix(Path path) {
         byte[] text = path.toString().getBytes(StandardCharsets.UTF_8);
@@ -54,8 +55,9 @@ public final class SocketAddresses {
     }
 
     /**
-     * Encodes an address as {@code sockaddr_in} or {@code sockaddr_in6} with port 0. @param scope
-     * the interface index for a link-local IPv6 address, otherwise 0
+     * Encodes an address as {@code sockaddr_in} or {@code sockaddr_in6} with port 0.
+     *
+     * @param scope the interface index for a link-local IPv6 address, otherwise 0
      */
     public static byte[] inet(IpAddress address, int scope) {
         byte[] result = new byte[address.v6() ? INET6_BYTES : INET_BYTES];
@@ -77,8 +79,9 @@ public final class SocketAddresses {
     }
 
     /**
-     * Encodes a {@code sockaddr_ll} for an EtherType on an interface. @param mac the destination,
-     * or empty when binding
+     * Encodes a {@code sockaddr_ll} for an EtherType on an interface.
+     *
+     * @param mac the destination, or empty when binding
      */
     public static byte[] packet(int interfaceIndex, int etherType, byte[] mac) {
         byte[] result = new byte[PACKET_BYTES];

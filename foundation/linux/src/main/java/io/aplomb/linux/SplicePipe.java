@@ -31,8 +31,9 @@ public final class SplicePipe implements AutoCloseable {
     private int bufferedBytes;
 
     /**
-     * Creates the pipe. @throws SystemCallException with EMFILE if the process cannot open two more
-     * descriptors
+     * Creates the pipe.
+     *
+     * @throws SystemCallException with EMFILE if the process cannot open two more descriptors
      */
     public SplicePipe() throws SystemCallException {
         ends = Descriptors.pipe();

@@ -36,8 +36,9 @@ public final class UserDatabase {
     private UserDatabase() {}
 
     /**
-     * Numeric IDs of a user. @param group ID of the user's primary group, whose name may differ
-     * from the user's
+     * Numeric IDs of a user.
+     *
+     * @param group ID of the user's primary group, whose name may differ from the user's
      */
     public record User(int id, int group) {}
 

@@ -40,10 +40,13 @@ public final class Watchdog implements Closeable {
     }
 
     /**
-     * Opens the device, which starts its timer, and requests a timeout. @param path such as {@code
-     * /dev/watchdog0} @param timeoutS the requested seconds; the device may use another value, see
-     * {@link #timeoutS} @throws SystemCallException with ENOENT if there is no driver, or EBUSY if
-     * another program has the device open
+     * Opens the device, which starts its timer, and requests a timeout.
+     *
+     * @param path such as {@code /dev/watchdog0}
+     * @param timeoutS the requested seconds; the device may use another value, see {@link
+     *     #timeoutS}
+     * @throws SystemCallException with ENOENT if there is no driver, or EBUSY if another program
+     *     has the device open
      */
     public static Watchdog open(String path, int timeoutS) throws SystemCallException {
         int fd = Descriptors.openWrite(path);

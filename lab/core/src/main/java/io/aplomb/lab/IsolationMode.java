@@ -36,8 +36,9 @@ public enum IsolationMode {
     }
 
     /**
-     * Probes for a mode in which machines can have their own networks. @throws IOException with the
-     * reason, if there is none
+     * Probes for a mode in which machines can have their own networks.
+     *
+     * @throws IOException with the reason, if there is none
      */
     public static IsolationMode find() throws IOException {
         String reason = "";

@@ -55,10 +55,12 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Settings for creating a lab. @param directory an empty directory that receives each machine's
-     * disk @param aplomb the Aplomb launcher to install on each machine @param layers directories
-     * whose {@code etc}, {@code usr} and so on are overlaid on the host's @param progress receives
-     * progress messages, one line at a time
+     * Settings for creating a lab.
+     *
+     * @param directory an empty directory that receives each machine's disk
+     * @param aplomb the Aplomb launcher to install on each machine
+     * @param layers directories whose {@code etc}, {@code usr} and so on are overlaid on the host's
+     * @param progress receives progress messages, one line at a time
      */
     public record Settings(
             Path directory, Path aplomb, List<Path> layers, Consumer<String> progress) {
@@ -70,8 +72,9 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Starts all machines and waits until every service is ready. @throws IOException if anything
-     * fails to start; the lab is then torn down
+     * Starts all machines and waits until every service is ready.
+     *
+     * @throws IOException if anything fails to start; the lab is then torn down
      */
     public static Lab up(Topology topology, Settings settings) throws IOException {
         return new Lab(
@@ -82,7 +85,9 @@ public final class Lab implements AutoCloseable {
 
     /**
      * Starts the lab without networks: each machine gets loopback addresses, and services that need
-     * a real network are omitted. @param reason a message explaining why there are no networks
+     * a real network are omitted.
+     *
+     * @param reason a message explaining why there are no networks
      */
     public static Lab onLoopback(Topology topology, Settings settings, String reason)
             throws IOException {
@@ -150,8 +155,9 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Returns the named machine. @throws IllegalArgumentException with a suggestion, if there is
-     * none
+     * Returns the named machine.
+     *
+     * @throws IllegalArgumentException with a suggestion, if there is none
      */
     public LabMachine machine(String name) {
         LabMachine machine = machines.get(name);
@@ -250,8 +256,9 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Returns the number of the named network. @throws IllegalArgumentException with a suggestion,
-     * if there is none
+     * Returns the number of the named network.
+     *
+     * @throws IllegalArgumentException with a suggestion, if there is none
      */
     public int network(String name) {
         int number = List.copyOf(topology.networks().keySet()).indexOf(name);

@@ -41,8 +41,9 @@ final class LoopbackWiring implements Wiring {
     }
 
     /**
-     * Reserves loopback addresses for a topology. @param reason a message explaining why there are
-     * no networks
+     * Reserves loopback addresses for a topology.
+     *
+     * @param reason a message explaining why there are no networks
      */
     static LoopbackWiring reserve(Topology original, String reason) throws IOException {
         LoopbackBlocks blocks = LoopbackBlocks.reserve(original.networks().values());

@@ -15,16 +15,21 @@ import java.util.function.BooleanSupplier;
 sealed interface Wiring extends Closeable permits Wiring.Bridges, LoopbackWiring {
 
     /**
-     * Creates a powered-off machine. @param disk the directory that holds its files @param
-     * addresses one per network, with prefix length; an empty string if it is not on that network
+     * Creates a powered-off machine.
+     *
+     * @param disk the directory that holds its files
+     * @param addresses one per network, with prefix length; an empty string if it is not on that
+     *     network
      */
     LabMachine machine(
             MachinePlan plan, int number, Path disk, List<Path> layers, List<String> addresses)
             throws IOException;
 
     /**
-     * An injected fault. @param text a description for the user @param active whether the fault is
-     * still active
+     * An injected fault.
+     *
+     * @param text a description for the user
+     * @param active whether the fault is still active
      */
     record Fault(String text, BooleanSupplier active) {}
 
@@ -35,8 +40,9 @@ sealed interface Wiring extends Closeable permits Wiring.Bridges, LoopbackWiring
     void heal() throws IOException;
 
     /**
-     * Returns the individually controllable links. @throws IOException with the reason, if this
-     * wiring has none
+     * Returns the individually controllable links.
+     *
+     * @throws IOException with the reason, if this wiring has none
      */
     Cables cables() throws IOException;
 

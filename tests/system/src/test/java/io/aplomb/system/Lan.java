@@ -49,8 +49,10 @@ final class Lan implements AutoCloseable {
     }
 
     /**
-     * Creates the machines. @param directory the directory for configurations and logs; all logs
-     * are shown if a wait times out
+     * Creates the machines.
+     *
+     * @param directory the directory for configurations and logs; all logs are shown if a wait
+     *     times out
      */
     Lan(Path directory, int machines, int cables) throws Exception {
         RequiredPrivileges.root();

@@ -64,8 +64,9 @@ public final class Chromium implements AutoCloseable {
     }
 
     /**
-     * Starts a browser with English as its language. Skips the test if none is installed. @param
-     * directory an empty directory for the browser's profile
+     * Starts a browser with English as its language. Skips the test if none is installed.
+     *
+     * @param directory an empty directory for the browser's profile
      */
     public static Chromium start(Path directory) {
         Path browser = RequiredTool.path("chromium");
@@ -192,8 +193,9 @@ public final class Chromium implements AutoCloseable {
     }
 
     /**
-     * Runs an asynchronous script and returns its result. @param script the body of an async
-     * function
+     * Runs an asynchronous script and returns its result.
+     *
+     * @param script the body of an async function
      */
     public Object run(String script) {
         Object result =

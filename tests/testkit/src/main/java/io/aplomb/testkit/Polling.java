@@ -23,8 +23,10 @@ public final class Polling {
     }
 
     /**
-     * Polls until the condition holds. @param explanation supplies diagnostics; called only on
-     * timeout @throws AssertionError with the explanation, after two minutes
+     * Polls until the condition holds.
+     *
+     * @param explanation supplies diagnostics; called only on timeout
+     * @throws AssertionError with the explanation, after two minutes
      */
     public static void await(String description, Probe probe, Supplier<String> explanation)
             throws Exception {

@@ -15,9 +15,10 @@ public final class RequiredTool {
     private RequiredTool() {}
 
     /**
-     * Returns the path of a program on PATH or in the system directories. @throws
-     * TestAbortedException if it is missing, which JUnit reports as skipped @throws AssertionError
-     * if it is missing in CI
+     * Returns the path of a program on PATH or in the system directories.
+     *
+     * @throws TestAbortedException if it is missing, which JUnit reports as skipped
+     * @throws AssertionError if it is missing in CI
      */
     public static Path path(String program) {
         return path(program, System.getenv());
@@ -38,8 +39,10 @@ public final class RequiredTool {
     }
 
     /**
-     * Returns a program that another module's build produces. @throws TestAbortedException if it is
-     * missing, which JUnit reports as skipped @throws AssertionError if it is missing in CI
+     * Returns a program that another module's build produces.
+     *
+     * @throws TestAbortedException if it is missing, which JUnit reports as skipped
+     * @throws AssertionError if it is missing in CI
      */
     public static Path built(Path program) {
         return Files.isExecutable(program)

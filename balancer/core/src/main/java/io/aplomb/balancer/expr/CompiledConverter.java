@@ -9,7 +9,9 @@ public interface CompiledConverter {
 
     /**
      * Returns the converted sample, or null on failure, in which case the whole expression yields
-     * no sample. @param value the input, already cast to the converter's input type
+     * no sample.
+     *
+     * @param value the input, already cast to the converter's input type
      */
     @Nullable Value convert(SampleContext context, Value value);
 }

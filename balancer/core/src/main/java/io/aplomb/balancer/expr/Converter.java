@@ -1,8 +1,10 @@
 package io.aplomb.balancer.expr;
 
 /**
- * Definition of a converter (HAProxy manual, section 7.3.1). @param signature its name, parameters
- * and types @param compiler binds it to its arguments
+ * Definition of a converter (HAProxy manual, section 7.3.1).
+ *
+ * @param signature its name, parameters and types
+ * @param compiler binds it to its arguments
  */
 public record Converter(Signature signature, Compiler compiler) {
 
@@ -11,8 +13,9 @@ public record Converter(Signature signature, Compiler compiler) {
     public interface Compiler {
 
         /**
-         * Returns the converter bound to the arguments. @throws ArgumentException if the arguments
-         * are invalid or inconsistent
+         * Returns the converter bound to the arguments.
+         *
+         * @throws ArgumentException if the arguments are invalid or inconsistent
          */
         CompiledConverter compile(Arguments arguments) throws ArgumentException;
     }

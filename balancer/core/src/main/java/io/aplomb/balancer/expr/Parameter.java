@@ -1,9 +1,11 @@
 package io.aplomb.balancer.expr;
 
 /**
- * One parameter of a fetch or converter. @param name the name used in messages and
- * documentation @param min the smallest value of a numeric parameter @param max the largest value
- * of a numeric parameter
+ * One parameter of a fetch or converter.
+ *
+ * @param name the name used in messages and documentation
+ * @param min the smallest value of a numeric parameter
+ * @param max the largest value of a numeric parameter
  */
 public record Parameter(String name, ArgumentType type, boolean required, long min, long max) {
 

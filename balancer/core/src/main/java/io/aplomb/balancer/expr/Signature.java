@@ -5,10 +5,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Name, parameters and types of a fetch or converter. @param name the current name @param aliases
- * other names, including deprecated ones @param parameters the parameters in order, optional ones
- * last @param input the type to which a converter's input is cast; ANY for a fetch @param output
- * the result type @param requires the kinds of data it reads
+ * Name, parameters and types of a fetch or converter.
+ *
+ * @param name the current name
+ * @param aliases other names, including deprecated ones
+ * @param parameters the parameters in order, optional ones last
+ * @param input the type to which a converter's input is cast; ANY for a fetch
+ * @param output the result type
+ * @param requires the kinds of data it reads
  */
 public record Signature(
         String name,

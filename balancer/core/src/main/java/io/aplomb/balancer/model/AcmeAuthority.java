@@ -6,11 +6,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An {@code acme} section: a certificate authority and the settings for requesting certificates
- * from it (RFC 8555; HAProxy 3.2 manual, "ACME"). @param directory the URL of the authority's ACME
- * directory @param client the HTTP client settings for reaching it @param accountKey the account
- * key file, which is created if missing @param contact an email address, or null @param keys the
- * key type of the certificates @param tokens {@code map}: the tokens of pending challenges, each
- * mapped to the account's thumbprint
+ * from it (RFC 8555; HAProxy 3.2 manual, "ACME").
+ *
+ * @param directory the URL of the authority's ACME directory
+ * @param client the HTTP client settings for reaching it
+ * @param accountKey the account key file, which is created if missing
+ * @param contact an email address, or null
+ * @param keys the key type of the certificates
+ * @param tokens {@code map}: the tokens of pending challenges, each mapped to the account's
+ *     thumbprint
  */
 public record AcmeAuthority(
         String name,
@@ -36,7 +40,11 @@ public record AcmeAuthority(
         /** {@code keytype RSA}. */
         record Rsa(int bits) implements KeyKind {}
 
-        /** {@code keytype ECDSA}. @param curve the NIST name, such as P-384 */
+        /**
+         * {@code keytype ECDSA}.
+         *
+         * @param curve the NIST name, such as P-384
+         */
         record Ecdsa(String curve) implements KeyKind {}
     }
 }

@@ -4,9 +4,11 @@ import io.aplomb.base.SourcePosition;
 import java.util.List;
 
 /**
- * Certificate to obtain from an ACME authority. @param file the file that stores it with its key,
- * named by {@code crt} on a {@code bind} line @param domains the domains it covers; the first is
- * the subject @param position the line that requests it
+ * Certificate to obtain from an ACME authority.
+ *
+ * @param file the file that stores it with its key, named by {@code crt} on a {@code bind} line
+ * @param domains the domains it covers; the first is the subject
+ * @param position the line that requests it
  */
 public record AcmeCertificate(
         String file, AcmeAuthority authority, List<String> domains, SourcePosition position) {

@@ -5,16 +5,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of the backend side of a proxy. @param retries connection attempts after the
- * first @param redispatchInterval {@code option redispatch N}: every Nth retry may switch servers;
- * a negative N counts from the last retry, so -1 means only the last; 0 means never @param fullConn
- * the connection count at which {@code minconn} servers reach their {@code maxconn}; 0 for 10 % of
- * the frontends' maxconn @param rdpCookie the cookie name of {@code persist rdp-cookie}, or
- * null @param allBackups {@code option allbackups} @param resilience outlier ejection, circuit
- * breaker and retry budget, or null if none is configured @param serverStateFile the file selected
- * by {@code load-server-state-from-file}, or null @param serversFile the file that lists additional
- * servers, or null @param fastCgi {@code use-fcgi-app}, or null @param hold {@code option hold}, or
- * null if a request fails immediately when no server is available
+ * Settings of the backend side of a proxy.
+ *
+ * @param retries connection attempts after the first
+ * @param redispatchInterval {@code option redispatch N}: every Nth retry may switch servers; a
+ *     negative N counts from the last retry, so -1 means only the last; 0 means never
+ * @param fullConn the connection count at which {@code minconn} servers reach their {@code
+ *     maxconn}; 0 for 10 % of the frontends' maxconn
+ * @param rdpCookie the cookie name of {@code persist rdp-cookie}, or null
+ * @param allBackups {@code option allbackups}
+ * @param resilience outlier ejection, circuit breaker and retry budget, or null if none is
+ *     configured
+ * @param serverStateFile the file selected by {@code load-server-state-from-file}, or null
+ * @param serversFile the file that lists additional servers, or null
+ * @param fastCgi {@code use-fcgi-app}, or null
+ * @param hold {@code option hold}, or null if a request fails immediately when no server is
+ *     available
  */
 public record BackendPart(
         Balance balance,

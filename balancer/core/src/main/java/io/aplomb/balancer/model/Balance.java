@@ -34,15 +34,18 @@ public sealed interface Balance {
     record AddressHash() implements Balance {}
 
     /**
-     * {@code uri}: hashes the request URI. @param lengthLimit the number of bytes to hash, 0 for
-     * all @param depthLimit the number of directories to hash, 0 for all
+     * {@code uri}: hashes the request URI.
+     *
+     * @param lengthLimit the number of bytes to hash, 0 for all
+     * @param depthLimit the number of directories to hash, 0 for all
      */
     record Uri(boolean whole, boolean pathOnly, int lengthLimit, int depthLimit)
             implements Balance {}
 
     /**
-     * {@code url_param}: hashes a query parameter. @param checkPost whether to search a POST body
-     * if the URI lacks the parameter
+     * {@code url_param}: hashes a query parameter.
+     *
+     * @param checkPost whether to search a POST body if the URI lacks the parameter
      */
     record UrlParameter(String name, boolean checkPost) implements Balance {}
 

@@ -5,11 +5,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One listening address of a frontend (manual 5.1). A {@code bind} line with several addresses or a
- * port range produces several. @param id unique within the frontend, shown as {@code sid} with
- * {@code option socket-stats} @param protocol from {@code proto}; null if the mode and the client
- * determine it @param maxConn concurrent connections, 0 for no per-listener limit @param mss the
- * maximum segment size; a negative value is subtracted from the client's; 0 for the system
- * default @param access the owner and permissions of a unix socket file
+ * port range produces several.
+ *
+ * @param id unique within the frontend, shown as {@code sid} with {@code option socket-stats}
+ * @param protocol from {@code proto}; null if the mode and the client determine it
+ * @param maxConn concurrent connections, 0 for no per-listener limit
+ * @param mss the maximum segment size; a negative value is subtracted from the client's; 0 for the
+ *     system default
+ * @param access the owner and permissions of a unix socket file
  */
 public record Bind(
         int id,

@@ -15,8 +15,11 @@ public record Captures(List<Slot> request, List<Slot> response, @Nullable Cookie
     }
 
     /**
-     * One slot. @param header the header captured automatically when the head arrives, or null for
-     * a slot that is only declared @param maxLength the maximum number of characters stored
+     * One slot.
+     *
+     * @param header the header captured automatically when the head arrives, or null for a slot
+     *     that is only declared
+     * @param maxLength the maximum number of characters stored
      */
     public record Slot(@Nullable String header, int maxLength) {}
 

@@ -6,10 +6,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings for locating certificates and their related files (manual 3.1). @param extras {@code
- * ssl-load-extra-files} @param dropsExtension {@code ssl-load-extra-del-ext} @param
- * issuerDirectories {@code issuers-chain-path} @param skipsRoots {@code
- * ssl-skip-self-issued-ca} @param keyFiles {@code ssl-key-file}: key files by certificate file
+ * Settings for locating certificates and their related files (manual 3.1).
+ *
+ * @param extras {@code ssl-load-extra-files}
+ * @param dropsExtension {@code ssl-load-extra-del-ext}
+ * @param issuerDirectories {@code issuers-chain-path}
+ * @param skipsRoots {@code ssl-skip-self-issued-ca}
+ * @param keyFiles {@code ssl-key-file}: key files by certificate file
  */
 public record CertificateSearch(
         @Nullable String crtBase,

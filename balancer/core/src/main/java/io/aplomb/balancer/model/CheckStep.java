@@ -16,11 +16,14 @@ public sealed interface CheckStep {
     @Nullable String comment();
 
     /**
-     * Opens a connection. @param port 0 for the check's port @param computedPort an expression for
-     * the port, or null if it is fixed @param defaults whether the server line's check settings
-     * apply where the rule specifies none @param protocol null for the protocol negotiated by TLS,
-     * or else HTTP/1 @param linger whether the connection is closed cleanly rather than
-     * reset @param viaSocks4 whether to connect through the server's {@code socks4} proxy
+     * Opens a connection.
+     *
+     * @param port 0 for the check's port
+     * @param computedPort an expression for the port, or null if it is fixed
+     * @param defaults whether the server line's check settings apply where the rule specifies none
+     * @param protocol null for the protocol negotiated by TLS, or else HTTP/1
+     * @param linger whether the connection is closed cleanly rather than reset
+     * @param viaSocks4 whether to connect through the server's {@code socks4} proxy
      */
     record Connect(
             @Nullable String comment,
@@ -75,8 +78,9 @@ public sealed interface CheckStep {
             implements CheckStep {}
 
     /**
-     * Reads until the expectation is met or can no longer be met. @param minBytes the number of
-     * bytes to receive before evaluating, 0 for no minimum
+     * Reads until the expectation is met or can no longer be met.
+     *
+     * @param minBytes the number of bytes to receive before evaluating, 0 for no minimum
      */
     record Expect(
             @Nullable String comment,
@@ -135,8 +139,9 @@ public sealed interface CheckStep {
         record BinaryPattern(Pattern pattern) implements Expectation {}
 
         /**
-         * Complete MySQL packets, of which the last is not an error. @param count the number of
-         * packets, including the greeting
+         * Complete MySQL packets, of which the last is not an error.
+         *
+         * @param count the number of packets, including the greeting
          */
         record MySqlPackets(int count) implements Expectation {}
 

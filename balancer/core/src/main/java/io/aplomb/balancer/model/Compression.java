@@ -4,10 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Response compression settings of a proxy ({@code compression}, manual 4.2). @param algorithms the
- * allowed algorithms in order of preference; empty if the stream's other proxy specifies
- * them @param types the Content-Type prefixes to compress; empty for all types @param offload
- * whether servers are prevented from compressing
+ * Response compression settings of a proxy ({@code compression}, manual 4.2).
+ *
+ * @param algorithms the allowed algorithms in order of preference; empty if the stream's other
+ *     proxy specifies them
+ * @param types the Content-Type prefixes to compress; empty for all types
+ * @param offload whether servers are prevented from compressing
  */
 public record Compression(List<Algorithm> algorithms, List<String> types, boolean offload) {
 
@@ -47,10 +49,13 @@ public record Compression(List<Algorithm> algorithms, List<String> types, boolea
     }
 
     /**
-     * Process-wide limits on compression. @param inputBytesPerSecond {@code maxcomprate}, above
-     * which new responses are not compressed; 0 for no limit @param cpuPercent {@code
-     * maxcompcpuusage}: the highest event loop load at which to compress @param level {@code
-     * tune.comp.maxlevel}: from 0 (none) to 9 (smallest output) @param zlib null if not configured
+     * Process-wide limits on compression.
+     *
+     * @param inputBytesPerSecond {@code maxcomprate}, above which new responses are not compressed;
+     *     0 for no limit
+     * @param cpuPercent {@code maxcompcpuusage}: the highest event loop load at which to compress
+     * @param level {@code tune.comp.maxlevel}: from 0 (none) to 9 (smallest output)
+     * @param zlib null if not configured
      */
     public record Limits(long inputBytesPerSecond, int cpuPercent, int level, @Nullable Zlib zlib) {
 
@@ -59,9 +64,11 @@ public record Compression(List<Algorithm> algorithms, List<String> types, boolea
     }
 
     /**
-     * Memory settings of zlib compressors. @param windowBits {@code tune.zlib.windowsize} @param
-     * memoryLevel {@code tune.zlib.memlevel} @param maxBytes {@code maxzlibmem}, the total for all
-     * compressors; 0 for no limit
+     * Memory settings of zlib compressors.
+     *
+     * @param windowBits {@code tune.zlib.windowsize}
+     * @param memoryLevel {@code tune.zlib.memlevel}
+     * @param maxBytes {@code maxzlibmem}, the total for all compressors; 0 for no limit
      */
     public record Zlib(int windowBits, int memoryLevel, long maxBytes) {
 

@@ -4,10 +4,13 @@ import io.aplomb.balancer.expr.SampleExpression;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options for connections to a {@link Server}. @param source null to let the system choose @param
- * fastOpen {@code tfo} @param smartConnect {@code option tcp-smart-connect} @param namespace a
- * network namespace, or null for that of the process @param socks4 the SOCKS4 proxy to connect
- * through, or null
+ * Options for connections to a {@link Server}.
+ *
+ * @param source null to let the system choose
+ * @param fastOpen {@code tfo}
+ * @param smartConnect {@code option tcp-smart-connect}
+ * @param namespace a network namespace, or null for that of the process
+ * @param socks4 the SOCKS4 proxy to connect through, or null
  */
 public record ConnectOptions(
         SocketOptions socket,
@@ -37,9 +40,11 @@ public record ConnectOptions(
     }
 
     /**
-     * Source address of connections (manual 4.2 and 5.2, "source"). @param address the address with
-     * the first port of the range, or port 0 for any @param lastPort the last port of the
-     * range @param foreign {@code usesrc}, or null
+     * Source address of connections (manual 4.2 and 5.2, "source").
+     *
+     * @param address the address with the first port of the range, or port 0 for any
+     * @param lastPort the last port of the range
+     * @param foreign {@code usesrc}, or null
      */
     public record Source(
             EndpointSpec.Inet address,

@@ -4,9 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code cookie} line of a backend (manual 4.2 "cookie"). @param maxIdleMs 0 for no
- * limit @param maxLifeMs 0 for no limit @param dynamicKey the secret for {@code dynamic} cookies,
- * or null
+ * The {@code cookie} line of a backend (manual 4.2 "cookie").
+ *
+ * @param maxIdleMs 0 for no limit
+ * @param maxLifeMs 0 for no limit
+ * @param dynamicKey the secret for {@code dynamic} cookies, or null
  */
 public record CookiePersistence(
         String name,

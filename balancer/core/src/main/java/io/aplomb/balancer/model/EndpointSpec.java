@@ -10,8 +10,10 @@ public sealed interface EndpointSpec {
     String text();
 
     /**
-     * An IP address and port. @param address null for the wildcard address ({@code *:80} or {@code
-     * :80}) @param port 0 if unspecified
+     * An IP address and port.
+     *
+     * @param address null for the wildcard address ({@code *:80} or {@code :80})
+     * @param port 0 if unspecified
      */
     record Inet(@Nullable IpAddress address, int port) implements EndpointSpec {
         @Override

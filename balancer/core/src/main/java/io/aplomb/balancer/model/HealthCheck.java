@@ -5,10 +5,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Script that a backend's health checks run. Built-in checks such as {@code option redis-check}
- * also compile to a script. @param steps empty for a connect-only check @param disableOn404 whether
- * a 404 response drains a server that is up, so that it gets no new clients @param sendState
- * whether check requests report the server's state ({@code X-Haproxy-Server-State}) @param program
- * the program of a {@code PROGRAM} check, otherwise null
+ * also compile to a script.
+ *
+ * @param steps empty for a connect-only check
+ * @param disableOn404 whether a 404 response drains a server that is up, so that it gets no new
+ *     clients
+ * @param sendState whether check requests report the server's state ({@code
+ *     X-Haproxy-Server-State})
+ * @param program the program of a {@code PROGRAM} check, otherwise null
  */
 public record HealthCheck(
         Kind kind,
@@ -26,9 +30,10 @@ public record HealthCheck(
     }
 
     /**
-     * External program that exits with 0 if the server is healthy (manual 4.2
-     * "external-check"). @param path the program's {@code PATH}, also used to locate it @param
-     * listener the section's first listening address, or null
+     * External program that exits with 0 if the server is healthy (manual 4.2 "external-check").
+     *
+     * @param path the program's {@code PATH}, also used to locate it
+     * @param listener the section's first listening address, or null
      */
     public record Program(String command, String path, @Nullable EndpointSpec listener) {}
 

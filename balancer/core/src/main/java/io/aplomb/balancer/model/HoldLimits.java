@@ -1,9 +1,11 @@
 package io.aplomb.balancer.model;
 
 /**
- * Limits of {@code option hold}, with which requests wait for a server when none is up. @param
- * timeMs the maximum wait per request @param maxRequests the maximum number of waiting
- * requests @param maxBytes the maximum total memory of waiting requests
+ * Limits of {@code option hold}, with which requests wait for a server when none is up.
+ *
+ * @param timeMs the maximum wait per request
+ * @param maxRequests the maximum number of waiting requests
+ * @param maxBytes the maximum total memory of waiting requests
  */
 public record HoldLimits(long timeMs, int maxRequests, long maxBytes) {
 

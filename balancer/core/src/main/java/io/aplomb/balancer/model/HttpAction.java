@@ -31,8 +31,10 @@ public sealed interface HttpAction {
     record Return(Reply reply) implements HttpAction {}
 
     /**
-     * Responds with a redirect. @param code 301, 302, 303, 307 or 308 @param cookie the {@code
-     * set-cookie} or {@code clear-cookie} argument as a Set-Cookie value
+     * Responds with a redirect.
+     *
+     * @param code 301, 302, 303, 307 or 308
+     * @param cookie the {@code set-cookie} or {@code clear-cookie} argument as a Set-Cookie value
      */
     record Redirect(
             Kind kind,
@@ -100,8 +102,10 @@ public sealed interface HttpAction {
     record UnsetVariable(String name) implements HttpAction {}
 
     /**
-     * Captures a sample into a slot of the frontend. @param declares whether the rule itself
-     * declares the slot ({@code len}), so that no other frontend has it
+     * Captures a sample into a slot of the frontend.
+     *
+     * @param declares whether the rule itself declares the slot ({@code len}), so that no other
+     *     frontend has it
      */
     record Capture(SampleExpression value, int slot, boolean declares) implements HttpAction {}
 
@@ -131,8 +135,9 @@ public sealed interface HttpAction {
             implements HttpAction {}
 
     /**
-     * {@code set-map}, {@code del-map}, {@code add-acl} or {@code del-acl}. @param value the value
-     * for {@code set-map}, otherwise null
+     * {@code set-map}, {@code del-map}, {@code add-acl} or {@code del-acl}.
+     *
+     * @param value the value for {@code set-map}, otherwise null
      */
     record ChangePatterns(
             Change change, PatternSet patterns, LogFormat key, @Nullable LogFormat value)
@@ -175,24 +180,30 @@ public sealed interface HttpAction {
     record Resolve(NameLookup lookup) implements HttpAction {}
 
     /**
-     * {@code pause}: delays the request. @param expression computes the delay in milliseconds; null
-     * for a fixed delay
+     * {@code pause}: delays the request.
+     *
+     * @param expression computes the delay in milliseconds; null for a fixed delay
      */
     record Pause(@Nullable SampleExpression expression, long timeMs) implements HttpAction {}
 
     /** Sends a header in an immediate 103 response. Consecutive rules share one response. */
     record EarlyHint(String name, LogFormat value) implements HttpAction {}
 
-    /** {@code set-retries}. @param expression computes the count; null for a fixed count */
+    /**
+     * {@code set-retries}.
+     *
+     * @param expression computes the count; null for a fixed count
+     */
     record SetRetries(@Nullable SampleExpression expression, int retries) implements HttpAction {}
 
     record DisableLayer7Retry() implements HttpAction {}
 
     /**
-     * {@code mirror}: sends a copy of the request to another backend and discards its
-     * response. @param maxCopies the maximum number of copies in flight to that backend @param
-     * maxBodyBytes requests with a longer body are not copied @param withBody false to copy only
-     * the head, whatever the body length
+     * {@code mirror}: sends a copy of the request to another backend and discards its response.
+     *
+     * @param maxCopies the maximum number of copies in flight to that backend
+     * @param maxBodyBytes requests with a longer body are not copied
+     * @param withBody false to copy only the head, whatever the body length
      */
     record Mirror(String backend, int maxCopies, int maxBodyBytes, boolean withBody)
             implements HttpAction {}
@@ -214,8 +225,10 @@ public sealed interface HttpAction {
 
     /**
      * {@code set-min-rate}: disconnects a client that sends its body or reads the response more
-     * slowly. @param bytesPerSecond 0 for no limit @param graceMs how far the client may fall
-     * behind that rate
+     * slowly.
+     *
+     * @param bytesPerSecond 0 for no limit
+     * @param graceMs how far the client may fall behind that rate
      */
     record SetMinRate(int bytesPerSecond, long graceMs) implements HttpAction {}
 

@@ -4,20 +4,25 @@ import io.aplomb.base.net.IpNetwork;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTP options of a proxy. @param acceptInvalidRequest {@code option
- * accept-invalid-http-request} @param bufferRequest {@code option http-buffer-request} @param
- * ignoreProbes {@code option http-ignore-probes} @param idleCloseOnResponse whether a soft stop
- * leaves idle connections open for one more request @param noDelay {@code option
- * http-no-delay} @param upgradesToHttp2 whether a connection that starts with the HTTP/2 preface is
- * served as HTTP/2; false with {@code option disable-h2-upgrade} @param pretendsKeepAlive {@code
- * option http-pretend-keepalive} @param adjustsCaseForClient {@code option
- * h1-case-adjust-bogus-client} @param adjustsCaseForServer {@code option
- * h1-case-adjust-bogus-server} @param continuousStats {@code option contstats}, also in TCP
- * mode @param independentStreams {@code option independent-streams}, also in TCP mode @param
- * maxKeepAliveQueue {@code max-keep-alive-queue}, null for no limit @param maxPrivateConnections
- * {@code max-session-srv-conns}, null for the default @param headerNames {@code option
- * http-restrict-req-hdr-names} @param serverNameHeader {@code http-send-name-header}, or
- * null @param compression {@code compression} and {@code filter compression}, or null
+ * HTTP options of a proxy.
+ *
+ * @param acceptInvalidRequest {@code option accept-invalid-http-request}
+ * @param bufferRequest {@code option http-buffer-request}
+ * @param ignoreProbes {@code option http-ignore-probes}
+ * @param idleCloseOnResponse whether a soft stop leaves idle connections open for one more request
+ * @param noDelay {@code option http-no-delay}
+ * @param upgradesToHttp2 whether a connection that starts with the HTTP/2 preface is served as
+ *     HTTP/2; false with {@code option disable-h2-upgrade}
+ * @param pretendsKeepAlive {@code option http-pretend-keepalive}
+ * @param adjustsCaseForClient {@code option h1-case-adjust-bogus-client}
+ * @param adjustsCaseForServer {@code option h1-case-adjust-bogus-server}
+ * @param continuousStats {@code option contstats}, also in TCP mode
+ * @param independentStreams {@code option independent-streams}, also in TCP mode
+ * @param maxKeepAliveQueue {@code max-keep-alive-queue}, null for no limit
+ * @param maxPrivateConnections {@code max-session-srv-conns}, null for the default
+ * @param headerNames {@code option http-restrict-req-hdr-names}
+ * @param serverNameHeader {@code http-send-name-header}, or null
+ * @param compression {@code compression} and {@code filter compression}, or null
  */
 public record HttpSettings(
         ConnectionMode connectionMode,

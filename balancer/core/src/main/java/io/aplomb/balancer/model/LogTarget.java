@@ -3,10 +3,12 @@ package io.aplomb.balancer.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Destination of one {@code log} line (manual 3.1 and 4.2 "log"). @param maxLength the length in
- * bytes at which lines are truncated @param facility the syslog facility, 0..23 @param maxLevel the
- * least severe level that is sent, 0 (emerg) to 7 (debug) @param minLevel the most severe level
- * used; more severe messages are sent with this level
+ * Destination of one {@code log} line (manual 3.1 and 4.2 "log").
+ *
+ * @param maxLength the length in bytes at which lines are truncated
+ * @param facility the syslog facility, 0..23
+ * @param maxLevel the least severe level that is sent, 0 (emerg) to 7 (debug)
+ * @param minLevel the most severe level used; more severe messages are sent with this level
  */
 public record LogTarget(
         Destination destination,

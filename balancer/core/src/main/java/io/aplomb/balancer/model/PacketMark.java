@@ -4,8 +4,9 @@ import io.aplomb.balancer.expr.SampleExpression;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code set-tos} or {@code set-mark}: a value set on all further packets to the client. @param
- * expression computes the value; null to use {@code value}
+ * {@code set-tos} or {@code set-mark}: a value set on all further packets to the client.
+ *
+ * @param expression computes the value; null to use {@code value}
  */
 public record PacketMark(Kind kind, @Nullable SampleExpression expression, long value) {
 

@@ -3,11 +3,13 @@ package io.aplomb.balancer.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resource limits and flags that the process requests from the kernel (manual 3.1). @param
- * descriptors {@code ulimit-n}, 0 for the system maximum @param descriptorCeiling {@code
- * fd-hard-limit}, 0 for none @param strict {@code [no] strict-limits}, null if not
- * configured @param dumpable {@code set-dumpable} @param allowsSetuid {@code
- * insecure-setuid-wanted}
+ * Resource limits and flags that the process requests from the kernel (manual 3.1).
+ *
+ * @param descriptors {@code ulimit-n}, 0 for the system maximum
+ * @param descriptorCeiling {@code fd-hard-limit}, 0 for none
+ * @param strict {@code [no] strict-limits}, null if not configured
+ * @param dumpable {@code set-dumpable}
+ * @param allowsSetuid {@code insecure-setuid-wanted}
  */
 public record ProcessLimits(
         int descriptors,
@@ -29,8 +31,9 @@ public record ProcessLimits(
     }
 
     /**
-     * Returns the file descriptor limit to request. @param systemLimit the current hard limit of
-     * the process
+     * Returns the file descriptor limit to request.
+     *
+     * @param systemLimit the current hard limit of the process
      */
     public long wanted(long systemLimit, int maxConn) {
         long needed = RESERVED_DESCRIPTORS + (long) PER_CONNECTION * maxConn;

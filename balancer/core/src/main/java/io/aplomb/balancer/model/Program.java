@@ -4,8 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@code program} section (manual 3.7): a process that runs alongside the proxy. @param user null
- * for the proxy's own; likewise {@code group} @param startsOnReload whether a reload restarts it
+ * A {@code program} section (manual 3.7): a process that runs alongside the proxy.
+ *
+ * @param user null for the proxy's own; likewise {@code group}
+ * @param startsOnReload whether a reload restarts it
  */
 public record Program(
         String name,

@@ -5,10 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@code frontend}, {@code backend} or {@code listen} section with its defaults resolved. @param
- * id a unique positive number, shown as {@code iid} @param idForced whether the ID is set
- * explicitly @param frontend present for frontend and listen @param backend present for backend and
- * listen
+ * A {@code frontend}, {@code backend} or {@code listen} section with its defaults resolved.
+ *
+ * @param id a unique positive number, shown as {@code iid}
+ * @param idForced whether the ID is set explicitly
+ * @param frontend present for frontend and listen
+ * @param backend present for backend and listen
  */
 public record Proxy(
         int id,
@@ -44,9 +46,11 @@ public record Proxy(
     }
 
     /**
-     * Settings of the frontend side of a proxy. @param maxConn concurrent connections, 0 for the
-     * process limit @param rateLimitSessions sessions per second, 0 for no limit @param backlog the
-     * listen backlog, 0 for the default
+     * Settings of the frontend side of a proxy.
+     *
+     * @param maxConn concurrent connections, 0 for the process limit
+     * @param rateLimitSessions sessions per second, 0 for no limit
+     * @param backlog the listen backlog, 0 for the default
      */
     public record FrontendPart(
             List<Bind> binds,

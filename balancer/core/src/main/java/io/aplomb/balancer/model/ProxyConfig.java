@@ -6,14 +6,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Complete, validated configuration, which a reload replaces atomically. @param proxies the
- * frontend, backend and listen sections in file order @param peers {@code peers} sections by
- * name @param userLists user lists by name @param caches {@code cache} sections in file
- * order @param logs log rings and forwarders @param resolvers {@code resolvers} sections in file
- * order @param environment the variables after parsing, including {@code setenv}, for {@code env()}
- * fetches @param patterns the patterns of ACLs and maps, which rules and the runtime API may
- * modify @param acmeCertificates the certificates to obtain through ACME @param parser the parser
- * for runtime additions
+ * Complete, validated configuration, which a reload replaces atomically.
+ *
+ * @param proxies the frontend, backend and listen sections in file order
+ * @param peers {@code peers} sections by name
+ * @param userLists user lists by name
+ * @param caches {@code cache} sections in file order
+ * @param logs log rings and forwarders
+ * @param resolvers {@code resolvers} sections in file order
+ * @param environment the variables after parsing, including {@code setenv}, for {@code env()}
+ *     fetches
+ * @param patterns the patterns of ACLs and maps, which rules and the runtime API may modify
+ * @param acmeCertificates the certificates to obtain through ACME
+ * @param parser the parser for runtime additions
  */
 public record ProxyConfig(
         GlobalSettings global,

@@ -6,8 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Response that the proxy generates itself ({@code http-request return|deny ...}). @param
- * contentType null if there is no body
+ * Response that the proxy generates itself ({@code http-request return|deny ...}).
+ *
+ * @param contentType null if there is no body
  */
 public record Reply(int status, @Nullable String contentType, Body body, List<Field> fields) {
 

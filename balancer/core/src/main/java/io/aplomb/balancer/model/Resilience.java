@@ -7,10 +7,12 @@ public record Resilience(
         @Nullable Ejection ejection, @Nullable Breaker breaker, @Nullable Budget budget) {
 
     /**
-     * {@code option outlier-ejection}: temporarily removes a server that keeps failing. @param
-     * errors the number of consecutive failures that ejects it @param timeMs the duration of the
-     * first ejection, which doubles with each further one @param maxTimeMs the maximum
-     * duration @param maxSharePercent the maximum share of servers ejected at once
+     * {@code option outlier-ejection}: temporarily removes a server that keeps failing.
+     *
+     * @param errors the number of consecutive failures that ejects it
+     * @param timeMs the duration of the first ejection, which doubles with each further one
+     * @param maxTimeMs the maximum duration
+     * @param maxSharePercent the maximum share of servers ejected at once
      */
     public record Ejection(int errors, long timeMs, long maxTimeMs, int maxSharePercent) {
         /** Defaults for omitted parameters. */
@@ -18,11 +20,12 @@ public record Resilience(
     }
 
     /**
-     * {@code option circuit-breaker}: temporarily stops traffic to a backend that keeps
-     * failing. @param failuresPercent the failure rate in the window at which the circuit
-     * opens @param minRequests the number of requests in the window below which it stays
-     * closed @param openMs how long requests are rejected @param probes the number of requests that
-     * must then succeed
+     * {@code option circuit-breaker}: temporarily stops traffic to a backend that keeps failing.
+     *
+     * @param failuresPercent the failure rate in the window at which the circuit opens
+     * @param minRequests the number of requests in the window below which it stays closed
+     * @param openMs how long requests are rejected
+     * @param probes the number of requests that must then succeed
      */
     public record Breaker(
             int failuresPercent, int minRequests, long windowMs, long openMs, int probes) {
@@ -31,8 +34,9 @@ public record Resilience(
     }
 
     /**
-     * {@code option retry-budget}: limits retries to a share of the requests. @param minRetries the
-     * retries allowed per window regardless of the request count
+     * {@code option retry-budget}: limits retries to a share of the requests.
+     *
+     * @param minRetries the retries allowed per window regardless of the request count
      */
     public record Budget(int sharePercent, int minRetries, long windowMs) {
         /** Defaults for omitted parameters. */

@@ -5,8 +5,9 @@ import java.util.List;
 /**
  * Rule sets of a proxy, each in configuration order. A request passes through tcp-request
  * connection, session and content, then http-request and redirect. A response passes through
- * tcp-response content, http-response and http-after-response (manual 4.1, "Processing
- * order"). @param inspectDelayMs {@code tcp-request inspect-delay}, 0 for none
+ * tcp-response content, http-response and http-after-response (manual 4.1, "Processing order").
+ *
+ * @param inspectDelayMs {@code tcp-request inspect-delay}, 0 for none
  */
 public record RuleSets(
         List<Rule<TcpAction>> tcpRequestConnection,

@@ -12,21 +12,26 @@ public interface RuntimeParser {
 
     /**
      * Parses the server of {@code add server}. It is disabled by default and does not inherit
-     * {@code default-server}. @param arguments the name, address and parameters @param id the ID to
-     * use unless the parameters set one
+     * {@code default-server}.
+     *
+     * @param arguments the name, address and parameters
+     * @param id the ID to use unless the parameters set one
      */
     Server server(String backend, List<String> arguments, int id) throws RefusedChangeException;
 
     /**
-     * Parses new contents of a backend's {@code servers-file}. @param ids supplies the ID for a
-     * name unless the line sets one
+     * Parses new contents of a backend's {@code servers-file}.
+     *
+     * @param ids supplies the ID for a name unless the line sets one
      */
     List<ServersFile.Entry> servers(String backend, String text, ToIntFunction<String> ids)
             throws RefusedChangeException;
 
     /**
-     * Creates a backend without servers. @param defaults the name of the section from which it
-     * inherits @param mode null to inherit the mode
+     * Creates a backend without servers.
+     *
+     * @param defaults the name of the section from which it inherits
+     * @param mode null to inherit the mode
      */
     Proxy backend(String name, String defaults, Proxy.@Nullable Mode mode, int id)
             throws RefusedChangeException;

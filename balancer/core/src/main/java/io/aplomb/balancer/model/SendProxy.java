@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * PROXY protocol header sent at the start of a server connection (manual 5.2). @param details the
- * information that version 2 carries besides addresses @param fields additional version 2 TLVs
+ * PROXY protocol header sent at the start of a server connection (manual 5.2).
+ *
+ * @param details the information that version 2 carries besides addresses
+ * @param fields additional version 2 TLVs
  */
 public record SendProxy(Version version, Set<Detail> details, List<Field> fields) {
 

@@ -5,19 +5,26 @@ import io.aplomb.base.SourcePosition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@code server} line with {@code default-server} applied (manual 5.2). @param id a positive
- * number, unique within the backend, shown as {@code sid} @param idForced whether the ID is set
- * explicitly @param portOffset added to the client's destination port if the address has no fixed
- * port @param weight 0..256 @param maxConn concurrent requests, 0 for no limit @param minConn see
- * {@code fullconn}, 0 for none @param maxQueue queued requests, 0 for no limit @param explicitNoTls
- * explicit {@code no-ssl}, which state files distinguish from no TLS setting @param protocol {@code
- * proto}: the protocol to use unless TLS negotiates another @param naming the DNS resolution
- * settings; null for a server with an address and no {@code resolvers} @param nonStick {@code
- * non-stick}: never stored in a stick table @param poolName the key that a request must match to
- * reuse an idle connection; null for the SNI name @param webSocket {@code ws}: the protocol for
- * WebSockets, or null for that of other requests @param poolMaxConn the maximum number of idle
- * connections, -1 for no limit @param poolLowConn the number of spare idle connections to keep;
- * below it, none moves to another event loop
+ * A {@code server} line with {@code default-server} applied (manual 5.2).
+ *
+ * @param id a positive number, unique within the backend, shown as {@code sid}
+ * @param idForced whether the ID is set explicitly
+ * @param portOffset added to the client's destination port if the address has no fixed port
+ * @param weight 0..256
+ * @param maxConn concurrent requests, 0 for no limit
+ * @param minConn see {@code fullconn}, 0 for none
+ * @param maxQueue queued requests, 0 for no limit
+ * @param explicitNoTls explicit {@code no-ssl}, which state files distinguish from no TLS setting
+ * @param protocol {@code proto}: the protocol to use unless TLS negotiates another
+ * @param naming the DNS resolution settings; null for a server with an address and no {@code
+ *     resolvers}
+ * @param nonStick {@code non-stick}: never stored in a stick table
+ * @param poolName the key that a request must match to reuse an idle connection; null for the SNI
+ *     name
+ * @param webSocket {@code ws}: the protocol for WebSockets, or null for that of other requests
+ * @param poolMaxConn the maximum number of idle connections, -1 for no limit
+ * @param poolLowConn the number of spare idle connections to keep; below it, none moves to another
+ *     event loop
  */
 public record Server(
         int id,

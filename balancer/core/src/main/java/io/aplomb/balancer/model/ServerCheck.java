@@ -5,17 +5,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Health check settings of one server (manual 5.2). @param address the address to check; null for
- * the server's own @param port 0 for the port of {@code address}, or else the server's own @param
- * interMs the check interval while the server is up @param fastInterMs the interval during a state
- * transition, 0 for interMs @param downInterMs the interval while the server is down, 0 for
- * interMs @param rise the successes needed to mark it up @param fall the failures needed to mark it
- * down @param overTls whether the check uses TLS: {@code check-ssl}, or implied by {@code ssl} if
- * neither address nor port differs @param tls the TLS settings if only checks use TLS, otherwise
- * null @param protocol {@code check-proto} or {@code proto}; null for the protocol negotiated by
- * TLS, or else HTTP/1 @param alpn {@code check-alpn} @param errorLimit the number of observed
- * errors that triggers {@code onError} @param failureLimit null if failed requests never suspend
- * the server
+ * Health check settings of one server (manual 5.2).
+ *
+ * @param address the address to check; null for the server's own
+ * @param port 0 for the port of {@code address}, or else the server's own
+ * @param interMs the check interval while the server is up
+ * @param fastInterMs the interval during a state transition, 0 for interMs
+ * @param downInterMs the interval while the server is down, 0 for interMs
+ * @param rise the successes needed to mark it up
+ * @param fall the failures needed to mark it down
+ * @param overTls whether the check uses TLS: {@code check-ssl}, or implied by {@code ssl} if
+ *     neither address nor port differs
+ * @param tls the TLS settings if only checks use TLS, otherwise null
+ * @param protocol {@code check-proto} or {@code proto}; null for the protocol negotiated by TLS, or
+ *     else HTTP/1
+ * @param alpn {@code check-alpn}
+ * @param errorLimit the number of observed errors that triggers {@code onError}
+ * @param failureLimit null if failed requests never suspend the server
  */
 public record ServerCheck(
         boolean enabled,
@@ -57,9 +63,10 @@ public record ServerCheck(
     }
 
     /**
-     * {@code max-fails} and {@code fail-timeout}: nginx's passive health check. @param failures the
-     * number of failed requests after which the server is suspended @param suspendMs how long it is
-     * suspended before it is tried again
+     * {@code max-fails} and {@code fail-timeout}: nginx's passive health check.
+     *
+     * @param failures the number of failed requests after which the server is suspended
+     * @param suspendMs how long it is suspended before it is tried again
      */
     public record FailureLimit(int failures, long suspendMs) {}
 

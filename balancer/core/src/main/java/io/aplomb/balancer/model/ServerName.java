@@ -6,13 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * DNS resolution settings of a server (manual 5.3). @param name a host name or, with a leading
- * underscore, a service with SRV records (RFC 2782); empty if the server has no name yet @param
- * initAddresses the sources of the initial address, in order; the server cannot start if none
- * yields one @param resolvers the resolvers used at run time, or null @param prefersV4 {@code
- * resolve-prefer} @param networks {@code resolve-net}: preferred over other addresses of the same
- * family @param sharesAddresses {@code resolve-opts allow-dup-ip}: other servers of the backend may
- * have the same address @param keepsWeight {@code resolve-opts ignore-weight}
+ * DNS resolution settings of a server (manual 5.3).
+ *
+ * @param name a host name or, with a leading underscore, a service with SRV records (RFC 2782);
+ *     empty if the server has no name yet
+ * @param initAddresses the sources of the initial address, in order; the server cannot start if
+ *     none yields one
+ * @param resolvers the resolvers used at run time, or null
+ * @param prefersV4 {@code resolve-prefer}
+ * @param networks {@code resolve-net}: preferred over other addresses of the same family
+ * @param sharesAddresses {@code resolve-opts allow-dup-ip}: other servers of the backend may have
+ *     the same address
+ * @param keepsWeight {@code resolve-opts ignore-weight}
  */
 public record ServerName(
         String name,

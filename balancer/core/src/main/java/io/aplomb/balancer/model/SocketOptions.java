@@ -5,11 +5,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Socket options for the client or server connections, merged from the line, its section and {@code
- * global}. Zero selects the system default. @param keepAlive {@code option tcpka}, null for no
- * probes @param noLinger {@code option nolinger}: close with a reset @param userTimeoutMs {@code
- * tcp-ut}: how long sent data may stay unacknowledged @param receiveBufferBytes {@code
- * tune.rcvbuf.*} @param sendBufferBytes {@code tune.sndbuf.*} @param splice {@code option
- * splice-*}; empty with {@code nosplice}
+ * global}. Zero selects the system default.
+ *
+ * @param keepAlive {@code option tcpka}, null for no probes
+ * @param noLinger {@code option nolinger}: close with a reset
+ * @param userTimeoutMs {@code tcp-ut}: how long sent data may stay unacknowledged
+ * @param receiveBufferBytes {@code tune.rcvbuf.*}
+ * @param sendBufferBytes {@code tune.sndbuf.*}
+ * @param splice {@code option splice-*}; empty with {@code nosplice}
  */
 public record SocketOptions(
         @Nullable KeepAlive keepAlive,

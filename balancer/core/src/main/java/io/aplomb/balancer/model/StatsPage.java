@@ -5,11 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code stats} lines of a proxy. @param uri the URI prefix, {@code /haproxy?stats} by
- * default @param refreshSeconds 0 for none @param users the {@code stats auth} pairs; empty for no
- * authentication @param scopes the proxies shown, or empty for all; {@code .} is the proxy
- * itself @param adminWhen admin actions are allowed if one of these holds; a null condition always
- * holds @param access the {@code stats http-request} rules, in order
+ * The {@code stats} lines of a proxy.
+ *
+ * @param uri the URI prefix, {@code /haproxy?stats} by default
+ * @param refreshSeconds 0 for none
+ * @param users the {@code stats auth} pairs; empty for no authentication
+ * @param scopes the proxies shown, or empty for all; {@code .} is the proxy itself
+ * @param adminWhen admin actions are allowed if one of these holds; a null condition always holds
+ * @param access the {@code stats http-request} rules, in order
  */
 public record StatsPage(
         boolean enabled,

@@ -3,9 +3,10 @@ package io.aplomb.balancer.model;
 import io.aplomb.base.net.IpAddress;
 
 /**
- * A {@code stats socket} line: a listener for the runtime API. @param bind the listener, without
- * TLS or PROXY protocol @param exposesListeners {@code expose-fd listeners}: clients may retrieve
- * the listening sockets
+ * A {@code stats socket} line: a listener for the runtime API.
+ *
+ * @param bind the listener, without TLS or PROXY protocol
+ * @param exposesListeners {@code expose-fd listeners}: clients may retrieve the listening sockets
  */
 public record StatsSocket(
         Bind bind, Level level, boolean exposesListeners, SeverityOutput severityOutput) {

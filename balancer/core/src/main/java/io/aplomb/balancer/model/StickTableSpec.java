@@ -5,9 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@code stick-table} line. @param keyLength the size in bytes of a string or binary key @param
- * size the maximum number of entries @param expireMs 0 for no expiry @param peers the name of the
- * peers section, or null @param serversByAddress {@code srvkey addr}
+ * A {@code stick-table} line.
+ *
+ * @param keyLength the size in bytes of a string or binary key
+ * @param size the maximum number of entries
+ * @param expireMs 0 for no expiry
+ * @param peers the name of the peers section, or null
+ * @param serversByAddress {@code srvkey addr}
  */
 public record StickTableSpec(
         String name,
@@ -46,9 +50,10 @@ public record StickTableSpec(
     }
 
     /**
-     * A {@code store} item, named as in the manual ({@code conn_rate}). @param periodMs the period
-     * of a rate, 0 for counters @param elements the size of an array type ({@code gpc(N)}),
-     * otherwise 1
+     * A {@code store} item, named as in the manual ({@code conn_rate}).
+     *
+     * @param periodMs the period of a rate, 0 for counters
+     * @param elements the size of an array type ({@code gpc(N)}), otherwise 1
      */
     public record Store(String type, long periodMs, int elements) {}
 }

@@ -70,6 +70,10 @@ public sealed interface TcpAction {
     /** Resolves a host name and waits for the result. */
     record Resolve(NameLookup lookup) implements TcpAction {}
 
-    /** {@code set-retries}. @param expression computes the count; null for a fixed count */
+    /**
+     * {@code set-retries}.
+     *
+     * @param expression computes the count; null for a fixed count
+     */
     record SetRetries(@Nullable SampleExpression expression, int retries) implements TcpAction {}
 }

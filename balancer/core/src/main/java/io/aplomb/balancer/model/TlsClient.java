@@ -5,9 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code server ... ssl} settings. @param verify whether the server's certificate must be signed by
- * {@code caFile} @param verifyHost the name that the certificate must match if no SNI is
- * sent @param maxDepth {@code verify-depth}: the maximum number of intermediate certificates
+ * {@code server ... ssl} settings.
+ *
+ * @param verify whether the server's certificate must be signed by {@code caFile}
+ * @param verifyHost the name that the certificate must match if no SNI is sent
+ * @param maxDepth {@code verify-depth}: the maximum number of intermediate certificates
  */
 public record TlsClient(
         boolean verify,

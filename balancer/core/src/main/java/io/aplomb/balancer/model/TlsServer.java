@@ -4,10 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code bind ... ssl} settings. Paths are resolved against {@code crt-base} and {@code
- * ca-base}. @param sources in the order written; the first certificate is the default @param
- * ticketKeys the {@code tls-ticket-keys} file, or null to generate keys @param signer the CA for
- * {@code generate-certificates}, or null
+ * {@code bind ... ssl} settings. Paths are resolved against {@code crt-base} and {@code ca-base}.
+ *
+ * @param sources in the order written; the first certificate is the default
+ * @param ticketKeys the {@code tls-ticket-keys} file, or null to generate keys
+ * @param signer the CA for {@code generate-certificates}, or null
  */
 public record TlsServer(
         List<Source> sources,
@@ -47,10 +48,12 @@ public record TlsServer(
     }
 
     /**
-     * Verification of client certificates. @param caVerifyFile additional trusted authorities,
-     * which are not advertised to clients @param ignoredAbove {@code ca-ignore-err}: OpenSSL error
-     * codes, or {@link #ALL_ERRORS} @param ignoredAtLeaf {@code crt-ignore-err}, in the same
-     * form @param maxDepth {@code verify-depth}: the maximum number of intermediate certificates
+     * Verification of client certificates.
+     *
+     * @param caVerifyFile additional trusted authorities, which are not advertised to clients
+     * @param ignoredAbove {@code ca-ignore-err}: OpenSSL error codes, or {@link #ALL_ERRORS}
+     * @param ignoredAtLeaf {@code crt-ignore-err}, in the same form
+     * @param maxDepth {@code verify-depth}: the maximum number of intermediate certificates
      */
     public record ClientVerification(
             Verify verify,

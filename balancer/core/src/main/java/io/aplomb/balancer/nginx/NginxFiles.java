@@ -7,7 +7,9 @@ import java.util.List;
 public interface NginxFiles extends FileResolver {
 
     /**
-     * Returns the matching paths, sorted. @param pattern a glob(7) pattern with {@code * ? [...]}
+     * Returns the matching paths, sorted.
+     *
+     * @param pattern a glob(7) pattern with {@code * ? [...]}
      */
     List<String> matching(String pattern);
 }

@@ -78,9 +78,11 @@ final class CommandConnection extends ChannelInboundHandlerAdapter {
     private @Nullable Caller caller;
 
     /**
-     * Creates the handler. @param commands holds the registry of connected clients @param socket
-     * the socket number, as shown in client addresses @param onClose called once when the
-     * connection has closed
+     * Creates the handler.
+     *
+     * @param commands holds the registry of connected clients
+     * @param socket the socket number, as shown in client addresses
+     * @param onClose called once when the connection has closed
      */
     CommandConnection(
             RuntimeCommands commands,

@@ -21,7 +21,11 @@ public final class CommandSession {
     private final Set<Command> modes = EnumSet.noneOf(Command.class);
     private Rings.@Nullable Reader following;
 
-    /** Creates a session. @param timeoutMs the idle timeout of the connection */
+    /**
+     * Creates a session.
+     *
+     * @param timeoutMs the idle timeout of the connection
+     */
     public CommandSession(Level level, long timeoutMs) {
         this.level = level;
         this.timeoutMs = timeoutMs;

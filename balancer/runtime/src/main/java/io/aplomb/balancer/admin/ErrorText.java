@@ -21,8 +21,10 @@ final class ErrorText {
     private ErrorText() {}
 
     /**
-     * Formats the captured errors. @param proxyId the proxy to show, or -1 for all @param side
-     * "request", "response", or any other value for both
+     * Formats the captured errors.
+     *
+     * @param proxyId the proxy to show, or -1 for all
+     * @param side "request", "response", or any other value for both
      */
     static String of(CapturedErrors errors, int proxyId, String side, Instant now) {
         StringBuilder out =

@@ -1,9 +1,10 @@
 package io.aplomb.balancer.admin;
 
 /**
- * Result of the process's self-check. Frontends that an operator has stopped are not
- * counted. @param answeringLoops number of event loops that ran a task in time @param
- * boundListeners number of bind lines whose sockets are all open
+ * Result of the process's self-check. Frontends that an operator has stopped are not counted.
+ *
+ * @param answeringLoops number of event loops that ran a task in time
+ * @param boundListeners number of bind lines whose sockets are all open
  */
 public record Liveness(int loops, int answeringLoops, int listeners, int boundListeners) {
 

@@ -10,17 +10,22 @@ import java.util.List;
 public interface MasterControl {
 
     /**
-     * Status of the process. @param reloads total number of requested reloads @param failed number
-     * of failed reloads since the last successful one @param uptimeS seconds since startup @param
-     * configurationAgeS seconds since the active configuration was applied
+     * Status of the process.
+     *
+     * @param reloads total number of requested reloads
+     * @param failed number of failed reloads since the last successful one
+     * @param uptimeS seconds since startup
+     * @param configurationAgeS seconds since the active configuration was applied
      */
     record Status(int reloads, int failed, long uptimeS, long configurationAgeS) {}
 
     Status status();
 
     /**
-     * The process of a {@code program} section. @param reloads number of reloads that it has
-     * survived @param stopping whether it has been asked to terminate
+     * The process of a {@code program} section.
+     *
+     * @param reloads number of reloads that it has survived
+     * @param stopping whether it has been asked to terminate
      */
     record Child(long processId, String name, int reloads, long uptimeS, boolean stopping) {}
 
@@ -28,8 +33,9 @@ public interface MasterControl {
     List<Child> programs();
 
     /**
-     * Result of a reload or of startup. @param output the messages printed, including line
-     * terminators
+     * Result of a reload or of startup.
+     *
+     * @param output the messages printed, including line terminators
      */
     record Outcome(boolean applied, String output) {}
 

@@ -24,7 +24,9 @@ final class PatternCommands {
     private final boolean map;
 
     /**
-     * Creates the commands for one kind of pattern set. @param map true for maps, false for ACLs
+     * Creates the commands for one kind of pattern set.
+     *
+     * @param map true for maps, false for ACLs
      */
     PatternCommands(PatternSets sets, boolean map) {
         this.sets = sets;
@@ -123,8 +125,9 @@ final class PatternCommands {
     }
 
     /**
-     * Runs {@code add acl} or {@code add map}. @param payload lines of key and value, or null if
-     * the arguments contain the entry
+     * Runs {@code add acl} or {@code add map}.
+     *
+     * @param payload lines of key and value, or null if the arguments contain the entry
      */
     String add(List<String> arguments, @Nullable String payload) {
         VersionedArguments parsed = VersionedArguments.of(arguments);

@@ -16,10 +16,13 @@ final class RuntimeClients {
     private final Map<Long, Caller> byNumber = new ConcurrentHashMap<>();
 
     /**
-     * One client connection. @param number the session number @param protocol tcpv4, tcpv6 or
-     * unix_stream @param source address and port, or {@code unix:} followed by the socket
-     * number @param sinceMs connection time on the monotonic clock @param disconnect closes the
-     * connection; callable from any thread
+     * One client connection.
+     *
+     * @param number the session number
+     * @param protocol tcpv4, tcpv6 or unix_stream
+     * @param source address and port, or {@code unix:} followed by the socket number
+     * @param sinceMs connection time on the monotonic clock
+     * @param disconnect closes the connection; callable from any thread
      */
     record Caller(long number, String protocol, String source, long sinceMs, Runnable disconnect) {}
 

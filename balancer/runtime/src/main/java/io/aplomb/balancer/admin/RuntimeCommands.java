@@ -49,11 +49,16 @@ public final class RuntimeCommands {
     private volatile String startupLogs = "";
 
     /**
-     * The components that the commands inspect and change. @param running the active
-     * configuration @param tables its stick tables @param nameServers name server metrics by {@code
-     * resolvers} section @param tls the certificate commands @param renewals the ACME certificate
-     * renewals @param peers runs {@code show peers} with the given arguments @param rings the ring
-     * buffers of log lines @param changes adds and deletes servers of the active configuration
+     * The components that the commands inspect and change.
+     *
+     * @param running the active configuration
+     * @param tables its stick tables
+     * @param nameServers name server metrics by {@code resolvers} section
+     * @param tls the certificate commands
+     * @param renewals the ACME certificate renewals
+     * @param peers runs {@code show peers} with the given arguments
+     * @param rings the ring buffers of log lines
+     * @param changes adds and deletes servers of the active configuration
      */
     public record Context(
             Supplier<RunningProxies> running,
@@ -115,7 +120,9 @@ public final class RuntimeCommands {
 
     /**
      * Runs a line of semicolon-separated commands. If the line ends with {@code <<}, the payload of
-     * the last command follows it. @return the responses, each terminated by an empty line
+     * the last command follows it.
+     *
+     * @return the responses, each terminated by an empty line
      */
     public String run(String line, CommandSession session) {
         StringBuilder out = new StringBuilder();

@@ -31,13 +31,19 @@ public final class RuntimeSocket implements Admission {
     private final Function<RuntimeCommands, CommandInterpreter> interpreters;
 
     /**
-     * Limits shared by all runtime sockets of the process. @param open number of open
-     * connections @param maxOpen maximum number of connections ({@code stats maxconn}) @param
-     * timeoutMs idle timeout ({@code stats timeout})
+     * Limits shared by all runtime sockets of the process.
+     *
+     * @param open number of open connections
+     * @param maxOpen maximum number of connections ({@code stats maxconn})
+     * @param timeoutMs idle timeout ({@code stats timeout})
      */
     public record Limits(Gauge open, int maxOpen, long timeoutMs) {}
 
-    /** Creates a runtime socket. @param commands evaluated for each new connection, not earlier */
+    /**
+     * Creates a runtime socket.
+     *
+     * @param commands evaluated for each new connection, not earlier
+     */
     public RuntimeSocket(StatsSocket socket, Limits limits, Supplier<RuntimeCommands> commands) {
         this(socket, limits, commands, runtime -> runtime::run);
     }

@@ -11,9 +11,11 @@ import io.aplomb.base.Clock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Engine options that are not part of the configuration file. @param loops the number of event
- * loops; 0 uses {@code nbthread}, or else one per processor @param services the services that
- * sessions report to @param ruleResources the provider of stick tables and user lists
+ * Engine options that are not part of the configuration file.
+ *
+ * @param loops the number of event loops; 0 uses {@code nbthread}, or else one per processor
+ * @param services the services that sessions report to
+ * @param ruleResources the provider of stick tables and user lists
  */
 public record EngineOptions(
         int loops,

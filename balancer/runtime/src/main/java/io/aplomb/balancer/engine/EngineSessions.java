@@ -36,7 +36,9 @@ final class EngineSessions implements SessionDirectory {
     private final Supplier<List<SessionContext>> contexts;
 
     /**
-     * Creates the directory. @param contexts supplies one context per loop, from any configuration
+     * Creates the directory.
+     *
+     * @param contexts supplies one context per loop, from any configuration
      */
     EngineSessions(Supplier<List<SessionContext>> contexts) {
         this.contexts = contexts;

@@ -50,8 +50,9 @@ final class FrontendAdmission implements Admission, EntryPoint.SharedAdmission {
     private volatile boolean hasWaiters;
 
     /**
-     * Creates the admission for one listener. @param onSlotFreed called when a connection slot is
-     * released while connections are waiting
+     * Creates the admission for one listener.
+     *
+     * @param onSlotFreed called when a connection slot is released while connections are waiting
      */
     FrontendAdmission(
             ProcessAdmission process,

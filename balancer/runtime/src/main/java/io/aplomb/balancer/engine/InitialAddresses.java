@@ -40,9 +40,11 @@ final class InitialAddresses {
     private InitialAddresses() {}
 
     /**
-     * Resolves all names. Blocks. @param previous the running configuration; servers managed by
-     * resolvers keep their current address @throws ServerStartException for the first name that
-     * cannot be resolved
+     * Resolves all names. Blocks.
+     *
+     * @param previous the running configuration; servers managed by resolvers keep their current
+     *     address
+     * @throws ServerStartException for the first name that cannot be resolved
      */
     static InitialAddresses resolve(
             ProxyConfig config, @Nullable RunningProxies previous, SavedStates saved)

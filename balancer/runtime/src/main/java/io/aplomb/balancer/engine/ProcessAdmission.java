@@ -35,8 +35,9 @@ final class ProcessAdmission implements ProcessLoad {
     private final RateLimit tlsRate = new RateLimit();
 
     /**
-     * Creates the admission. @param onSlotFreed called when a connection slot is released while
-     * connections are waiting
+     * Creates the admission.
+     *
+     * @param onSlotFreed called when a connection slot is released while connections are waiting
      */
     ProcessAdmission(GlobalSettings global, Clock clock, Loops loops, Runnable onSlotFreed) {
         this.loops = loops;
@@ -120,7 +121,9 @@ final class ProcessAdmission implements ProcessLoad {
 
     /**
      * Counts a client that holds a slot against all rate limits, or against none if one is
-     * exceeded. @return 0 if it was counted, otherwise the delay in milliseconds before retrying
+     * exceeded.
+     *
+     * @return 0 if it was counted, otherwise the delay in milliseconds before retrying
      */
     synchronized long count(boolean overTls) {
         boolean limited = connectionRate.limit() > 0 || sessionRate.limit() > 0;

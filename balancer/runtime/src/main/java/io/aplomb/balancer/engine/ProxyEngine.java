@@ -98,8 +98,10 @@ public final class ProxyEngine {
     private volatile List<Listener> open = List.of();
 
     /**
-     * A configuration with its prepared resources. @param tls the certificates @param services
-     * listeners other than frontends, such as the runtime sockets
+     * A configuration with its prepared resources.
+     *
+     * @param tls the certificates
+     * @param services listeners other than frontends, such as the runtime sockets
      */
     public record Plan(ProxyConfig config, TlsContexts tls, List<Service> services) {
         public Plan {
@@ -158,8 +160,9 @@ public final class ProxyEngine {
     }
 
     /**
-     * Binds all addresses. Connections are not accepted until {@link #startAccepting}. @throws
-     * BindFailure for the first address that cannot be bound; nothing is left running
+     * Binds all addresses. Connections are not accepted until {@link #startAccepting}.
+     *
+     * @throws BindFailure for the first address that cannot be bound; nothing is left running
      */
     public static ProxyEngine start(Plan plan, EngineOptions options) throws BindFailure {
         return start(plan, options, InheritedSockets.none());
@@ -186,7 +189,9 @@ public final class ProxyEngine {
 
     /**
      * Starts listening immediately on an address that stays open across reloads until the engine
-     * stops. @throws BindFailure if the address cannot be bound
+     * stops.
+     *
+     * @throws BindFailure if the address cannot be bound
      */
     public synchronized void listenPermanently(Service service) throws BindFailure {
         Listener listener =
@@ -265,9 +270,11 @@ public final class ProxyEngine {
 
     /**
      * Replaces the configuration atomically. New addresses are bound first, and then all loops
-     * switch over. In-flight requests finish on the old configuration. @param adopted called once
-     * the reload can no longer fail, before any connection uses the new configuration @throws
-     * BindFailure if a new address cannot be bound; the old configuration stays active
+     * switch over. In-flight requests finish on the old configuration.
+     *
+     * @param adopted called once the reload can no longer fail, before any connection uses the new
+     *     configuration
+     * @throws BindFailure if a new address cannot be bound; the old configuration stays active
      */
     public void reload(Plan plan, Consumer<RunningProxies> adopted) throws BindFailure {
         reload(plan, InheritedSockets.none(), adopted);
@@ -461,8 +468,9 @@ public final class ProxyEngine {
 
     /**
      * Stops listening, lets all requests and sessions finish, then stops ({@code SIGUSR1}). Returns
-     * immediately; see {@link #awaitEnd}. @param hardStopAfterMs the delay after which remaining
-     * sessions are aborted; 0 for no limit
+     * immediately; see {@link #awaitEnd}.
+     *
+     * @param hardStopAfterMs the delay after which remaining sessions are aborted; 0 for no limit
      */
     public synchronized void drain(long hardStopAfterMs) {
         if (draining) {

@@ -63,8 +63,10 @@ public final class ProxyServer {
     }
 
     /**
-     * Loads certificates, binds every address, and starts health checks and service. @throws
-     * ServerStartException if a certificate or address is unavailable; nothing is left running
+     * Loads certificates, binds every address, and starts health checks and service.
+     *
+     * @throws ServerStartException if a certificate or address is unavailable; nothing is left
+     *     running
      */
     public static ProxyServer start(ProxyConfig config, ServerOptions options, Clock clock)
             throws ServerStartException {
@@ -110,8 +112,9 @@ public final class ProxyServer {
     }
 
     /**
-     * Opens the master socket ({@code -S}), which reloads do not affect. @throws
-     * ServerStartException if its address cannot be bound
+     * Opens the master socket ({@code -S}), which reloads do not affect.
+     *
+     * @throws ServerStartException if its address cannot be bound
      */
     public void listenForMaster(StatsSocket socket, MasterControl control)
             throws ServerStartException {
@@ -133,8 +136,10 @@ public final class ProxyServer {
     }
 
     /**
-     * Runs a runtime socket command at the admin level. @return the response without surrounding
-     * whitespace; commands that only change state return an empty string or an error message
+     * Runs a runtime socket command at the admin level.
+     *
+     * @return the response without surrounding whitespace; commands that only change state return
+     *     an empty string or an error message
      */
     public String command(String line) {
         return services.commands()
@@ -146,16 +151,18 @@ public final class ProxyServer {
      * Replaces the configuration atomically. Addresses, certificates, stick tables and listening
      * sockets are prepared alongside those in use, and none is activated until all are ready.
      * Established connections finish on the old configuration. Health, counters and stick tables
-     * carry over by name. @throws ServerStartException if preparation fails; the running
-     * configuration is unchanged
+     * carry over by name.
+     *
+     * @throws ServerStartException if preparation fails; the running configuration is unchanged
      */
     public void reload(ProxyConfig next) throws ServerStartException {
         reload(next, _ -> InheritedSockets.none());
     }
 
     /**
-     * Reloads in a process that lacks the privileges to bind some addresses. @param binder supplies
-     * sockets for new bind lines; this process binds any that it omits
+     * Reloads in a process that lacks the privileges to bind some addresses.
+     *
+     * @param binder supplies sockets for new bind lines; this process binds any that it omits
      */
     public synchronized void reload(ProxyConfig next, Function<List<Bind>, InheritedSockets> binder)
             throws ServerStartException {
@@ -247,8 +254,9 @@ public final class ProxyServer {
     }
 
     /**
-     * Loads all TLS files without starting anything. @throws ServerStartException for the first
-     * file that cannot be used
+     * Loads all TLS files without starting anything.
+     *
+     * @throws ServerStartException for the first file that cannot be used
      */
     public static void checkCertificates(ProxyConfig config) throws ServerStartException {
         var _ = tlsOf(config);

@@ -15,8 +15,9 @@ final class ReloadMarks {
     private final Deque<Long> marks = new ArrayDeque<>();
 
     /**
-     * Records a reload and returns the number of the oldest session that may continue. @param
-     * maxReloads the limit, or -1 if unlimited
+     * Records a reload and returns the number of the oldest session that may continue.
+     *
+     * @param maxReloads the limit, or -1 if unlimited
      */
     long recordReload(long nextNumber, int maxReloads) {
         if (maxReloads < 0) {

@@ -12,8 +12,10 @@ public final class ActivityTracker {
     private long fromServerBytes = -1;
 
     /**
-     * Returns whether to renew the client's timeout. @param read whether the proxy is reading from
-     * the client, so that any inactivity is the client's
+     * Returns whether to renew the client's timeout.
+     *
+     * @param read whether the proxy is reading from the client, so that any inactivity is the
+     *     client's
      */
     public boolean renewsClient(Stream stream, boolean read) {
         long before = fromClientBytes;

@@ -31,8 +31,9 @@ public final class ConnectionSetup {
     }
 
     /**
-     * Initializes the stream after accept and runs the connection rules. @return whether the
-     * connection is accepted
+     * Initializes the stream after accept and runs the connection rules.
+     *
+     * @return whether the connection is accepted
      */
     public static boolean start(ChannelHandlerContext ctx, EntryPoint entryPoint, Stream stream) {
         entryPoint.describe(ctx.channel(), stream.client());
@@ -80,8 +81,9 @@ public final class ConnectionSetup {
     }
 
     /**
-     * Records the TLS details after the handshakes and runs the session rules. @return whether the
-     * connection is accepted
+     * Records the TLS details after the handshakes and runs the session rules.
+     *
+     * @return whether the connection is accepted
      */
     public static boolean complete(ChannelHandlerContext ctx, Stream stream) {
         TlsSessionFacts tls = TlsSessionFacts.of(ctx.channel());

@@ -8,12 +8,14 @@ import io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handover of a TCP mode session to HTTP mode (manual 4, "switch-mode"). @param previous the
- * handler to replace, which no longer uses the connection @param entryPoint the entry point, whose
- * slot the next handler must release @param read the bytes already received; ownership passes to
- * the receiver @param inputEnded whether the client has finished sending @param protocol the
- * protocol that a rule or the {@code bind} line requires, or null for any @param backend the chosen
- * HTTP backend, or null if a rule caused the switch
+ * Handover of a TCP mode session to HTTP mode (manual 4, "switch-mode").
+ *
+ * @param previous the handler to replace, which no longer uses the connection
+ * @param entryPoint the entry point, whose slot the next handler must release
+ * @param read the bytes already received; ownership passes to the receiver
+ * @param inputEnded whether the client has finished sending
+ * @param protocol the protocol that a rule or the {@code bind} line requires, or null for any
+ * @param backend the chosen HTTP backend, or null if a rule caused the switch
  */
 public record HttpUpgrade(
         ChannelHandlerContext previous,

@@ -12,8 +12,9 @@ public final class InputBuffers {
     private InputBuffers() {}
 
     /**
-     * Appends bytes to the pending input and takes ownership of them. @param waiting the pending
-     * input, or null
+     * Appends bytes to the pending input and takes ownership of them.
+     *
+     * @param waiting the pending input, or null
      */
     public static ByteBuf append(@Nullable ByteBuf waiting, ByteBuf added) {
         if (waiting == null) {

@@ -6,9 +6,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Content of a PROXY protocol header. Fired as a pipeline event. @param source null if the header
- * has no client address (LOCAL, UNKNOWN) @param fields the version 2 TLVs by type; null for a
- * NetScaler header, which does not count for {@code fc_rcvd_proxy}
+ * Content of a PROXY protocol header. Fired as a pipeline event.
+ *
+ * @param source null if the header has no client address (LOCAL, UNKNOWN)
+ * @param fields the version 2 TLVs by type; null for a NetScaler header, which does not count for
+ *     {@code fc_rcvd_proxy}
  */
 public record ProxyHeader(
         @Nullable IpAddress source,

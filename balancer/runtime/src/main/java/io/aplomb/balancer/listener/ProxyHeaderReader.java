@@ -241,7 +241,11 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
         return block.isReadable() ? null : fields;
     }
 
-    /** Validates a TLV. @param header the whole header, with its reader index at the TLV's value */
+    /**
+     * Validates a TLV.
+     *
+     * @param header the whole header, with its reader index at the TLV's value
+     */
     private static boolean isValid(int type, int valueBytes, ByteBuf header) {
         return switch (type) {
             case ProxyFields.AUTHORITY -> valueBytes <= MAX_AUTHORITY_BYTES;

@@ -32,7 +32,11 @@ public final class RuleWait {
                 }
             };
 
-    /** Creates the wait. @param resume resumes the rules where they paused */
+    /**
+     * Creates the wait.
+     *
+     * @param resume resumes the rules where they paused
+     */
     public RuleWait(SessionContext session, Stream stream, Runnable resume) {
         this.session = session;
         this.loop = session.loop();

@@ -23,8 +23,9 @@ public interface SessionServices extends BackendLog {
     void log(Stream stream);
 
     /**
-     * Reports a connection that ended during its handshakes. The stream's client holds the
-     * error. @param noData whether the client merely sent nothing
+     * Reports a connection that ended during its handshakes. The stream's client holds the error.
+     *
+     * @param noData whether the client merely sent nothing
      */
     void connectionFailed(Stream stream, boolean noData);
 
@@ -38,8 +39,10 @@ public interface SessionServices extends BackendLog {
     PreparedReply metrics(Stream stream, boolean stub, boolean mayKeep);
 
     /**
-     * Resolves a host name with the name servers of a section. @param prefersV4 whether to query
-     * IPv4 first @param callback receives the address or null, on any thread
+     * Resolves a host name with the name servers of a section.
+     *
+     * @param prefersV4 whether to query IPv4 first
+     * @param callback receives the address or null, on any thread
      */
     void lookUp(
             Resolvers section,

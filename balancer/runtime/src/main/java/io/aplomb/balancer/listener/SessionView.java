@@ -13,13 +13,18 @@ import io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Snapshot of one session (TCP mode) or active request (HTTP mode). Usable from any thread. @param
- * number a sequence number, unique in the process @param acceptedUs microseconds since the
- * epoch @param source the client's address and port as rules see them, or {@code unix:} and the
- * listener @param backend null until one is chosen @param server null until one is chosen @param
- * loop the index of the event loop @param dispatch the progress of acquiring a server @param
- * retries the number of failed connection attempts @param dispatchLeftMs the remaining queue or
- * connect timeout, or -1 for no limit @param http null in TCP mode, and until there is a request
+ * Snapshot of one session (TCP mode) or active request (HTTP mode). Usable from any thread.
+ *
+ * @param number a sequence number, unique in the process
+ * @param acceptedUs microseconds since the epoch
+ * @param source the client's address and port as rules see them, or {@code unix:} and the listener
+ * @param backend null until one is chosen
+ * @param server null until one is chosen
+ * @param loop the index of the event loop
+ * @param dispatch the progress of acquiring a server
+ * @param retries the number of failed connection attempts
+ * @param dispatchLeftMs the remaining queue or connect timeout, or -1 for no limit
+ * @param http null in TCP mode, and until there is a request
  */
 public record SessionView(
         long number,
@@ -39,14 +44,22 @@ public record SessionView(
 
     private static final long NS_PER_MS = 1_000_000;
 
-    /** HTTP details. @param status the status sent to the client, or -1 if none yet */
+    /**
+     * HTTP details.
+     *
+     * @param status the status sent to the client, or -1 if none yet
+     */
     public record Http(String method, int status) {}
 
     /**
-     * One of the two connections. @param descriptor the file descriptor, or -1 @param local the
-     * local address and port, or "" @param remote the peer's address and port @param waitingBytes
-     * bytes read but not yet forwarded @param totalBytes bytes received from the peer in this
-     * session @param leftMs the remaining inactivity timeout, or -1 for no limit
+     * One of the two connections.
+     *
+     * @param descriptor the file descriptor, or -1
+     * @param local the local address and port, or ""
+     * @param remote the peer's address and port
+     * @param waitingBytes bytes read but not yet forwarded
+     * @param totalBytes bytes received from the peer in this session
+     * @param leftMs the remaining inactivity timeout, or -1 for no limit
      */
     public record Side(
             int descriptor,

@@ -37,8 +37,10 @@ public final class SplicedDirection implements Splicer.Owner {
     }
 
     /**
-     * Creates the client-to-server direction. @param flowing see {@link
-     * Splicer.Owner#maySplice} @param progress see {@link Splicer.Owner#spliced}
+     * Creates the client-to-server direction.
+     *
+     * @param flowing see {@link Splicer.Owner#maySplice}
+     * @param progress see {@link Splicer.Owner#spliced}
      */
     public static SplicedDirection requests(
             Stream stream, BooleanSupplier flowing, Runnable progress) {

@@ -42,9 +42,10 @@ final class LoadedLibrary {
     }
 
     /**
-     * Returns the library, or empty if it is not loaded. @param name prefix of the file name under
-     * which it was loaded @param file the content of the library file, which is trusted as much as
-     * its code
+     * Returns the library, or empty if it is not loaded.
+     *
+     * @param name prefix of the file name under which it was loaded
+     * @param file the content of the library file, which is trusted as much as its code
      */
     static Optional<LoadedLibrary> find(String name, byte[] file) throws IOException {
         return Files.readAllLines(Path.of("/proc/self/maps"), StandardCharsets.ISO_8859_1).stream()

@@ -26,7 +26,11 @@ public abstract class VirtualChannel extends AbstractChannel {
     private boolean open = true;
     private boolean paused;
 
-    /** Creates the channel. @param socket its {@link #parent} */
+    /**
+     * Creates the channel.
+     *
+     * @param socket its {@link #parent}
+     */
     protected VirtualChannel(Channel socket) {
         super(socket, socket.id());
         config.setAllocator(socket.alloc());

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * File access on this machine, with relative paths resolved against the configured working
- * directory. @param directory an absolute path
+ * directory.
+ *
+ * @param directory an absolute path
  */
 public record DiskFiles(Path directory) implements NginxFiles {
 

@@ -15,7 +15,9 @@ final class Globs {
 
     /**
      * Returns the matching files in alphabetical order, like glob(3), skipping unreadable
-     * directories. @param pattern an absolute path
+     * directories.
+     *
+     * @param pattern an absolute path
      */
     static List<Path> matching(Path pattern) {
         List<Path> found = List.of(pattern.getRoot());

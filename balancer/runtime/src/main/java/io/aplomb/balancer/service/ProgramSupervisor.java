@@ -61,8 +61,9 @@ final class ProgramSupervisor {
     }
 
     /**
-     * Applies a configuration, at startup or on reload. @return the errors of programs that could
-     * not be started
+     * Applies a configuration, at startup or on reload.
+     *
+     * @return the errors of programs that could not be started
      */
     synchronized List<String> apply(Lifecycle lifecycle, Map<String, String> environment) {
         generation++;

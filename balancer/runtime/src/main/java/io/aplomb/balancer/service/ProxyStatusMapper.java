@@ -21,8 +21,9 @@ final class ProxyStatusMapper {
     private ProxyStatusMapper() {}
 
     /**
-     * Returns the status of all frontends and backends, in configuration order. @param
-     * configuration the files that the process was started with
+     * Returns the status of all frontends and backends, in configuration order.
+     *
+     * @param configuration the files that the process was started with
      */
     static ProxyStatus of(StatsSnapshot snapshot, List<String> configuration) {
         List<FrontendStatus> frontends = new ArrayList<>();

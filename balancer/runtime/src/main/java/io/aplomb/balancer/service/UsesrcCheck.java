@@ -21,8 +21,9 @@ final class UsesrcCheck {
     private UsesrcCheck() {}
 
     /**
-     * Returns why this process cannot serve the configuration; empty if it can. @param dropsRoot
-     * whether it is about to drop root, and with it all capabilities
+     * Returns why this process cannot serve the configuration; empty if it can.
+     *
+     * @param dropsRoot whether it is about to drop root, and with it all capabilities
      */
     static Optional<String> refusal(ProxyConfig config, boolean dropsRoot) {
         return config.proxies().stream()

@@ -4,8 +4,11 @@ import io.aplomb.balancer.model.EndpointSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Address of a server's agent and the string sent to it. @param address null for the server's
- * address @param port 0 for the server's port @param send the string sent after connecting, or null
+ * Address of a server's agent and the string sent to it.
+ *
+ * @param address null for the server's address
+ * @param port 0 for the server's port
+ * @param send the string sent after connecting, or null
  */
 public record AgentTarget(@Nullable EndpointSpec address, int port, @Nullable String send) {
 

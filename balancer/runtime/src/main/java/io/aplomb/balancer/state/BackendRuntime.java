@@ -460,8 +460,9 @@ public final class BackendRuntime implements ProxyFacts {
 
     /**
      * Removes a request from its queue after a timeout or a client abort. If a slot was granted
-     * meanwhile, the waiter has been or will be called and must release it. @return the queue
-     * position for the logs
+     * meanwhile, the waiter has been or will be called and must release it.
+     *
+     * @return the queue position for the logs
      */
     public int cancel(Ticket ticket) {
         lock.lock();
@@ -485,8 +486,9 @@ public final class BackendRuntime implements ProxyFacts {
     private record Dequeued(Ticket ticket, int position) {}
 
     /**
-     * Releases a server slot and grants it to the next queued request. @return the number of
-     * sessions left on the server before that grant
+     * Releases a server slot and grants it to the next queued request.
+     *
+     * @return the number of sessions left on the server before that grant
      */
     public int release(ServerRuntime server) {
         int left = server.sessions().decrement();
@@ -577,7 +579,9 @@ public final class BackendRuntime implements ProxyFacts {
 
     /**
      * Applies a health event, such as a check result or a command, to a server and updates the
-     * balancer. @return the lines that the caller must log and the sessions that it must close
+     * balancer.
+     *
+     * @return the lines that the caller must log and the sessions that it must close
      */
     public HealthOutcome change(
             ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {

@@ -25,14 +25,17 @@ public final class CapturedErrors {
     }
 
     /**
-     * A rejected message head. @param position offset of the invalid line @param bytes the raw
-     * head, one byte per char
+     * A rejected message head.
+     *
+     * @param position offset of the invalid line
+     * @param bytes the raw head, one byte per char
      */
     public record Head(String violation, int position, String bytes) {}
 
     /**
-     * A captured error with its time and the proxies involved. @param source the client's address
-     * and port
+     * A captured error with its time and the proxies involved.
+     *
+     * @param source the client's address and port
      */
     public record Event(
             long number,

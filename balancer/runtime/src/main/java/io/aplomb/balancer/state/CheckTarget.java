@@ -5,8 +5,10 @@ import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Address at which a server is checked. @param address null for the server's address @param port 0
- * for the port of that address, or else the server's port
+ * Address at which a server is checked.
+ *
+ * @param address null for the server's address
+ * @param port 0 for the port of that address, or else the server's port
  */
 public record CheckTarget(@Nullable EndpointSpec address, int port) {
 

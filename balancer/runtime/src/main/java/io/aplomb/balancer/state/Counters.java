@@ -23,7 +23,11 @@ public final class Counters {
 
     private final long[] cleared = new long[ALL.length];
 
-    /** Creates zeroed counters. @param loops the number of event loops; rows are numbered from 0 */
+    /**
+     * Creates zeroed counters.
+     *
+     * @param loops the number of event loops; rows are numbered from 0
+     */
     public Counters(int loops) {
         rows = new long[loops][ALL.length + PADDING];
     }

@@ -13,7 +13,11 @@ public final class HeldRequests {
     private int requests;
     private long bytes;
 
-    /** Creates the accounting. @param limits null if requests are not held */
+    /**
+     * Creates the accounting.
+     *
+     * @param limits null if requests are not held
+     */
     HeldRequests(@Nullable HoldLimits limits) {
         this.limits = limits;
     }

@@ -33,7 +33,11 @@ public final class Rate {
         this.spans = new Spans(nowMs, totalAtTick, totalAtTick);
     }
 
-    /** Ends the current one-second period. @param nowMs the monotonic time */
+    /**
+     * Ends the current one-second period.
+     *
+     * @param nowMs the monotonic time
+     */
     public synchronized void tick(long nowMs) {
         long now = total.getAsLong();
         long elapsedMs = Math.max(1, nowMs - tickMs);

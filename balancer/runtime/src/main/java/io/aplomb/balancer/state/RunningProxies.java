@@ -43,8 +43,10 @@ public final class RunningProxies implements ProxyDirectory {
     }
 
     /**
-     * Creates the state for a configuration. @param maxConn the process-wide connection limit,
-     * which is also the frontends' default @param loops the number of event loops
+     * Creates the state for a configuration.
+     *
+     * @param maxConn the process-wide connection limit, which is also the frontends' default
+     * @param loops the number of event loops
      */
     public RunningProxies(
             ProxyConfig config, int maxConn, Clock clock, int loops, TlsContexts tls) {

@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runtime state of a backend's {@link Resilience} settings. Components that are not configured are
- * null. Thread-safe. @param copies the mirrored requests in flight to the backend
+ * null. Thread-safe.
+ *
+ * @param copies the mirrored requests in flight to the backend
  */
 public record Safeguards(
         @Nullable Ejections ejections,

@@ -4,9 +4,11 @@ import io.aplomb.balancer.upstream.balance.MovingAverage;
 import io.aplomb.balancer.upstream.resilience.OutlierHistory;
 
 /**
- * Measurements of a server from live traffic, preserved across reloads. Thread-safe. @param timeUs
- * response time for {@code balance least-time} @param loadPercent reported load for {@code balance
- * load-header} @param outlier history for {@code option outlier-ejection}
+ * Measurements of a server from live traffic, preserved across reloads. Thread-safe.
+ *
+ * @param timeUs response time for {@code balance least-time}
+ * @param loadPercent reported load for {@code balance load-header}
+ * @param outlier history for {@code option outlier-ejection}
  */
 public record ServerFeedback(
         MovingAverage timeUs, MovingAverage loadPercent, OutlierHistory outlier) {

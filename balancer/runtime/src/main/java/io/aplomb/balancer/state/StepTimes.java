@@ -51,7 +51,9 @@ public final class StepTimes {
     }
 
     /**
-     * Creates empty statistics. @param loops the number of event loops; rows are numbered from 0
+     * Creates empty statistics.
+     *
+     * @param loops the number of event loops; rows are numbered from 0
      */
     public StepTimes(int loops) {
         rows = new long[loops][MAXIMA_GENERATION + 1 + PADDING];

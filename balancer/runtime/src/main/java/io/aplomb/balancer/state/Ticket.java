@@ -3,9 +3,12 @@ package io.aplomb.balancer.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request's entry in a queue. @param server the server that owns the queue, or null for the
- * backend queue @param grantedBefore the queue's grant count when the request arrived @param dueMs
- * arrival time plus priority offset @param bound whether it stays queued when the server goes down
+ * A request's entry in a queue.
+ *
+ * @param server the server that owns the queue, or null for the backend queue
+ * @param grantedBefore the queue's grant count when the request arrived
+ * @param dueMs arrival time plus priority offset
+ * @param bound whether it stays queued when the server goes down
  */
 public record Ticket(
         Waiter waiter,

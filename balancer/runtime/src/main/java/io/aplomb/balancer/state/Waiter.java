@@ -7,15 +7,17 @@ package io.aplomb.balancer.state;
 public interface Waiter {
 
     /**
-     * Grants a slot, which the waiter must return with {@link BackendRuntime#release}. @param
-     * position the queue position for the logs; see {@link
-     * io.aplomb.balancer.routing.stream.StreamMetrics#queued}
+     * Grants a slot, which the waiter must return with {@link BackendRuntime#release}.
+     *
+     * @param position the queue position for the logs; see {@link
+     *     io.aplomb.balancer.routing.stream.StreamMetrics#queued}
      */
     void granted(ServerRuntime server, int position);
 
     /**
-     * Removes the request from its queue without a slot; it must select a server again. @param
-     * position the queue position for the logs
+     * Removes the request from its queue without a slot; it must select a server again.
+     *
+     * @param position the queue position for the logs
      */
     void redispatch(int position);
 }

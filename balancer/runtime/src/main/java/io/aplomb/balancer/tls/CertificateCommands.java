@@ -61,7 +61,9 @@ public final class CertificateCommands {
     }
 
     /**
-     * Creates the commands. @param running supplies the TLS contexts of the active configuration
+     * Creates the commands.
+     *
+     * @param running supplies the TLS contexts of the active configuration
      */
     public CertificateCommands(Supplier<LoadedTlsContexts> running) {
         this.running = running;
@@ -129,7 +131,9 @@ public final class CertificateCommands {
 
     /**
      * Runs {@code set ssl cert FILE}. The names {@code FILE.key}, {@code FILE.ocsp} and {@code
-     * FILE.issuer} replace only that part. @param payload PEM data, or base64 for an OCSP response
+     * FILE.issuer} replace only that part.
+     *
+     * @param payload PEM data, or base64 for an OCSP response
      */
     public synchronized String set(List<String> arguments, @Nullable String payload) {
         if (arguments.isEmpty() || payload == null) {

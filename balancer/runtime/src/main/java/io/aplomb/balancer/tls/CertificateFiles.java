@@ -104,9 +104,9 @@ final class CertificateFiles {
     }
 
     /**
-     * Reads a certificate and its key, which may be in a separate file ({@link
-     * KeyFilePaths}). @throws GeneralSecurityException if the certificate or the key is missing or
-     * invalid
+     * Reads a certificate and its key, which may be in a separate file ({@link KeyFilePaths}).
+     *
+     * @throws GeneralSecurityException if the certificate or the key is missing or invalid
      */
     static PemBundle withKey(Path file) throws IOException, GeneralSecurityException {
         return withKey(file, CertificateSearch.DEFAULT);

@@ -9,8 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A {@code crt-list}, or a certificate directory treated as a list of its files (manual
- * 5.1). @param name the path as written in the configuration
+ * A {@code crt-list}, or a certificate directory treated as a list of its files (manual 5.1).
+ *
+ * @param name the path as written in the configuration
  */
 record CertificateList(String name, boolean isDirectory, List<Entry> entries) {
 
@@ -21,10 +22,12 @@ record CertificateList(String name, boolean isDirectory, List<Entry> entries) {
     }
 
     /**
-     * One certificate of a list. @param line the line number from 1, or 0 for a file found in a
-     * directory; commands use it to distinguish entries of the same file @param options the options
-     * for this certificate @param filters the server names to serve it for; if empty, all names in
-     * the certificate
+     * One certificate of a list.
+     *
+     * @param line the line number from 1, or 0 for a file found in a directory; commands use it to
+     *     distinguish entries of the same file
+     * @param options the options for this certificate
+     * @param filters the server names to serve it for; if empty, all names in the certificate
      */
     record Entry(int line, String file, LineOptions options, List<String> filters) {
         Entry {

@@ -18,7 +18,9 @@ public final class CertificateListCommands {
     private final Supplier<LoadedTlsContexts> running;
 
     /**
-     * Creates the commands. @param running supplies the TLS contexts of the active configuration
+     * Creates the commands.
+     *
+     * @param running supplies the TLS contexts of the active configuration
      */
     public CertificateListCommands(Supplier<LoadedTlsContexts> running) {
         this.running = running;
@@ -52,8 +54,9 @@ public final class CertificateListCommands {
     }
 
     /**
-     * Runs {@code add ssl crt-list LIST FILE}. @param payload a complete line with options and
-     * names, used instead of FILE, or null
+     * Runs {@code add ssl crt-list LIST FILE}.
+     *
+     * @param payload a complete line with options and names, used instead of FILE, or null
      */
     public String add(List<String> arguments, @Nullable String payload) {
         if (arguments.isEmpty()

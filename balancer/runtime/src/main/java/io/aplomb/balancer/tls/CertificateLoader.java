@@ -36,8 +36,9 @@ final class CertificateLoader {
     }
 
     /**
-     * Loads a certificate file. @param previous its previous contents, whose OCSP response is kept
-     * if the new one is unusable
+     * Loads a certificate file.
+     *
+     * @param previous its previous contents, whose OCSP response is kept if the new one is unusable
      */
     PemBundle load(String file, PemBundle previous) throws IOException, GeneralSecurityException {
         PemBundle bundle = completed(CertificateFiles.withKey(Path.of(file), search).checked(file));

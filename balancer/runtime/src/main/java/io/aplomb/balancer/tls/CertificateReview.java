@@ -16,12 +16,15 @@ import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Diagnostic summary of a configured certificate, for finding problems before clients do. @param
- * file the certificate file @param error the reason why it is unusable; empty if it is
- * usable @param untilMs expiry time in milliseconds since the epoch @param names the DNS names and
- * addresses that it covers @param chainComplete false if the chain refers to an issuer that is
- * neither in the file nor in the system trust store @param keyMatches whether the private key
- * matches the certificate
+ * Diagnostic summary of a configured certificate, for finding problems before clients do.
+ *
+ * @param file the certificate file
+ * @param error the reason why it is unusable; empty if it is usable
+ * @param untilMs expiry time in milliseconds since the epoch
+ * @param names the DNS names and addresses that it covers
+ * @param chainComplete false if the chain refers to an issuer that is neither in the file nor in
+ *     the system trust store
+ * @param keyMatches whether the private key matches the certificate
  */
 public record CertificateReview(
         String file,

@@ -66,7 +66,11 @@ final class ChainVerifier {
         this.now = now;
     }
 
-    /** Verifies a chain. @param sent the peer's certificates, leaf first */
+    /**
+     * Verifies a chain.
+     *
+     * @param sent the peer's certificates, leaf first
+     */
     static Verification verify(
             List<X509Certificate> sent, Trust trust, Purpose purpose, Instant now) {
         ChainVerifier verifier = new ChainVerifier(trust, now);

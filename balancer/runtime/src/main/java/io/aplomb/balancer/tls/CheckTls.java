@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * TLS settings for a server's checks, with the same verification as its traffic (manual 5.2,
- * "check-ssl"). @param versions the protocol versions, by their JDK names @param suites the cipher
- * suites, by their JDK names; empty for the JDK's defaults
+ * "check-ssl").
+ *
+ * @param versions the protocol versions, by their JDK names
+ * @param suites the cipher suites, by their JDK names; empty for the JDK's defaults
  */
 public record CheckTls(SSLContext context, List<String> versions, List<String> suites) {
 
@@ -25,8 +27,10 @@ public record CheckTls(SSLContext context, List<String> versions, List<String> s
 
     /**
      * Layers a TLS socket over a connected one, without starting the handshake. Closing it closes
-     * both. @param host the host to which the socket is connected @param serverName the SNI name,
-     * or null for none
+     * both.
+     *
+     * @param host the host to which the socket is connected
+     * @param serverName the SNI name, or null for none
      */
     public SSLSocket over(Socket connected, String host, @Nullable String serverName)
             throws IOException {

@@ -17,10 +17,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a ClientHello that select the certificate and settings (RFC 8446 section
- * 4.1.2). @param serverName the SNI name as sent (RFC 6066 section 3), or null @param protocols the
- * ALPN protocols (RFC 7301) @param resumesById whether it has a session id and no ticket, which
- * would take precedence (RFC 5077 section 3.4)
+ * The parts of a ClientHello that select the certificate and settings (RFC 8446 section 4.1.2).
+ *
+ * @param serverName the SNI name as sent (RFC 6066 section 3), or null
+ * @param protocols the ALPN protocols (RFC 7301)
+ * @param resumesById whether it has a session id and no ticket, which would take precedence (RFC
+ *     5077 section 3.4)
  */
 record ClientHello(
         @Nullable String serverName,

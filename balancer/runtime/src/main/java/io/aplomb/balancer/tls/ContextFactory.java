@@ -44,8 +44,9 @@ final class ContextFactory {
     private ContextFactory() {}
 
     /**
-     * Builds the context for one certificate of a {@code bind} line. @throws
-     * GeneralSecurityException if the engine does not support the settings
+     * Builds the context for one certificate of a {@code bind} line.
+     *
+     * @throws GeneralSecurityException if the engine does not support the settings
      */
     static HeldContext server(
             Site.Plan plan, PeerTrust trust, TlsTuning tuning, @Nullable KeyLog keyLog)

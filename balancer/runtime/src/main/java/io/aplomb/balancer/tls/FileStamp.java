@@ -9,8 +9,9 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 
 /**
- * File attributes used to detect a change, following symbolic links. @param key the file key
- * (device and inode), or empty if the file does not exist
+ * File attributes used to detect a change, following symbolic links.
+ *
+ * @param key the file key (device and inode), or empty if the file does not exist
  */
 record FileStamp(String key, FileTime modified, long sizeBytes) {
 

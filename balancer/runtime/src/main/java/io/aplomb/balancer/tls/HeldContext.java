@@ -42,9 +42,10 @@ final class HeldContext {
     }
 
     /**
-     * Creates the handler for a connection to a server. @param sessionKey the key in the session
-     * cache @param resumes if false, the JDK's engine caches no session, as for a peer without a
-     * port
+     * Creates the handler for a connection to a server.
+     *
+     * @param sessionKey the key in the session cache
+     * @param resumes if false, the JDK's engine caches no session, as for a peer without a port
      */
     SslHandler newHandler(ByteBufAllocator allocator, String sessionKey, boolean resumes) {
         return prepared(

@@ -13,9 +13,11 @@ import javax.net.ssl.SSLParameters;
 
 /**
  * Settings for the JDK's engine, which is used when {@code ciphersuites} excludes a TLS 1.3 suite,
- * because BoringSSL cannot disable those. @param suites the suites of all versions, in order of
- * preference @param groups empty for the JDK's defaults @param ownOrder whether the server's suite
- * order takes precedence
+ * because BoringSSL cannot disable those.
+ *
+ * @param suites the suites of all versions, in order of preference
+ * @param groups empty for the JDK's defaults
+ * @param ownOrder whether the server's suite order takes precedence
  */
 record JdkParameters(
         List<String> versions, List<String> suites, List<String> groups, boolean ownOrder) {

@@ -19,8 +19,9 @@ public final class KeyFile {
     private KeyFile() {}
 
     /**
-     * Reads a private key in any supported format and derives its public key. @throws
-     * GeneralSecurityException if the file holds no RSA or EC key
+     * Reads a private key in any supported format and derives its public key.
+     *
+     * @throws GeneralSecurityException if the file holds no RSA or EC key
      */
     public static KeyPair read(Path file) throws IOException, GeneralSecurityException {
         PrivateKey key = CertificateFiles.read(file).key();

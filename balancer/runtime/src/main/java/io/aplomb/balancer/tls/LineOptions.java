@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The bracketed options of a {@code crt-list} line, which override the {@code bind} line (manual
- * 5.1). @param values the values by keyword; an empty string for a flag
+ * 5.1).
+ *
+ * @param values the values by keyword; an empty string for a flag
  */
 record LineOptions(Map<String, String> values) {
 
@@ -44,7 +46,11 @@ record LineOptions(Map<String, String> values) {
         values = Map.copyOf(values);
     }
 
-    /** Parses the options. @throws IllegalArgumentException if a keyword or value is unknown */
+    /**
+     * Parses the options.
+     *
+     * @throws IllegalArgumentException if a keyword or value is unknown
+     */
     static LineOptions parse(String text, CertificateSearch search) {
         Map<String, String> values = new HashMap<>();
         Iterator<String> tokens =

@@ -83,15 +83,17 @@ public final class LoadedTlsContexts implements TlsContexts {
     /** A modification of the files that may fail. */
     interface FileChange {
         /**
-         * Returns the modified files. @throws GeneralSecurityException if the change is invalid;
-         * nothing is modified then
+         * Returns the modified files.
+         *
+         * @throws GeneralSecurityException if the change is invalid; nothing is modified then
          */
         TlsFiles of(TlsFiles now) throws IOException, GeneralSecurityException;
     }
 
     /**
-     * Loads all certificates that the configuration names. @throws TlsLoadException for the first
-     * unusable one
+     * Loads all certificates that the configuration names.
+     *
+     * @throws TlsLoadException for the first unusable one
      */
     public static LoadedTlsContexts load(ProxyConfig config) throws TlsLoadException {
         List<Bind> binds = new ArrayList<>();
@@ -254,7 +256,9 @@ public final class LoadedTlsContexts implements TlsContexts {
 
     /**
      * Prepares the context for a dynamically added server. Files already in memory are not read
-     * again. @throws TlsLoadException if a file is unusable
+     * again.
+     *
+     * @throws TlsLoadException if a file is unusable
      */
     public synchronized void prepare(@Nullable TlsClient settings, SourcePosition position)
             throws TlsLoadException {
@@ -335,8 +339,9 @@ public final class LoadedTlsContexts implements TlsContexts {
     }
 
     /**
-     * Changes files atomically. New handshakes use them; existing connections are
-     * unaffected. @throws GeneralSecurityException if a listener or server cannot use them
+     * Changes files atomically. New handshakes use them; existing connections are unaffected.
+     *
+     * @throws GeneralSecurityException if a listener or server cannot use them
      */
     synchronized void change(FileChange change) throws IOException, GeneralSecurityException {
         TlsFiles next = change.of(files);
@@ -367,8 +372,10 @@ public final class LoadedTlsContexts implements TlsContexts {
 
     /**
      * Installs a renewed certificate and writes it to its file with owner-only permissions. New
-     * handshakes use it. @param pem the certificate, chain and key @throws GeneralSecurityException
-     * if the key does not match; nothing is changed then
+     * handshakes use it.
+     *
+     * @param pem the certificate, chain and key
+     * @throws GeneralSecurityException if the key does not match; nothing is changed then
      */
     public void renew(String file, String pem) throws IOException, GeneralSecurityException {
         PemBundle renewed = PemBundle.parse(pem).checked(file);

@@ -24,7 +24,9 @@ import org.bouncycastle.operator.DefaultAlgorithmNameFinder;
 
 /**
  * OCSP response for one certificate (RFC 6960 section 4.2). Its signature is left for clients to
- * verify. @param nextUpdate the time from which it is no longer stapled
+ * verify.
+ *
+ * @param nextUpdate the time from which it is no longer stapled
  */
 record OcspResponse(Bytes der, CertificateID id, Instant nextUpdate) {
 
@@ -32,8 +34,9 @@ record OcspResponse(Bytes der, CertificateID id, Instant nextUpdate) {
     private static final Duration SKEW = Duration.ofMinutes(5);
 
     /**
-     * Parses and validates a response. @throws GeneralSecurityException with HAProxy's message if
-     * it is unusable
+     * Parses and validates a response.
+     *
+     * @throws GeneralSecurityException with HAProxy's message if it is unusable
      */
     static OcspResponse parse(byte[] der, Instant now) throws GeneralSecurityException {
         SingleResp[] all = basic(der).getResponses();

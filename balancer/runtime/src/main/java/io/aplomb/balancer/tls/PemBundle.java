@@ -55,8 +55,9 @@ record PemBundle(
     }
 
     /**
-     * Parses PEM text. @throws GeneralSecurityException if a block is malformed or uses an unknown
-     * algorithm
+     * Parses PEM text.
+     *
+     * @throws GeneralSecurityException if a block is malformed or uses an unknown algorithm
      */
     static PemBundle parse(String text) throws GeneralSecurityException {
         List<X509Certificate> certificates = new ArrayList<>();
@@ -100,9 +101,10 @@ record PemBundle(
     }
 
     /**
-     * Verifies that the key matches the certificate and returns this bundle. @param file the file
-     * name for the error message @throws GeneralSecurityException if the key is missing or does not
-     * match
+     * Verifies that the key matches the certificate and returns this bundle.
+     *
+     * @param file the file name for the error message
+     * @throws GeneralSecurityException if the key is missing or does not match
      */
     PemBundle checked(String file) throws GeneralSecurityException {
         if (key == null || !KeyMatch.matches(key, certificates.getFirst())) {

@@ -27,8 +27,9 @@ public final class PrivilegedFileRefresh {
     /** The privileged process that supplies the files. */
     public interface Source {
         /**
-         * Requests the files and blocks until they arrive. @throws IOException with a complete
-         * sentence for the operator
+         * Requests the files and blocks until they arrive.
+         *
+         * @throws IOException with a complete sentence for the operator
          */
         PrivilegedFileSet files() throws IOException;
     }

@@ -23,7 +23,11 @@ public final class PrivilegedFileSet {
 
     record File(FileStamp stamp, Bytes content) implements Entry {}
 
-    /** A directory listing. @param names the names of its regular files */
+    /**
+     * A directory listing.
+     *
+     * @param names the names of its regular files
+     */
     record Directory(FileStamp stamp, List<Path> names) implements Entry {}
 
     record Missing() implements Entry {}
@@ -33,7 +37,11 @@ public final class PrivilegedFileSet {
 
     private final Map<Path, Entry> entries;
 
-    /** Creates the set. @param entries the entries by absolute path */
+    /**
+     * Creates the set.
+     *
+     * @param entries the entries by absolute path
+     */
     PrivilegedFileSet(Map<Path, Entry> entries) {
         this.entries = Map.copyOf(entries);
     }

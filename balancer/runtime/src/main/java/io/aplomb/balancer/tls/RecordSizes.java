@@ -30,8 +30,10 @@ final class RecordSizes extends ChannelOutboundHandlerAdapter {
     private long sentAtNs;
 
     /**
-     * Creates the handler. @param maxBytes {@code tune.ssl.hard-maxrecord}, or 0 for none @param
-     * limit sets the size of subsequent records
+     * Creates the handler.
+     *
+     * @param maxBytes {@code tune.ssl.hard-maxrecord}, or 0 for none
+     * @param limit sets the size of subsequent records
      */
     RecordSizes(TlsTuning.SmallRecords small, int maxBytes, IntConsumer limit) {
         this.largeBytes = maxBytes > 0 ? maxBytes : FULL_RECORD_BYTES;

@@ -17,7 +17,11 @@ final class RejectedCertificate extends CertificateException {
     private final transient Verification verification;
     private final @Nullable String cipher;
 
-    /** Creates the exception. @param verification the result up to the deciding error, if any */
+    /**
+     * Creates the exception.
+     *
+     * @param verification the result up to the deciding error, if any
+     */
     RejectedCertificate(
             String message,
             TlsFailure failure,

@@ -14,9 +14,11 @@ public final class ServerCertificate {
     private ServerCertificate() {}
 
     /**
-     * Creates a server TLS context that presents the certificate. @param file PEM with the
-     * certificate, its chain and the key, which may instead be in {@code FILE.key} @throws
-     * GeneralSecurityException if the certificate or the key is missing or invalid
+     * Creates a server TLS context that presents the certificate.
+     *
+     * @param file PEM with the certificate, its chain and the key, which may instead be in {@code
+     *     FILE.key}
+     * @throws GeneralSecurityException if the certificate or the key is missing or invalid
      */
     public static SSLContext context(Path file) throws IOException, GeneralSecurityException {
         PemBundle bundle = CertificateFiles.withKey(file);

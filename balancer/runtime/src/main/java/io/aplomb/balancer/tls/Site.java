@@ -53,7 +53,11 @@ final class Site {
         }
     }
 
-    /** Builds the site. @param ticketKeys null if no tickets are issued */
+    /**
+     * Builds the site.
+     *
+     * @param ticketKeys null if no tickets are issued
+     */
     Site(Plan plan, TlsTuning tuning, @Nullable TicketKeys ticketKeys)
             throws IOException, GeneralSecurityException {
         TlsServer.Negotiation negotiation = plan.settings().negotiation();

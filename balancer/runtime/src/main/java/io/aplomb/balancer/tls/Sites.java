@@ -47,8 +47,10 @@ final class Sites {
     }
 
     /**
-     * Builds the sites. @param previous the same line's sites before files changed; unchanged ones
-     * keep their sessions
+     * Builds the sites.
+     *
+     * @param previous the same line's sites before files changed; unchanged ones keep their
+     *     sessions
      */
     Sites(
             TlsServer settings,

@@ -16,9 +16,11 @@ import org.bouncycastle.operator.jcajce.JcaDigestCalculatorProviderBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * OCSP stapling data of a certificate (RFC 6066 section 8). @param wanted whether {@code FILE.ocsp}
- * exists; an empty file is filled by {@code set ssl ocsp-response} @param issuer the certificate
- * from {@code FILE.issuer}, used if the chain lacks the issuer
+ * OCSP stapling data of a certificate (RFC 6066 section 8).
+ *
+ * @param wanted whether {@code FILE.ocsp} exists; an empty file is filled by {@code set ssl
+ *     ocsp-response}
+ * @param issuer the certificate from {@code FILE.issuer}, used if the chain lacks the issuer
  */
 record Stapling(boolean wanted, @Nullable X509Certificate issuer, @Nullable OcspResponse response) {
 
@@ -72,8 +74,9 @@ record Stapling(boolean wanted, @Nullable X509Certificate issuer, @Nullable Ocsp
     }
 
     /**
-     * Verifies that the response belongs to the chain. @throws GeneralSecurityException if it does
-     * not, or the issuer is unknown
+     * Verifies that the response belongs to the chain.
+     *
+     * @throws GeneralSecurityException if it does not, or the issuer is unknown
      */
     void check(List<X509Certificate> chain) throws GeneralSecurityException {
         if (!wanted) {

@@ -30,7 +30,11 @@ final class TlsFileReader {
 
     private final CertificateLoader loader;
 
-    /** Creates a reader. @param known files that count as already read */
+    /**
+     * Creates a reader.
+     *
+     * @param known files that count as already read
+     */
     TlsFileReader(TlsFiles known) {
         loader = known.loader();
         certificates.putAll(known.certificates());

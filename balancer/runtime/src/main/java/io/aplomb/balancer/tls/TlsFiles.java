@@ -16,11 +16,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The active PEM files of one configuration, by their configured names. Immutable. @param loader
- * the loader for current and renewed certificates @param certificates the certificates with their
- * keys; an empty bundle was created by a command and is not filled yet @param lists the crt-lists
- * and certificate directories @param authorities the {@code ca-file} contents @param revocations
- * the {@code crl-file} contents
+ * The active PEM files of one configuration, by their configured names. Immutable.
+ *
+ * @param loader the loader for current and renewed certificates
+ * @param certificates the certificates with their keys; an empty bundle was created by a command
+ *     and is not filled yet
+ * @param lists the crt-lists and certificate directories
+ * @param authorities the {@code ca-file} contents
+ * @param revocations the {@code crl-file} contents
  */
 record TlsFiles(
         CertificateLoader loader,
@@ -45,7 +48,11 @@ record TlsFiles(
         revocations = Collections.unmodifiableSortedMap(new TreeMap<>(revocations));
     }
 
-    /** Returns a copy with a certificate replaced. @param bundle null to remove it */
+    /**
+     * Returns a copy with a certificate replaced.
+     *
+     * @param bundle null to remove it
+     */
     TlsFiles withCertificate(String name, @Nullable PemBundle bundle) {
         return new TlsFiles(
                 loader, with(certificates, name, bundle), lists, authorities, revocations);

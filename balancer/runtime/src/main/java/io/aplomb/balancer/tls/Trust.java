@@ -5,9 +5,11 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * The trust material against which peer certificates are verified. @param advertised the
- * authorities advertised to clients @param checksRevocation whether a {@code crl-file} is set, in
- * which case every authority in a chain needs a CRL
+ * The trust material against which peer certificates are verified.
+ *
+ * @param advertised the authorities advertised to clients
+ * @param checksRevocation whether a {@code crl-file} is set, in which case every authority in a
+ *     chain needs a CRL
  */
 record Trust(
         List<X509Certificate> authorities,

@@ -56,8 +56,9 @@ public final class TrustCommands {
     private record Transaction(LoadedTlsContexts contexts, String file, PemBundle bundle) {}
 
     /**
-     * Creates the commands for one kind of file. @param running supplies the TLS contexts of the
-     * active configuration
+     * Creates the commands for one kind of file.
+     *
+     * @param running supplies the TLS contexts of the active configuration
      */
     public TrustCommands(Kind kind, Supplier<LoadedTlsContexts> running) {
         this.kind = kind;
@@ -116,8 +117,9 @@ public final class TrustCommands {
     }
 
     /**
-     * Formats the certificates or CRLs of a file. @param number the 1-based index of the one to
-     * show, or 0 for all
+     * Formats the certificates or CRLs of a file.
+     *
+     * @param number the 1-based index of the one to show, or 0 for all
      */
     private String details(PemBundle bundle, int number) {
         StringBuilder out = new StringBuilder();
@@ -170,7 +172,11 @@ public final class TrustCommands {
         }
     }
 
-    /** Runs {@code set ssl ca-file FILE}. @param payload the PEM data */
+    /**
+     * Runs {@code set ssl ca-file FILE}.
+     *
+     * @param payload the PEM data
+     */
     public synchronized String set(List<String> arguments, @Nullable String payload) {
         if (arguments.isEmpty() || payload == null) {
             return "'set ssl %s expects a filename and %s as a payload\n"

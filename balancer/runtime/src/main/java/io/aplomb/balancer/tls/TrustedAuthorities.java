@@ -16,7 +16,11 @@ public final class TrustedAuthorities {
 
     private TrustedAuthorities() {}
 
-    /** Creates a client context. @param file the CA certificates in PEM format */
+    /**
+     * Creates a client context.
+     *
+     * @param file the CA certificates in PEM format
+     */
     public static SSLContext context(String file) throws IOException, GeneralSecurityException {
         KeyStore anchors = KeyStore.getInstance(KeyStore.getDefaultType());
         anchors.load(null, null);

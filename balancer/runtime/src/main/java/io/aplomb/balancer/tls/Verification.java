@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Result of verifying a peer's certificate chain. @param path the chain from the leaf upwards, as
- * far as issuers were found @param violations the errors in OpenSSL's reporting order; empty for a
- * valid chain
+ * Result of verifying a peer's certificate chain.
+ *
+ * @param path the chain from the leaf upwards, as far as issuers were found
+ * @param violations the errors in OpenSSL's reporting order; empty for a valid chain
  */
 record Verification(List<X509Certificate> path, List<Violation> violations) {
 

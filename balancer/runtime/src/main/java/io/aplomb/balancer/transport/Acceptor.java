@@ -58,7 +58,11 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
                 }
             };
 
-    /** Creates an acceptor. @param targets the loops that receive accepted connections in turn */
+    /**
+     * Creates an acceptor.
+     *
+     * @param targets the loops that receive accepted connections in turn
+     */
     Acceptor(Listener listener, ServerChannel channel, Loop homeLoop, List<Loop> targets) {
         this.listener = listener;
         this.channel = channel;

@@ -40,8 +40,10 @@ public final class Addresses {
     }
 
     /**
-     * Returns the socket address for listening or connecting. Resolving a host name blocks. @throws
-     * IOException if a host name cannot be resolved, or for a descriptor, which has no address
+     * Returns the socket address for listening or connecting. Resolving a host name blocks.
+     *
+     * @throws IOException if a host name cannot be resolved, or for a descriptor, which has no
+     *     address
      */
     static SocketAddress socketAddress(EndpointSpec endpoint, Transport transport)
             throws IOException {

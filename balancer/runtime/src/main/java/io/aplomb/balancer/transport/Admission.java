@@ -10,9 +10,10 @@ import io.netty.channel.Channel;
 public interface Admission {
 
     /**
-     * Tries to acquire a slot for a connection. The code that ends the connection must release
-     * it. @return 0 on success; otherwise the delay in milliseconds before retrying, or a negative
-     * number to wait for {@link Listener#resume()}
+     * Tries to acquire a slot for a connection. The code that ends the connection must release it.
+     *
+     * @return 0 on success; otherwise the delay in milliseconds before retrying, or a negative
+     *     number to wait for {@link Listener#resume()}
      */
     long tryEnter();
 

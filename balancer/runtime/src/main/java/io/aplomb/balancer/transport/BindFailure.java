@@ -10,9 +10,11 @@ public final class BindFailure extends Exception {
     private final String reason;
 
     /**
-     * Creates the exception. @param position the bind line @param address the address as
-     * configured @param reason the operating system's message, such as {@code Address already in
-     * use}
+     * Creates the exception.
+     *
+     * @param position the bind line
+     * @param address the address as configured
+     * @param reason the operating system's message, such as {@code Address already in use}
      */
     public BindFailure(SourcePosition position, String address, String reason) {
         super("cannot bind " + address + ": " + reason);

@@ -30,8 +30,10 @@ public final class BlockingDialer implements AutoCloseable {
     private boolean closed;
 
     /**
-     * Connects to a unix socket. @throws SocketTimeoutException if the timeout expires @throws
-     * IOException with the operating system's message if connecting fails
+     * Connects to a unix socket.
+     *
+     * @throws SocketTimeoutException if the timeout expires
+     * @throws IOException with the operating system's message if connecting fails
      */
     public BlockingStream connect(EndpointSpec endpoint, long timeoutMs) throws IOException {
         BlockingStream stream = new BlockingStream();
@@ -51,7 +53,11 @@ public final class BlockingDialer implements AutoCloseable {
         return await(connecting, stream, timeoutMs);
     }
 
-    /** Connects over TCP. @param reset whether closing sends a reset */
+    /**
+     * Connects over TCP.
+     *
+     * @param reset whether closing sends a reset
+     */
     // both the task's future and the nested one are awaited
     @SuppressWarnings("FutureReturnValueIgnored")
     public BlockingStream connect(Outbound outbound, boolean reset, long timeoutMs)

@@ -55,9 +55,11 @@ public final class BlockingStream implements AutoCloseable {
     }
 
     /**
-     * Reads the available bytes, waiting for at least one. @return the number of bytes read, or -1
-     * at the end of the stream @throws SocketTimeoutException if the timeout expires @throws
-     * IOException if the connection failed
+     * Reads the available bytes, waiting for at least one.
+     *
+     * @return the number of bytes read, or -1 at the end of the stream
+     * @throws SocketTimeoutException if the timeout expires
+     * @throws IOException if the connection failed
      */
     public int read(byte[] into, int offset, long timeoutMs) throws IOException {
         if (position == current.length) {
@@ -105,8 +107,10 @@ public final class BlockingStream implements AutoCloseable {
     }
 
     /**
-     * Sends all the data. @throws SocketTimeoutException if the timeout expires @throws IOException
-     * if the connection failed
+     * Sends all the data.
+     *
+     * @throws SocketTimeoutException if the timeout expires
+     * @throws IOException if the connection failed
      */
     public void write(byte[] data, long timeoutMs) throws IOException {
         ChannelFuture writing =

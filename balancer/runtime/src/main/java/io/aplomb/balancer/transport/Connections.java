@@ -28,7 +28,11 @@ public final class Connections {
     private final WriteBufferWaterMark waterMark;
     private final Consumer<Channel> tlsOpened;
 
-    /** Creates the factory. @param tlsOpened notified of each TLS connection to a server */
+    /**
+     * Creates the factory.
+     *
+     * @param tlsOpened notified of each TLS connection to a server
+     */
     public Connections(
             Transport transport,
             ByteBufAllocator allocator,
@@ -47,8 +51,9 @@ public final class Connections {
     }
 
     /**
-     * Creates a configured channel, which the caller registers and passes to {@link
-     * #connect}. @throws IOException if an abstract unix socket refuses the connection
+     * Creates a configured channel, which the caller registers and passes to {@link #connect}.
+     *
+     * @throws IOException if an abstract unix socket refuses the connection
      */
     public Channel newConnection(SocketAddress remote) throws IOException {
         if (remote instanceof AbstractAddress address) {

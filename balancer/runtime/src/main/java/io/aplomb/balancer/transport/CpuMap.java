@@ -21,8 +21,9 @@ final class CpuMap {
     private final Map<Loop, Set<Integer>> original = new ConcurrentHashMap<>();
 
     /**
-     * Sets the affinity of a loop. @param processors the processors, or null to restore the
-     * original set
+     * Sets the affinity of a loop.
+     *
+     * @param processors the processors, or null to restore the original set
      */
     void apply(Loop loop, @Nullable Set<Integer> processors) {
         Set<Integer> target = processors == null ? original.get(loop) : processors;

@@ -21,8 +21,9 @@ public abstract class Deadline {
     int slot = -1;
 
     /**
-     * Called on expiry. The deadline is disarmed and may be rearmed from this method. @param nowMs
-     * the loop's clock
+     * Called on expiry. The deadline is disarmed and may be rearmed from this method.
+     *
+     * @param nowMs the loop's clock
      */
     protected abstract void expired(long nowMs);
 

@@ -89,7 +89,9 @@ public final class Listener {
 
     /**
      * Moves a unix socket to its final path, replacing any previous socket. Does nothing for other
-     * sockets. @throws IOException if that fails; the previous socket then keeps the path
+     * sockets.
+     *
+     * @throws IOException if that fails; the previous socket then keeps the path
      */
     public void publish() throws IOException {
         if (file != null) {
@@ -160,7 +162,9 @@ public final class Listener {
     }
 
     /**
-     * Ends a {@link #pause()}. @return false if another program has taken the port in the meantime
+     * Ends a {@link #pause()}.
+     *
+     * @return false if another program has taken the port in the meantime
      */
     public synchronized boolean unpause() {
         try {

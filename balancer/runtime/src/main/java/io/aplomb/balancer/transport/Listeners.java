@@ -41,8 +41,9 @@ public final class Listeners {
     }
 
     /**
-     * Listens on a bind line without accepting yet. @throws BindFailure if the kernel refuses;
-     * nothing is left open
+     * Listens on a bind line without accepting yet.
+     *
+     * @throws BindFailure if the kernel refuses; nothing is left open
      */
     public Listener open(Bind bind, Admission admission, InheritedSockets inherited)
             throws BindFailure {

@@ -59,7 +59,11 @@ public final class Loops {
         listeners = new Listeners(transport, all);
     }
 
-    /** Starts the loops. @param count the number of loops; 0 for one per processor */
+    /**
+     * Starts the loops.
+     *
+     * @param count the number of loops; 0 for one per processor
+     */
     public static Loops start(Transport transport, int count) {
         return start(transport, count, 0);
     }

@@ -21,9 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parameters of an outgoing TCP connection from a server line: namespace, interface, source address
- * and ports, socket options and SOCKS proxy. @param client the session's address for {@code
- * usesrc}, or null @param sendsFirst whether data follows immediately; only then may the handshake
- * be deferred until the first write
+ * and ports, socket options and SOCKS proxy.
+ *
+ * @param client the session's address for {@code usesrc}, or null
+ * @param sendsFirst whether data follows immediately; only then may the handshake be deferred until
+ *     the first write
  */
 public record Outbound(
         InetSocketAddress server,

@@ -17,7 +17,11 @@ final class PipedBytes extends AbstractReferenceCounted implements FileRegion {
     private final int socket;
     private final long countBytes;
 
-    /** Creates the message. @param socket the descriptor of the destination channel */
+    /**
+     * Creates the message.
+     *
+     * @param socket the descriptor of the destination channel
+     */
     PipedBytes(Pipes.Pool pool, SplicePipe pipe, int socket) {
         this.pool = pool;
         this.pipe = pipe;

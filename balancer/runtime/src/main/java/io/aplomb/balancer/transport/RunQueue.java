@@ -75,7 +75,11 @@ public final class RunQueue {
     /** Queued event; lower ranks run first. */
     private record Event(Owner owner, int rank, Runnable work) {}
 
-    /** Creates a queue. @param flush sends the data that events have written */
+    /**
+     * Creates a queue.
+     *
+     * @param flush sends the data that events have written
+     */
     RunQueue(Runnable flush, LongSupplier clockNs) {
         this.flush = flush;
         this.clockNs = clockNs;

@@ -17,7 +17,11 @@ public final class SocketBudget {
     private volatile long high = UNBOUNDED;
     private volatile boolean shared = true;
 
-    /** Applies the settings. @param descriptors supplies the process's file descriptor limit */
+    /**
+     * Applies the settings.
+     *
+     * @param descriptors supplies the process's file descriptor limit
+     */
     public void configure(LoopTuning tuning, LongSupplier descriptors) {
         shared = tuning.poolShared();
         low = share(tuning.poolLowPercent(), descriptors);

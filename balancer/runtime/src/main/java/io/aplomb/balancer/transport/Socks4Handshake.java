@@ -33,9 +33,11 @@ final class Socks4Handshake extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Runs the handshake once the proxy connection is established. @param toProxy the pending
-     * connection to the proxy @param server an IPv4 address @return a future that succeeds when the
-     * channel reaches the server
+     * Runs the handshake once the proxy connection is established.
+     *
+     * @param toProxy the pending connection to the proxy
+     * @param server an IPv4 address
+     * @return a future that succeeds when the channel reaches the server
      */
     static ChannelFuture after(ChannelFuture toProxy, InetSocketAddress server) {
         Channel channel = toProxy.channel();

@@ -163,8 +163,9 @@ public final class TcpSockets {
     }
 
     /**
-     * Creates a socket and sets its options, closing it on failure. Call on a platform
-     * thread. @param namespace the network namespace, or null for the thread's own
+     * Creates a socket and sets its options, closing it on failure. Call on a platform thread.
+     *
+     * @param namespace the network namespace, or null for the thread's own
      */
     static <C extends Channel> C open(
             @Nullable String namespace, Supplier<C> factory, Consumer<C> options)

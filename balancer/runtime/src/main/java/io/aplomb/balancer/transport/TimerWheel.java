@@ -32,13 +32,19 @@ public final class TimerWheel {
 
     private int size;
 
-    /** Creates a wheel. @param nowMs the current time */
+    /**
+     * Creates a wheel.
+     *
+     * @param nowMs the current time
+     */
     public TimerWheel(long nowMs) {
         tick = tickAtOrBefore(nowMs);
     }
 
     /**
-     * Arms or moves a deadline. @param dueMs the expiry time; a past time expires at the next tick
+     * Arms or moves a deadline.
+     *
+     * @param dueMs the expiry time; a past time expires at the next tick
      */
     public void set(Deadline deadline, long dueMs) {
         deadline.dueMs = dueMs;

@@ -54,9 +54,10 @@ public interface TlsContexts {
     }
 
     /**
-     * Returns the client-side handler for a {@code server ... ssl} line. @param server the server's
-     * name and address, which restrict session resumption to that server @param serverName the SNI
-     * name, or null
+     * Returns the client-side handler for a {@code server ... ssl} line.
+     *
+     * @param server the server's name and address, which restrict session resumption to that server
+     * @param serverName the SNI name, or null
      */
     SslHandler connectingTo(
             TlsClient settings,

@@ -32,8 +32,9 @@ public enum Transport {
     }
 
     /**
-     * Returns the I/O handler factory. @param maxEvents the maximum number of events per poll, or 0
-     * for no limit
+     * Returns the I/O handler factory.
+     *
+     * @param maxEvents the maximum number of events per poll, or 0 for no limit
      */
     IoHandlerFactory ioHandlers(int maxEvents) {
         return switch (this) {

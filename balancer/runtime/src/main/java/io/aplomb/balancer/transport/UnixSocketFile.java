@@ -49,8 +49,9 @@ final class UnixSocketFile {
     private boolean published;
 
     /**
-     * Removes any stale temporary file. @throws IOException if the path is a directory or a
-     * symbolic link
+     * Removes any stale temporary file.
+     *
+     * @throws IOException if the path is a directory or a symbolic link
      */
     UnixSocketFile(String path) throws IOException {
         this.path = Path.of(path);

@@ -162,8 +162,9 @@ final class Attempts {
     }
 
     /**
-     * Records that no further attempt follows. @param unreachable whether the request ends because
-     * no server was reachable
+     * Records that no further attempt follows.
+     *
+     * @param unreachable whether the request ends because no server was reachable
      */
     void end(boolean unreachable) {
         CircuitBreaker breaker = safeguards.breaker();

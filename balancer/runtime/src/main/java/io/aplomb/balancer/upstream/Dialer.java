@@ -42,8 +42,10 @@ public final class Dialer {
     }
 
     /**
-     * Starts connecting to a server. @param stream the stream whose addresses the connection may
-     * send or use as its source @return null if it failed immediately, after notifying the handler
+     * Starts connecting to a server.
+     *
+     * @param stream the stream whose addresses the connection may send or use as its source
+     * @return null if it failed immediately, after notifying the handler
      */
     public @Nullable Channel open(ServerRuntime server, Stream stream, ServerHandler handler) {
         try {

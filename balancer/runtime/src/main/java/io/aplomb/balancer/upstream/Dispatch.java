@@ -450,9 +450,10 @@ public final class Dispatch {
     }
 
     /**
-     * Sends the request again ({@code retry-on}). @param releaseConnection releases the current
-     * connection before the next is requested @return false, with nothing changed, if no retry
-     * remains
+     * Sends the request again ({@code retry-on}).
+     *
+     * @param releaseConnection releases the current connection before the next is requested
+     * @return false, with nothing changed, if no retry remains
      */
     public boolean retryRequest(Runnable releaseConnection) {
         Check.state(state == State.CONNECTED, "retry without a connection");
@@ -469,8 +470,10 @@ public final class Dispatch {
     /**
      * Resends a safely repeatable request after its server failed without responding, to another
      * server if there is one ({@code option hold}). Limited by {@code retries}, so that a request
-     * that crashes servers cannot crash them all. @param releaseConnection as for {@link
-     * #retryRequest} @return false, with nothing changed, if the limit is reached
+     * that crashes servers cannot crash them all.
+     *
+     * @param releaseConnection as for {@link #retryRequest}
+     * @return false, with nothing changed, if the limit is reached
      */
     public boolean replay(Runnable releaseConnection) {
         Check.state(state == State.CONNECTED, "replay without a connection");

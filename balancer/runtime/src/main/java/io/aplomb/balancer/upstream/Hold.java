@@ -35,9 +35,10 @@ final class Hold {
     }
 
     /**
-     * Acquires a hold slot, or keeps the current one. @param size the maximum memory, in bytes,
-     * that the stream may need while waiting @return false if holding is disabled, the limits are
-     * reached, or the time has expired
+     * Acquires a hold slot, or keeps the current one.
+     *
+     * @param size the maximum memory, in bytes, that the stream may need while waiting
+     * @return false if holding is disabled, the limits are reached, or the time has expired
      */
     boolean mayWait(long size) {
         BackendRuntime target = Check.present(backend, "backend of a hold");

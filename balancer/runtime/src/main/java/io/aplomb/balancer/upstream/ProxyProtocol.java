@@ -42,10 +42,10 @@ public final class ProxyProtocol {
     }
 
     /**
-     * Returns the header for a health check, which has no client and describes its own
-     * connection. @param version the version used for the server's traffic; version 1 is used if
-     * there is none @param neverLocal whether version 2 includes the addresses instead of the LOCAL
-     * command
+     * Returns the header for a health check, which has no client and describes its own connection.
+     *
+     * @param version the version used for the server's traffic; version 1 is used if there is none
+     * @param neverLocal whether version 2 includes the addresses instead of the LOCAL command
      */
     public static byte[] ofCheck(
             SendProxy.Version version, StreamConnection own, boolean neverLocal) {

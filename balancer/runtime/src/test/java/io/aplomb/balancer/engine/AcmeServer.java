@@ -22,9 +22,11 @@ final class AcmeServer implements AutoCloseable {
     private final Process authority;
 
     /**
-     * Starts the CA. @param directory the directory for its configuration @param httpPort the port
-     * on which it validates HTTP challenges @param tlsPort the port on which it validates TLS-ALPN
-     * challenges
+     * Starts the CA.
+     *
+     * @param directory the directory for its configuration
+     * @param httpPort the port on which it validates HTTP challenges
+     * @param tlsPort the port on which it validates TLS-ALPN challenges
      */
     AcmeServer(Path directory, int httpPort, int tlsPort) throws Exception {
         int namePort = Ports.free();

@@ -22,7 +22,11 @@ final class KeepAliveClient implements AutoCloseable {
     private final boolean http2;
     private int stream = -1;
 
-    /** Connects. @param tls whether to use TLS, presenting {@code client.pem} */
+    /**
+     * Connects.
+     *
+     * @param tls whether to use TLS, presenting {@code client.pem}
+     */
     KeepAliveClient(int port, boolean http2, boolean tls) throws IOException {
         this.http2 = http2;
         this.wire =

@@ -52,8 +52,9 @@ record TestCertificate(X509Certificate certificate, PrivateKey key) {
     }
 
     /**
-     * Issues a certificate signed by this one. @param days days until it expires; negative for an
-     * expired one
+     * Issues a certificate signed by this one.
+     *
+     * @param days days until it expires; negative for an expired one
      */
     TestCertificate issue(String name, int days, Extension... extensions) throws Exception {
         return make(name, this, days, List.of(extensions));

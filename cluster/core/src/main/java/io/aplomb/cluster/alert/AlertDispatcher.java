@@ -36,8 +36,9 @@ public final class AlertDispatcher {
     private final Map<Long, Long> seenNs = new HashMap<>();
 
     /**
-     * Messages to send to one recipient. @param upTo the number of the last record that this
-     * delivery covers
+     * Messages to send to one recipient.
+     *
+     * @param upTo the number of the last record that this delivery covers
      */
     public record Delivery(Recipient recipient, List<AlertMessage> messages, long upTo) {
         public Delivery {
@@ -47,8 +48,10 @@ public final class AlertDispatcher {
 
     /**
      * Returns the deliveries to start now. A recipient gets no further delivery until {@link
-     * #finished} or {@link #abandoned} is called. @param recipients the currently enabled
-     * recipients @param nowNs the monotonic time
+     * #finished} or {@link #abandoned} is called.
+     *
+     * @param recipients the currently enabled recipients
+     * @param nowNs the monotonic time
      */
     public List<Delivery> next(AlertLog log, List<Recipient> recipients, long nowNs) {
         offsets.keySet().retainAll(log.withDelivered().keySet());

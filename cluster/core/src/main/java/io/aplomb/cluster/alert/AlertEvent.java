@@ -6,10 +6,13 @@ import java.util.Set;
 public sealed interface AlertEvent {
 
     /**
-     * A node joined or left the cluster. @param nodeId the node's number, as in Corosync and
-     * Pacemaker @param online true if the node joined @param cleanShutdown for a node that left:
-     * whether it shut down cleanly on request @param cause why the node left; empty if it
-     * joined @param exclusiveResources the resources that ran only on this node
+     * A node joined or left the cluster.
+     *
+     * @param nodeId the node's number, as in Corosync and Pacemaker
+     * @param online true if the node joined
+     * @param cleanShutdown for a node that left: whether it shut down cleanly on request
+     * @param cause why the node left; empty if it joined
+     * @param exclusiveResources the resources that ran only on this node
      */
     record NodeChanged(
             String node,
@@ -25,10 +28,14 @@ public sealed interface AlertEvent {
     }
 
     /**
-     * A fencing attempt, successful or not. @param action {@code off}, {@code reboot} or {@code
-     * on} @param device the fence device used @param by the node that performed the fencing @param
-     * wasOnline whether the cluster considered the target online @param detail the reason for the
-     * failure; empty on success @param exclusiveResources the resources that ran only on the target
+     * A fencing attempt, successful or not.
+     *
+     * @param action {@code off}, {@code reboot} or {@code on}
+     * @param device the fence device used
+     * @param by the node that performed the fencing
+     * @param wasOnline whether the cluster considered the target online
+     * @param detail the reason for the failure; empty on success
+     * @param exclusiveResources the resources that ran only on the target
      */
     record Fenced(
             String target,
@@ -49,9 +56,12 @@ public sealed interface AlertEvent {
     }
 
     /**
-     * A resource operation finished, or the result of a recurring one changed. @param status
-     * Pacemaker's {@code op-status} @param targetRc the expected exit code @param executedMs the
-     * execution time @param reason the agent's exit reason; may be empty
+     * A resource operation finished, or the result of a recurring one changed.
+     *
+     * @param status Pacemaker's {@code op-status}
+     * @param targetRc the expected exit code
+     * @param executedMs the execution time
+     * @param reason the agent's exit reason; may be empty
      */
     record OperationFinished(
             String node,
@@ -104,14 +114,19 @@ public sealed interface AlertEvent {
         }
     }
 
-    /** A node attribute changed. @param value the new value; empty if the attribute was deleted */
+    /**
+     * A node attribute changed.
+     *
+     * @param value the new value; empty if the attribute was deleted
+     */
     record AttributeChanged(String node, int nodeId, String name, String value)
             implements AlertEvent {}
 
     /**
-     * An incident changed state. Sent only to recipients that group alerts by cause. @param subject
-     * the affected node or resource @param sinceMs when the incident started, in milliseconds since
-     * the epoch
+     * An incident changed state. Sent only to recipients that group alerts by cause.
+     *
+     * @param subject the affected node or resource
+     * @param sinceMs when the incident started, in milliseconds since the epoch
      */
     record IncidentTransition(
             IncidentOutcome outcome, Incident.Kind kind, String subject, long sinceMs)
@@ -127,6 +142,10 @@ public sealed interface AlertEvent {
         DROPPED
     }
 
-    /** A resource that was running. @param promoted whether it was in the promoted role */
+    /**
+     * A resource that was running.
+     *
+     * @param promoted whether it was in the promoted role
+     */
     record ActiveResource(String resource, boolean promoted) {}
 }

@@ -8,8 +8,9 @@ import java.util.Set;
  * Filter for the categories of events that an alert receives.
  *
  * <p>Source: Pacemaker Explained, "Alert filters". Without {@code select}, all categories except
- * attributes match; {@code select_attributes} without names matches every attribute. @param
- * attributes the attribute names; empty for all
+ * attributes match; {@code select_attributes} without names matches every attribute.
+ *
+ * @param attributes the attribute names; empty for all
  */
 record AlertFilter(Set<Category> categories, Set<String> attributes) {
 

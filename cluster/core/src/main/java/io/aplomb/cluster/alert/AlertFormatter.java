@@ -32,7 +32,11 @@ public final class AlertFormatter {
     private final Messages messages;
     private final ZoneId zone;
 
-    /** Creates a formatter. @param zone the time zone for timestamps */
+    /**
+     * Creates a formatter.
+     *
+     * @param zone the time zone for timestamps
+     */
     public AlertFormatter(Language language, ZoneId zone) {
         this.messages = Messages.of(AlertFormatter.class, language == Language.FRENCH);
         this.zone = zone;
@@ -64,8 +68,10 @@ public final class AlertFormatter {
     }
 
     /**
-     * Returns the body of a message, with one LF-terminated line per event. @param cluster the
-     * cluster name @param by the sending node
+     * Returns the body of a message, with one LF-terminated line per event.
+     *
+     * @param cluster the cluster name
+     * @param by the sending node
      */
     public String text(AlertMessage message, String cluster, String by) {
         StringBuilder text = new StringBuilder();

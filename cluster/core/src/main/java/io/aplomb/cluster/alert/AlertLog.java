@@ -9,10 +9,13 @@ import java.util.Set;
 
 /**
  * Immutable log of undelivered alerts. It is part of the replicated state, so a new leader knows
- * what its predecessor did not deliver. @param last the sequence number of the newest record @param
- * clockMs the latest timestamp of any record, in milliseconds since the epoch @param pending the
- * records not yet delivered to every recipient, oldest first @param open the open incidents @param
- * withDelivered for each configured recipient, the number of the last record delivered to it
+ * what its predecessor did not deliver.
+ *
+ * @param last the sequence number of the newest record
+ * @param clockMs the latest timestamp of any record, in milliseconds since the epoch
+ * @param pending the records not yet delivered to every recipient, oldest first
+ * @param open the open incidents
+ * @param withDelivered for each configured recipient, the number of the last record delivered to it
  */
 public record AlertLog(
         long last,
@@ -83,8 +86,10 @@ public record AlertLog(
     }
 
     /**
-     * Returns a copy with a record appended. @param incident the id of the incident it belongs to,
-     * 0 for a standalone event, or -1 if it starts an incident
+     * Returns a copy with a record appended.
+     *
+     * @param incident the id of the incident it belongs to, 0 for a standalone event, or -1 if it
+     *     starts an incident
      */
     AlertLog with(AlertEvent event, long atMs, long incident) {
         long number = last + 1;

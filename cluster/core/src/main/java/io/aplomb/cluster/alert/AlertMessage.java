@@ -5,9 +5,10 @@ import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
 import java.util.List;
 
 /**
- * One notification to a recipient, covering one or more records. Immutable. @param incident the id
- * of the incident it is about, or 0 for standalone events @param records the records in
- * chronological order; never empty
+ * One notification to a recipient, covering one or more records. Immutable.
+ *
+ * @param incident the id of the incident it is about, or 0 for standalone events
+ * @param records the records in chronological order; never empty
  */
 public record AlertMessage(Status status, long incident, List<AlertRecord> records) {
 

@@ -1,10 +1,12 @@
 package io.aplomb.cluster.alert;
 
 /**
- * An event with its sequence number in the alert log. Immutable. @param number the unique sequence
- * number, from 1, by which a receiver can detect duplicates @param atMs the time of the event, in
- * milliseconds since the epoch @param incident the number of the record that caused this one; its
- * own number for a root cause, 0 for a standalone event
+ * An event with its sequence number in the alert log. Immutable.
+ *
+ * @param number the unique sequence number, from 1, by which a receiver can detect duplicates
+ * @param atMs the time of the event, in milliseconds since the epoch
+ * @param incident the number of the record that caused this one; its own number for a root cause, 0
+ *     for a standalone event
  */
 public record AlertRecord(long number, long atMs, AlertEvent event, long incident) {
     /** Returns whether this record started an incident. */

@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * An open incident: a failure whose consequences are not yet resolved. Immutable. @param id the
- * number of the record that started it @param subject the affected node or resource @param
- * operation the operation that failed; empty for a node @param sinceMs when it started, in
- * milliseconds since the epoch @param missing the resources that must run again before it is
- * resolved @param nodeIsBack whether the lost node has rejoined
+ * An open incident: a failure whose consequences are not yet resolved. Immutable.
+ *
+ * @param id the number of the record that started it
+ * @param subject the affected node or resource
+ * @param operation the operation that failed; empty for a node
+ * @param sinceMs when it started, in milliseconds since the epoch
+ * @param missing the resources that must run again before it is resolved
+ * @param nodeIsBack whether the lost node has rejoined
  */
 public record Incident(
         long id,

@@ -7,13 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An alert recipient and its delivery settings. Immutable. @param key its key in the replicated
- * state: the ids of the alert and the recipient @param path the path of a script, or {@code
- * aplomb:} followed by a built-in transport @param value the destination, as the transport
- * interprets it; empty for an alert without recipients @param options the instance attributes; the
- * recipient's override the alert's @param timeoutMs the timeout of one delivery attempt @param
- * timestampFormat a strftime(3) format, with {@code %06N} for microseconds @param byCause whether
- * events are grouped by root cause instead of sent one by one
+ * An alert recipient and its delivery settings. Immutable.
+ *
+ * @param key its key in the replicated state: the ids of the alert and the recipient
+ * @param path the path of a script, or {@code aplomb:} followed by a built-in transport
+ * @param value the destination, as the transport interprets it; empty for an alert without
+ *     recipients
+ * @param options the instance attributes; the recipient's override the alert's
+ * @param timeoutMs the timeout of one delivery attempt
+ * @param timestampFormat a strftime(3) format, with {@code %06N} for microseconds
+ * @param byCause whether events are grouped by root cause instead of sent one by one
  */
 public record Recipient(
         String key,

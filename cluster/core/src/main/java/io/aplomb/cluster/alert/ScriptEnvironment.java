@@ -21,9 +21,11 @@ public final class ScriptEnvironment {
     private ScriptEnvironment() {}
 
     /**
-     * Returns all variables for one run of a script, including the instance attributes. @param
-     * version Aplomb's version @param text the human-readable text of the message @param zone the
-     * time zone for timestamps
+     * Returns all variables for one run of a script, including the instance attributes.
+     *
+     * @param version Aplomb's version
+     * @param text the human-readable text of the message
+     * @param zone the time zone for timestamps
      */
     public static Map<String, String> of(
             AlertMessage message, Recipient recipient, String version, String text, ZoneId zone) {

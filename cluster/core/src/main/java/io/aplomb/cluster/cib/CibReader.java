@@ -19,8 +19,9 @@ public final class CibReader {
     private CibReader() {}
 
     /**
-     * Parses, validates and upgrades a CIB ({@link CibUpgrade#toCurrent}). Returns empty on
-     * error. @param file the file name for diagnostics
+     * Parses, validates and upgrades a CIB ({@link CibUpgrade#toCurrent}). Returns empty on error.
+     *
+     * @param file the file name for diagnostics
      */
     public static Optional<Element> read(String text, String file, Diagnostics diagnostics) {
         return readAsWritten(text, file, diagnostics).map(CibUpgrade::toCurrent);

@@ -236,8 +236,9 @@ public final class CibUpgrade {
 
     /**
      * Returns the operation without {@code requires}, which applied only to start and promote, and
-     * with its settings moved to meta attributes. @param requires receives the pairs that become
-     * meta attributes of the resource
+     * with its settings moved to meta attributes.
+     *
+     * @param requires receives the pairs that become meta attributes of the resource
      */
     private static Element operation(Element operation, List<Element> requires) {
         boolean counts = Set.of("start", "promote").contains(operation.attribute("name", ""));

@@ -5,10 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A name-value pair that Pacemaker 2.0 renamed, moved or removed. @param from the old name @param
- * values the values that this entry applies to; empty for all that no other entry covers @param to
- * the current name; empty if the pair is removed @param section the configuration section it moves
- * to; empty if it stays @param value the replacement value, or null
+ * A name-value pair that Pacemaker 2.0 renamed, moved or removed.
+ *
+ * @param from the old name
+ * @param values the values that this entry applies to; empty for all that no other entry covers
+ * @param to the current name; empty if the pair is removed
+ * @param section the configuration section it moves to; empty if it stays
+ * @param value the replacement value, or null
  */
 record Renaming(
         String from, List<String> values, String to, String section, @Nullable String value) {

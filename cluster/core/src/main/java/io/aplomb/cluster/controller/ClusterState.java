@@ -16,13 +16,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Immutable replicated state of the cluster. Only {@link StateMachine} changes it, identically on
- * every node. @param cib the cluster information base: the configuration, and the status that the
- * scheduler reads @param membership the cluster members @param sessions the node sessions, by node
- * name @param pending the operation requests without a result, in dispatch order @param history the
- * configuration versions, oldest first @param fencings the fencing history, oldest first @param
- * documents the configuration files of other components, by name @param leader the leader's name;
- * empty before the first election @param term the term in which it became leader @param alertLog
- * the undelivered alerts @param departed the certificate ids of former members
+ * every node.
+ *
+ * @param cib the cluster information base: the configuration, and the status that the scheduler
+ *     reads
+ * @param membership the cluster members
+ * @param sessions the node sessions, by node name
+ * @param pending the operation requests without a result, in dispatch order
+ * @param history the configuration versions, oldest first
+ * @param fencings the fencing history, oldest first
+ * @param documents the configuration files of other components, by name
+ * @param leader the leader's name; empty before the first election
+ * @param term the term in which it became leader
+ * @param alertLog the undelivered alerts
+ * @param departed the certificate ids of former members
  */
 public record ClusterState(
         Element cib,

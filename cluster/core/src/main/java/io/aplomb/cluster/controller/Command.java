@@ -14,9 +14,11 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Command {
 
     /**
-     * Replaces the configuration. @param expectedVersion the command is refused if the current
-     * version differs; null to replace unconditionally @param atMs the author's clock, in
-     * milliseconds since the epoch
+     * Replaces the configuration.
+     *
+     * @param expectedVersion the command is refused if the current version differs; null to replace
+     *     unconditionally
+     * @param atMs the author's clock, in milliseconds since the epoch
      */
     record ReplaceConfiguration(
             Element configuration,
@@ -27,8 +29,10 @@ public sealed interface Command {
             implements Command {}
 
     /**
-     * Changes the members or their addresses. @param expected the membership that the caller
-     * expects; the command is refused if it has changed. Null to change it unconditionally
+     * Changes the members or their addresses.
+     *
+     * @param expected the membership that the caller expects; the command is refused if it has
+     *     changed. Null to change it unconditionally
      */
     record ChangeMembership(@Nullable Membership expected, Membership membership)
             implements Command {}
@@ -36,8 +40,10 @@ public sealed interface Command {
     /**
      * A leader's first command in its term. The very first one also initializes the state, because
      * nodes that join or restart later replay the log from the start while configured with a
-     * different membership. @param initialMembers the initial members if the leader knows of no
-     * predecessor; otherwise null
+     * different membership.
+     *
+     * @param initialMembers the initial members if the leader knows of no predecessor; otherwise
+     *     null
      */
     record BecomeLeader(String node, long term, @Nullable Membership initialMembers)
             implements Command {
@@ -56,14 +62,17 @@ public sealed interface Command {
     }
 
     /**
-     * Revokes the session of a node that is believed lost, or reinstates it. @param revoked whether
-     * voters stop granting leases to the session
+     * Revokes the session of a node that is believed lost, or reinstates it.
+     *
+     * @param revoked whether voters stop granting leases to the session
      */
     record RevokeSession(String node, long session, boolean revoked) implements Command {}
 
     /**
-     * Ends a session. @param clean whether the node is known to run no resources any more @param
-     * cause a human-readable reason
+     * Ends a session.
+     *
+     * @param clean whether the node is known to run no resources any more
+     * @param cause a human-readable reason
      */
     record NodeDown(String node, long session, boolean clean, String cause, long atMs)
             implements Command {}
@@ -79,9 +88,10 @@ public sealed interface Command {
     }
 
     /**
-     * Records operation results, including new results of recurring operations. @param first the
-     * sequence number of the first result within the node's session. Results already recorded are
-     * skipped, and a gap is refused
+     * Records operation results, including new results of recurring operations.
+     *
+     * @param first the sequence number of the first result within the node's session. Results
+     *     already recorded are skipped, and a gap is refused
      */
     record RecordResults(
             String node, long session, long first, List<OperationResult> results, long atMs)
@@ -98,10 +108,12 @@ public sealed interface Command {
     record SetAttribute(String node, String name, @Nullable String value) implements Command {}
 
     /**
-     * Clears failures, so that the resource is probed again. @param resource null for all
-     * resources @param node null for all nodes @param operation the operation whose failures are
-     * cleared; null for all @param includeHistory whether to also clear history that contains no
-     * failure
+     * Clears failures, so that the resource is probed again.
+     *
+     * @param resource null for all resources
+     * @param node null for all nodes
+     * @param operation the operation whose failures are cleared; null for all
+     * @param includeHistory whether to also clear history that contains no failure
      */
     record CleanUp(
             @Nullable String resource,
@@ -117,9 +129,11 @@ public sealed interface Command {
     record ForgetResource(String node, String resource) implements Command {}
 
     /**
-     * Records a fencing attempt, successful or not. @param session the target's session when
-     * fencing started. The command is refused if the node has rejoined since, because the result
-     * says nothing about the new session. {@link #ANY_SESSION} for an operator's confirmation
+     * Records a fencing attempt, successful or not.
+     *
+     * @param session the target's session when fencing started. The command is refused if the node
+     *     has rejoined since, because the result says nothing about the new session. {@link
+     *     #ANY_SESSION} for an operator's confirmation
      */
     record RecordFencing(FencingRecord fencing, long session) implements Command {
         /** Matches any session. */
@@ -130,8 +144,10 @@ public sealed interface Command {
     record SetTicket(String ticket, String attribute, String value) implements Command {}
 
     /**
-     * Stores the configuration file of another component. @param expectedVersion the command is
-     * refused if the current version differs; -1 to replace unconditionally
+     * Stores the configuration file of another component.
+     *
+     * @param expectedVersion the command is refused if the current version differs; -1 to replace
+     *     unconditionally
      */
     record PutDocument(
             String name,
@@ -143,8 +159,9 @@ public sealed interface Command {
             implements Command {}
 
     /**
-     * Records that alerts were delivered. @param offsets for each recipient, the number of the last
-     * record delivered
+     * Records that alerts were delivered.
+     *
+     * @param offsets for each recipient, the number of the last record delivered
      */
     record AlertsDelivered(Map<String, Long> offsets) implements Command {
         public AlertsDelivered {

@@ -12,8 +12,9 @@ public final class CommandCodec {
     private static final String SUBMITTED_AT = "given";
 
     /**
-     * A log entry. @param atMs when the command was submitted, in milliseconds since the epoch; 0
-     * if unknown
+     * A log entry.
+     *
+     * @param atMs when the command was submitted, in milliseconds since the epoch; 0 if unknown
      */
     public record Entry(Command command, long atMs) {}
 
@@ -23,20 +24,29 @@ public final class CommandCodec {
     }
 
     /**
-     * Encodes a command for the log. @param atMs the submission time, in milliseconds since the
-     * epoch
+     * Encodes a command for the log.
+     *
+     * @param atMs the submission time, in milliseconds since the epoch
      */
     public static byte[] encode(Command command, long atMs) {
         return ElementCodec.encode(tree(command).with(SUBMITTED_AT, number(atMs)));
     }
 
-    /** Decodes a log entry. @throws IllegalArgumentException if the bytes are malformed */
+    /**
+     * Decodes a log entry.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed
+     */
     public static Entry decodeEntry(byte[] bytes) {
         Element tree = ElementCodec.decode(bytes);
         return new Entry(command(tree), Trees.number(tree, SUBMITTED_AT));
     }
 
-    /** Decodes a command. @throws IllegalArgumentException if the bytes are malformed */
+    /**
+     * Decodes a command.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed
+     */
     public static Command decode(byte[] bytes) {
         return command(ElementCodec.decode(bytes));
     }
@@ -51,7 +61,11 @@ public final class CommandCodec {
                 });
     }
 
-    /** Decodes a reply. @throws IllegalArgumentException if the bytes are malformed */
+    /**
+     * Decodes a reply.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed
+     */
     public static Reply decodeReply(byte[] bytes) {
         Element tree = ElementCodec.decode(bytes);
         return tree.is("accepted")

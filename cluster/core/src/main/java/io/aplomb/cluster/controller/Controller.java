@@ -88,9 +88,11 @@ public final class Controller {
     record Peer(boolean up, Input.@Nullable Loss cause, long sinceNs) {}
 
     /**
-     * Creates a controller. @param incarnation identifies this process; new at each start @param
-     * attributes the transient attributes that the node sets when it joins @param startNs the
-     * monotonic time at which the process started
+     * Creates a controller.
+     *
+     * @param incarnation identifies this process; new at each start
+     * @param attributes the transient attributes that the node sets when it joins
+     * @param startNs the monotonic time at which the process started
      */
     public Controller(
             String self, String incarnation, Map<String, String> attributes, long startNs) {

@@ -35,8 +35,10 @@ public sealed interface Effect {
 
     /**
      * Calls {@link Leases#update} immediately, before any later effect, then sends a heartbeat to
-     * every peer. @param open the active, unrevoked sessions, with numbers that are unique across
-     * generations @param leaseMs the duration of this node's future grants
+     * every peer.
+     *
+     * @param open the active, unrevoked sessions, with numbers that are unique across generations
+     * @param leaseMs the duration of this node's future grants
      */
     record UpdateLeases(Set<String> voters, boolean joined, Map<String, Long> open, int leaseMs)
             implements Effect {

@@ -37,7 +37,11 @@ public final class ElementCodec {
         return bytes.toByteArray();
     }
 
-    /** Decodes a tree. @throws IllegalArgumentException if the bytes are malformed */
+    /**
+     * Decodes a tree.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed
+     */
     public static Element decode(byte[] bytes) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             byte format = in.readByte();

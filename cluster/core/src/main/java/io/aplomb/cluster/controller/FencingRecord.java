@@ -1,11 +1,14 @@
 package io.aplomb.cluster.controller;
 
 /**
- * One entry of the fencing history. @param action off, reboot or on @param device the fence device,
- * or {@code lease} for lease expiry, {@code watchdog} for lease expiry plus the watchdog timeout,
- * {@code human} for an operator's confirmation @param by the node that performed the fencing @param
- * atMs when it ended, in milliseconds since the epoch @param detail the reason for the failure;
- * empty on success
+ * One entry of the fencing history.
+ *
+ * @param action off, reboot or on
+ * @param device the fence device, or {@code lease} for lease expiry, {@code watchdog} for lease
+ *     expiry plus the watchdog timeout, {@code human} for an operator's confirmation
+ * @param by the node that performed the fencing
+ * @param atMs when it ended, in milliseconds since the epoch
+ * @param detail the reason for the failure; empty on success
  */
 public record FencingRecord(
         String target,

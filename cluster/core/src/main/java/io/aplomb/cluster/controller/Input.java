@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Input {
 
     /**
-     * A committed command was applied locally. These inputs arrive in log order. @param submittedMs
-     * when it was submitted, in milliseconds since the epoch; 0 if unknown
+     * A committed command was applied locally. These inputs arrive in log order.
+     *
+     * @param submittedMs when it was submitted, in milliseconds since the epoch; 0 if unknown
      */
     record Applied(Command command, Reply reply, ClusterState state, long submittedMs)
             implements Input {}

@@ -4,11 +4,14 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lease fields of a heartbeat. @param sentNs the send time on the sender's monotonic
- * clock @param session the session for which the sender requests a grant; 0 for none @param grantNs
- * the {@code sentNs} of the receiver's heartbeat that this grant answers; 0 if there is no
- * grant @param grantMs how long the grant is valid, counted from {@code grantNs} @param
- * grantSession the receiver's session that the grant is for
+ * The lease fields of a heartbeat.
+ *
+ * @param sentNs the send time on the sender's monotonic clock
+ * @param session the session for which the sender requests a grant; 0 for none
+ * @param grantNs the {@code sentNs} of the receiver's heartbeat that this grant answers; 0 if there
+ *     is no grant
+ * @param grantMs how long the grant is valid, counted from {@code grantNs}
+ * @param grantSession the receiver's session that the grant is for
  */
 public record LeaseHeartbeat(
         long sentNs, long session, long grantNs, int grantMs, long grantSession) {

@@ -3,9 +3,11 @@ package io.aplomb.cluster.controller;
 import io.aplomb.cluster.model.SafetySettings;
 
 /**
- * Lease timing. @param leaseMs how long a voter's grant is valid, counted from the request @param
- * marginMs extra wait after a lease expires before resources start elsewhere, to allow for stopping
- * and for clock drift
+ * Lease timing.
+ *
+ * @param leaseMs how long a voter's grant is valid, counted from the request
+ * @param marginMs extra wait after a lease expires before resources start elsewhere, to allow for
+ *     stopping and for clock drift
  */
 public record LeaseSettings(int leaseMs, int marginMs) {
     private static final long MILLISECOND_NS = 1_000_000;

@@ -62,9 +62,11 @@ public final class Leases {
     private record ReceivedHeartbeat(LeaseHeartbeat heartbeat, long atNs) {}
 
     /**
-     * Creates the lease state of a new process. @param leaseMs the duration of this node's grants
-     * until {@link #update} changes it @param previousLeaseMs the longest grant that this node's
-     * previous process may have issued @param nowNs the start time of the process
+     * Creates the lease state of a new process.
+     *
+     * @param leaseMs the duration of this node's grants until {@link #update} changes it
+     * @param previousLeaseMs the longest grant that this node's previous process may have issued
+     * @param nowNs the start time of the process
      */
     public Leases(String self, int leaseMs, int previousLeaseMs, long nowNs) {
         this.self = self;
@@ -73,9 +75,11 @@ public final class Leases {
     }
 
     /**
-     * Applies a change of the replicated state. @param joined whether this process has or had a
-     * session @param open the active, unrevoked sessions @param leaseMs the duration of this node's
-     * future grants
+     * Applies a change of the replicated state.
+     *
+     * @param joined whether this process has or had a session
+     * @param open the active, unrevoked sessions
+     * @param leaseMs the duration of this node's future grants
      */
     public void update(Set<String> newVoters, boolean joined, Map<String, Long> open, int leaseMs) {
         leaseNs = leaseMs * MILLISECOND_NS;

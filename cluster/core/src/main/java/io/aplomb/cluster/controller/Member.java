@@ -3,12 +3,15 @@ package io.aplomb.cluster.controller;
 import java.util.List;
 
 /**
- * A member node of the cluster. Immutable. @param number like Corosync's {@code nodeid}: from 1,
- * never reused within a cluster @param identity the certificate id, new at each join, so a wiped
- * machine returns as a different member. If its data was created in an existing cluster, a slash
- * and that generation follow, so that the store does not mistake it for its earlier self @param
- * addresses one per cluster network; the first is also used for the store @param linkPort the port
- * for heartbeats and messages @param storePort the port of the replicated store
+ * A member node of the cluster. Immutable.
+ *
+ * @param number like Corosync's {@code nodeid}: from 1, never reused within a cluster
+ * @param identity the certificate id, new at each join, so a wiped machine returns as a different
+ *     member. If its data was created in an existing cluster, a slash and that generation follow,
+ *     so that the store does not mistake it for its earlier self
+ * @param addresses one per cluster network; the first is also used for the store
+ * @param linkPort the port for heartbeats and messages
+ * @param storePort the port of the replicated store
  */
 public record Member(
         String name,

@@ -7,9 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The members of a cluster. Immutable. @param cluster the cluster name @param id the cluster id,
- * generated at setup @param generation starts at 1, and increases each time the voter group is
- * recreated after permanently losing its majority
+ * The members of a cluster. Immutable.
+ *
+ * @param cluster the cluster name
+ * @param id the cluster id, generated at setup
+ * @param generation starts at 1, and increases each time the voter group is recreated after
+ *     permanently losing its majority
  */
 public record Membership(String cluster, String id, long generation, List<Member> members) {
     /** The same limit as Corosync's. */

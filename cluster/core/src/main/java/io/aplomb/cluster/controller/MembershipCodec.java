@@ -9,7 +9,11 @@ public final class MembershipCodec {
         return ElementCodec.encode(Trees.ofMembership(membership));
     }
 
-    /** Decodes a membership. @throws IllegalArgumentException if the bytes are malformed */
+    /**
+     * Decodes a membership.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed
+     */
     public static Membership decode(byte[] bytes) {
         return Trees.membership(ElementCodec.decode(bytes));
     }

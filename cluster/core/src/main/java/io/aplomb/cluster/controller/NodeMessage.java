@@ -18,18 +18,22 @@ public sealed interface NodeMessage {
     int NEEDS_ACK = 2;
 
     /**
-     * A voter's acknowledgement to the leader that it no longer grants leases to a session. @param
-     * revocation which revocation of the session is acknowledged @param remainingMs how long its
-     * last grant remains valid; a negative value is the time since it expired
+     * A voter's acknowledgement to the leader that it no longer grants leases to a session.
+     *
+     * @param revocation which revocation of the session is acknowledged
+     * @param remainingMs how long its last grant remains valid; a negative value is the time since
+     *     it expired
      */
     record RevocationAck(String node, long session, int revocation, long remainingMs)
             implements NodeMessage {}
 
     /**
-     * The sender's generation, sent to each connected node. @param number the generation ({@link
-     * Membership#generation}) @param alone whether the sender is its only voter @param acknowledged
-     * the last {@link #packedState} received from the receiver; 0 for none @param needsAck whether
-     * the receiver has yet to acknowledge this message
+     * The sender's generation, sent to each connected node.
+     *
+     * @param number the generation ({@link Membership#generation})
+     * @param alone whether the sender is its only voter
+     * @param acknowledged the last {@link #packedState} received from the receiver; 0 for none
+     * @param needsAck whether the receiver has yet to acknowledge this message
      */
     record Generation(long number, boolean alone, long acknowledged, boolean needsAck)
             implements NodeMessage {

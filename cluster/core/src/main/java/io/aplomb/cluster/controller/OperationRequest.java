@@ -5,14 +5,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A request that a node execute one resource operation. Immutable. @param term the term of the
- * leader that issued it; requests from older terms are refused @param transition the number of the
- * leader's transition @param step its id in the transition graph @param resource the resource's
- * name in the operation history @param operation the agent action: start, stop, monitor, promote,
- * ... @param intervalMs the recurrence interval; 0 for a one-time operation @param timeoutMs the
- * timeout of one run @param startDelayMs the delay before the first run @param parameters the agent
- * parameters, including the {@code CRM_meta_} ones @param expectedRc the exit code that means
- * success @param digest the parameter digest, stored in the history to detect changes
+ * A request that a node execute one resource operation. Immutable.
+ *
+ * @param term the term of the leader that issued it; requests from older terms are refused
+ * @param transition the number of the leader's transition
+ * @param step its id in the transition graph
+ * @param resource the resource's name in the operation history
+ * @param operation the agent action: start, stop, monitor, promote, ...
+ * @param intervalMs the recurrence interval; 0 for a one-time operation
+ * @param timeoutMs the timeout of one run
+ * @param startDelayMs the delay before the first run
+ * @param parameters the agent parameters, including the {@code CRM_meta_} ones
+ * @param expectedRc the exit code that means success
+ * @param digest the parameter digest, stored in the history to detect changes
  */
 public record OperationRequest(
         long term,

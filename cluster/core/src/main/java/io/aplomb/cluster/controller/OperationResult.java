@@ -1,11 +1,15 @@
 package io.aplomb.cluster.controller;
 
 /**
- * The result of an operation request. @param callId counts the node's operations since it started,
- * from 1 @param rc the OCF exit code; 0 is success @param exitReason the agent's exit reason; may
- * be empty @param queuedMs how long it waited for other operations of its resource @param
- * executedMs the execution time @param ranAtS when it ran, in seconds since the epoch @param
- * changedAtS when the result last changed, in seconds since the epoch
+ * The result of an operation request.
+ *
+ * @param callId counts the node's operations since it started, from 1
+ * @param rc the OCF exit code; 0 is success
+ * @param exitReason the agent's exit reason; may be empty
+ * @param queuedMs how long it waited for other operations of its resource
+ * @param executedMs the execution time
+ * @param ranAtS when it ran, in seconds since the epoch
+ * @param changedAtS when the result last changed, in seconds since the epoch
  */
 public record OperationResult(
         OperationRequest request,

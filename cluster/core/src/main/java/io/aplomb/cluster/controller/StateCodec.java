@@ -30,7 +30,11 @@ public final class StateCodec {
                         .withChildren(parts));
     }
 
-    /** Decodes a state. @throws IllegalArgumentException if the bytes are malformed */
+    /**
+     * Decodes a state.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed
+     */
     public static ClusterState decode(byte[] bytes) {
         Element tree = ElementCodec.decode(bytes);
         Map<String, NodeSession> sessions = new LinkedHashMap<>();

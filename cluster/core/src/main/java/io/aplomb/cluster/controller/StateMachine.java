@@ -25,8 +25,9 @@ public final class StateMachine {
     }
 
     /**
-     * Applies a command. @param submittedMs the submission time, in milliseconds since the epoch; 0
-     * if unknown
+     * Applies a command.
+     *
+     * @param submittedMs the submission time, in milliseconds since the epoch; 0 if unknown
      */
     public static Applied apply(ClusterState known, Command command, long submittedMs) {
         ClusterState state = initialized(known, command);

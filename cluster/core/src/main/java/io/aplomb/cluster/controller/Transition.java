@@ -48,7 +48,9 @@ final class Transition {
 
     /**
      * Returns the steps that can start now and marks them as dispatched. Pseudo-actions are
-     * completed on the way. @param limit the maximum number of steps to return
+     * completed on the way.
+     *
+     * @param limit the maximum number of steps to return
      */
     List<Step> take(int limit) {
         List<Step> taken = new ArrayList<>();

@@ -1,9 +1,12 @@
 package io.aplomb.cluster.fence;
 
 /**
- * Result of one run of a fence agent. @param status the exit status; 0 is success @param timedOut
- * whether the agent was killed for exceeding its timeout @param output the agent's output @param
- * reason the agent's human-readable error message
+ * Result of one run of a fence agent.
+ *
+ * @param status the exit status; 0 is success
+ * @param timedOut whether the agent was killed for exceeding its timeout
+ * @param output the agent's output
+ * @param reason the agent's human-readable error message
  */
 public record FenceAgentResult(int status, boolean timedOut, String output, String reason) {
 

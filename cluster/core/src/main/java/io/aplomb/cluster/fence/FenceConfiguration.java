@@ -12,9 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The fencing part of a cluster configuration. Immutable. @param devices the devices that this node
- * may use, in configuration order @param levels the fencing topology @param attributes the
- * permanent attributes of each node
+ * The fencing part of a cluster configuration. Immutable.
+ *
+ * @param devices the devices that this node may use, in configuration order
+ * @param levels the fencing topology
+ * @param attributes the permanent attributes of each node
  */
 public record FenceConfiguration(
         List<FenceDevice> devices,
@@ -64,8 +66,10 @@ public record FenceConfiguration(
     }
 
     /**
-     * Reads the fencing configuration. @param cib the complete CIB @param self the local node;
-     * devices banned from it are omitted
+     * Reads the fencing configuration.
+     *
+     * @param cib the complete CIB
+     * @param self the local node; devices banned from it are omitted
      */
     public static FenceConfiguration of(Element cib, RuleInput input, String self) {
         Element configuration = References.resolved(cib).childOrEmpty("configuration");

@@ -47,14 +47,19 @@ public final class FenceCore {
         static final Eligibility YES = new Eligibility(true, "");
     }
 
-    /** Creates a fencer. @param self the name of the local node */
+    /**
+     * Creates a fencer.
+     *
+     * @param self the name of the local node
+     */
     public FenceCore(String self) {
         this.self = self;
     }
 
     /**
-     * Processes an input and returns the resulting effects. @param atNs the monotonic time, which
-     * must not decrease between calls
+     * Processes an input and returns the resulting effects.
+     *
+     * @param atNs the monotonic time, which must not decrease between calls
      */
     public List<FenceEffect> on(FenceInput input, long atNs) {
         nowNs = atNs;

@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A fence device: a resource of class {@code stonith}, with accessors for its {@code pcmk_*}
- * parameters (pacemaker-fenced(7)). Immutable. @param agent the fence agent, such as {@code
- * fence_ipmilan} @param parameters all parameters, including those passed to the agent @param
- * priority devices with a higher priority are tried first
+ * parameters (pacemaker-fenced(7)). Immutable.
+ *
+ * @param agent the fence agent, such as {@code fence_ipmilan}
+ * @param parameters all parameters, including those passed to the agent
+ * @param priority devices with a higher priority are tried first
  */
 public record FenceDevice(String name, String agent, Map<String, String> parameters, int priority) {
 
@@ -82,9 +84,10 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
     }
 
     /**
-     * Returns the arguments to write to the agent's standard input. @param action the cluster's
-     * name for the action, which the device may remap @param target the target node, or null for
-     * none
+     * Returns the arguments to write to the agent's standard input.
+     *
+     * @param action the cluster's name for the action, which the device may remap
+     * @param target the target node, or null for none
      */
     public Map<String, String> arguments(
             String action, @Nullable String target, FenceMetadata metadata) {
@@ -159,8 +162,10 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
 
     /**
      * Returns the delay before an off or reboot action, which keeps two nodes from fencing each
-     * other. @param random a random value from 0 to 1 that selects a delay between the base and the
-     * maximum
+     * other.
+     *
+     * @param random a random value from 0 to 1 that selects a delay between the base and the
+     *     maximum
      */
     public long delayMs(String action, String target, double random) {
         if (!List.of("off", "reboot").contains(action)) {

@@ -24,9 +24,11 @@ public sealed interface FenceEffect {
     record Abort(long run) implements FenceEffect {}
 
     /**
-     * Reports that a fencing request finished. @param devices the devices that fenced the node,
-     * {@code human} for a manual confirmation, or empty on failure @param reason the reason for the
-     * failure; empty on success
+     * Reports that a fencing request finished.
+     *
+     * @param devices the devices that fenced the node, {@code human} for a manual confirmation, or
+     *     empty on failure
+     * @param reason the reason for the failure; empty on success
      */
     record Finished(FenceRequest request, boolean succeeded, String devices, String reason)
             implements FenceEffect {}

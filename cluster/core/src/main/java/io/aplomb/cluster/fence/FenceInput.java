@@ -15,11 +15,17 @@ public sealed interface FenceInput {
     record Unregistered(String name) implements FenceInput {}
 
     /**
-     * A request to fence a node. @param random a random value from 0 to 1, used for random delays
+     * A request to fence a node.
+     *
+     * @param random a random value from 0 to 1, used for random delays
      */
     record FenceRequested(FenceRequest request, double random) implements FenceInput {}
 
-    /** A request to monitor a device. @param id identifies the reply */
+    /**
+     * A request to monitor a device.
+     *
+     * @param id identifies the reply
+     */
     record MonitorRequested(String id, String device, long timeoutMs) implements FenceInput {}
 
     /** The result of a metadata request; the metadata is empty if the request failed. */

@@ -28,7 +28,11 @@ final class FenceJob {
     int attempts;
     private long firstStartNs;
 
-    /** Creates a job. @param callback receives the result of the final attempt */
+    /**
+     * Creates a job.
+     *
+     * @param callback receives the result of the final attempt
+     */
     FenceJob(
             FenceDevice device,
             String action,

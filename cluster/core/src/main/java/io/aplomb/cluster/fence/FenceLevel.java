@@ -8,9 +8,10 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * A level of the fencing topology: devices that must all succeed to fence a target.
- * Immutable. @param index from 1 to 9; levels are tried in ascending order @param devices the
- * devices, in execution order
+ * A level of the fencing topology: devices that must all succeed to fence a target. Immutable.
+ *
+ * @param index from 1 to 9; levels are tried in ascending order
+ * @param devices the devices, in execution order
  */
 public record FenceLevel(Target target, int index, List<String> devices) {
 

@@ -11,8 +11,10 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * The output of a fence agent's {@code metadata} action. Immutable. @param parameters the names of
- * the supported parameters @param actions the supported actions, by name
+ * The output of a fence agent's {@code metadata} action. Immutable.
+ *
+ * @param parameters the names of the supported parameters
+ * @param actions the supported actions, by name
  */
 public record FenceMetadata(Set<String> parameters, Map<String, Action> actions) {
 
@@ -25,9 +27,10 @@ public record FenceMetadata(Set<String> parameters, Map<String, Action> actions)
     }
 
     /**
-     * Flags of an agent action. @param onTarget whether the action must run on the target
-     * node @param automatic whether a node needs this action before it may run resources
-     * (unfencing)
+     * Flags of an agent action.
+     *
+     * @param onTarget whether the action must run on the target node
+     * @param automatic whether a node needs this action before it may run resources (unfencing)
      */
     public record Action(boolean onTarget, boolean automatic) {}
 
@@ -49,8 +52,9 @@ public record FenceMetadata(Set<String> parameters, Map<String, Action> actions)
     }
 
     /**
-     * Parses an agent's metadata output. @throws IllegalArgumentException if the text is not fence
-     * agent metadata
+     * Parses an agent's metadata output.
+     *
+     * @throws IllegalArgumentException if the text is not fence agent metadata
      */
     public static FenceMetadata parse(String xml) {
         XMLInputFactory factory = XMLInputFactory.newFactory();

@@ -12,9 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Immutable XML element of a cluster information base (CIB). A CIB has no text content, so none is
- * kept. @param name the element name @param attributes the attributes, in document order @param
- * children the child elements, in document order @param line the 1-based source line, or 0 if the
- * element was not parsed from text
+ * kept.
+ *
+ * @param name the element name
+ * @param attributes the attributes, in document order
+ * @param children the child elements, in document order
+ * @param line the 1-based source line, or 0 if the element was not parsed from text
  */
 public record Element(
         String name, Map<String, String> attributes, List<Element> children, int line) {

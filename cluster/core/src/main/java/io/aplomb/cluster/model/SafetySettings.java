@@ -10,16 +10,20 @@ import java.util.Set;
 /**
  * Immutable lease, heartbeat, self-fencing and watchdog settings, read from the cluster properties.
  * The guarantee that no resource runs twice depends on these times; docs/internals/safety.md
- * explains the effect of each. @param leaseMs {@code lease-time}: how long a voter's lease grant is
- * valid @param marginMs {@code lease-margin}: extra wait after a lease expires @param heartbeatMs
- * {@code beat-interval}: time between two heartbeats on a link @param silenceMs {@code
- * beat-silence}: time without a heartbeat after which a node is considered lost @param stopMarginMs
- * {@code stop-margin}: time the lease watchdog has to stop all resources @param selfFencing {@code
- * self-fencing}: what the lease watchdog does when that time is exceeded @param watchdogDevice
- * {@code watchdog-device}; empty for none @param watchdogS {@code watchdog-timeout}: timeout of the
- * watchdog device, in seconds @param stonithWatchdogTimeoutMs {@code stonith-watchdog-timeout}:
- * time after which a lost node is assumed to have been reset by its watchdog device; empty if the
- * cluster does not rely on watchdog devices
+ * explains the effect of each.
+ *
+ * @param leaseMs {@code lease-time}: how long a voter's lease grant is valid
+ * @param marginMs {@code lease-margin}: extra wait after a lease expires
+ * @param heartbeatMs {@code beat-interval}: time between two heartbeats on a link
+ * @param silenceMs {@code beat-silence}: time without a heartbeat after which a node is considered
+ *     lost
+ * @param stopMarginMs {@code stop-margin}: time the lease watchdog has to stop all resources
+ * @param selfFencing {@code self-fencing}: what the lease watchdog does when that time is exceeded
+ * @param watchdogDevice {@code watchdog-device}; empty for none
+ * @param watchdogS {@code watchdog-timeout}: timeout of the watchdog device, in seconds
+ * @param stonithWatchdogTimeoutMs {@code stonith-watchdog-timeout}: time after which a lost node is
+ *     assumed to have been reset by its watchdog device; empty if the cluster does not rely on
+ *     watchdog devices
  */
 public record SafetySettings(
         int leaseMs,
@@ -43,10 +47,11 @@ public record SafetySettings(
     }
 
     /**
-     * Parsed settings and the errors found in the properties. @param settings the settings, with
-     * the default in place of each invalid value, and all default lease and heartbeat times if
-     * those conflict with each other @param problems one message per error; empty if the properties
-     * are valid
+     * Parsed settings and the errors found in the properties.
+     *
+     * @param settings the settings, with the default in place of each invalid value, and all
+     *     default lease and heartbeat times if those conflict with each other
+     * @param problems one message per error; empty if the properties are valid
      */
     public record ParseResult(SafetySettings settings, List<String> problems) {
         /** Copies the list. */
@@ -105,8 +110,9 @@ public record SafetySettings(
     private static final int CLOCK_DRIFT_DIVISOR = 100;
 
     /**
-     * Reads the settings from a CIB or from its configuration section. @param tree a {@code cib} or
-     * {@code configuration} element
+     * Reads the settings from a CIB or from its configuration section.
+     *
+     * @param tree a {@code cib} or {@code configuration} element
      */
     public static ParseResult of(Element tree) {
         Element configuration = tree.is("cib") ? tree.childOrEmpty("configuration") : tree;

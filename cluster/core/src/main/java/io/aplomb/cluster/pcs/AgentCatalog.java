@@ -15,8 +15,9 @@ public interface AgentCatalog {
     record Found(AgentMetadata metadata) implements Lookup {}
 
     /**
-     * The agent does not exist, or its metadata is unusable. @param reason without a final period,
-     * such as {@code No such file or directory}
+     * The agent does not exist, or its metadata is unusable.
+     *
+     * @param reason without a final period, such as {@code No such file or directory}
      */
     record Absent(String reason) implements Lookup {}
 
@@ -36,8 +37,10 @@ public interface AgentCatalog {
     }
 
     /**
-     * Looks up an agent's metadata. @param name the full name: {@code ocf:heartbeat:IPaddr2},
-     * {@code systemd:sshd}, {@code stonith:fence_virsh}
+     * Looks up an agent's metadata.
+     *
+     * @param name the full name: {@code ocf:heartbeat:IPaddr2}, {@code systemd:sshd}, {@code
+     *     stonith:fence_virsh}
      */
     Lookup lookup(String name);
 

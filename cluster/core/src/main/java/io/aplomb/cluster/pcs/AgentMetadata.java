@@ -7,10 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The metadata of a resource or fence agent. Immutable. @param name the full name, such as {@code
- * ocf:heartbeat:IPaddr2} @param version the metadata format version: {@code 1.0} or {@code
- * 1.1} @param shortDescription one line; may be empty @param longDescription may be empty @param
- * parameters in the agent's order @param actions in the agent's order
+ * The metadata of a resource or fence agent. Immutable.
+ *
+ * @param name the full name, such as {@code ocf:heartbeat:IPaddr2}
+ * @param version the metadata format version: {@code 1.0} or {@code 1.1}
+ * @param shortDescription one line; may be empty
+ * @param longDescription may be empty
+ * @param parameters in the agent's order
+ * @param actions in the agent's order
  */
 public record AgentMetadata(
         String name,
@@ -27,13 +31,17 @@ public record AgentMetadata(
     }
 
     /**
-     * An agent parameter. @param defaultValue empty if the agent specifies none @param type {@code
-     * string}, {@code boolean}, {@code integer}, {@code select} ... @param choices the values of a
-     * select; otherwise empty @param advanced whether it is shown only on request @param
-     * deprecatedBy the names of its replacements @param deprecation the reason for the deprecation;
-     * may be empty @param uniqueGroup the group of parameters whose combined values must be unique
-     * among resources of this type; empty for none. For an individually unique parameter, {@link
-     * #SINGLE_GROUP_PREFIX} followed by its name
+     * An agent parameter.
+     *
+     * @param defaultValue empty if the agent specifies none
+     * @param type {@code string}, {@code boolean}, {@code integer}, {@code select} ...
+     * @param choices the values of a select; otherwise empty
+     * @param advanced whether it is shown only on request
+     * @param deprecatedBy the names of its replacements
+     * @param deprecation the reason for the deprecation; may be empty
+     * @param uniqueGroup the group of parameters whose combined values must be unique among
+     *     resources of this type; empty for none. For an individually unique parameter, {@link
+     *     #SINGLE_GROUP_PREFIX} followed by its name
      */
     public record Parameter(
             String name,
@@ -60,8 +68,10 @@ public record AgentMetadata(
     }
 
     /**
-     * An agent action. @param attributes those that the agent specifies, such as {@code interval},
-     * {@code timeout}, {@code role}, {@code depth} and {@code start-delay}
+     * An agent action.
+     *
+     * @param attributes those that the agent specifies, such as {@code interval}, {@code timeout},
+     *     {@code role}, {@code depth} and {@code start-delay}
      */
     public record Action(String name, Map<String, String> attributes) {
         /** Copies the attributes. */

@@ -74,8 +74,10 @@ public final class AgentMetadataReader {
     private AgentMetadataReader() {}
 
     /**
-     * Parses agent metadata. @param name the agent's full name @throws BadMetadataException if the
-     * text is not agent metadata of version 1.0 or 1.1
+     * Parses agent metadata.
+     *
+     * @param name the agent's full name
+     * @throws BadMetadataException if the text is not agent metadata of version 1.0 or 1.1
      */
     public static AgentMetadata read(String name, String xml) throws BadMetadataException {
         Node root = tree(xml);

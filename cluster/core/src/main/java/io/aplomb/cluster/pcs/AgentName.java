@@ -9,7 +9,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The parsed name of an agent. @param provider empty for every standard except {@code ocf} */
+/**
+ * The parsed name of an agent.
+ *
+ * @param provider empty for every standard except {@code ocf}
+ */
 record AgentName(String standard, String provider, String type) {
 
     /** Includes {@code aplomb}, for the built-in agents. */
@@ -75,8 +79,9 @@ record AgentName(String standard, String provider, String type) {
 
     /**
      * Resolves a short name case-insensitively and reports the choice. A built-in agent is chosen
-     * only if no other matches, so that short names mean the same as in pcs. @throws InvalidCommand
-     * if no agent or several agents match
+     * only if no other matches, so that short names mean the same as in pcs.
+     *
+     * @throws InvalidCommand if no agent or several agents match
      */
     static AgentName guess(String type, AgentCatalog agents, Reports reports) {
         List<String> found = named(type, agents, false);

@@ -108,8 +108,10 @@ final class AgentParameters {
     }
 
     /**
-     * Validates changes to a resource's parameters. @param supplied the changes; an empty value
-     * removes a parameter @param current the current parameters
+     * Validates changes to a resource's parameters.
+     *
+     * @param supplied the changes; an empty value removes a parameter
+     * @param current the current parameters
      */
     void checkChanged(
             Map<String, String> supplied,
@@ -148,7 +150,9 @@ final class AgentParameters {
 
     /**
      * Reports missing required parameters. A parameter that replaces a deprecated one may also be
-     * set under the old name. @param only restricts the check to these names; empty for all
+     * set under the old name.
+     *
+     * @param only restricts the check to these names; empty for all
      */
     private void checkRequired(Collection<String> supplied, Collection<String> only) {
         Map<String, Set<String>> oldNames = oldNames();

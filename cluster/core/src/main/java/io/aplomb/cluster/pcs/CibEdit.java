@@ -139,7 +139,9 @@ final class CibEdit {
 
     /**
      * Reserves and returns an unused id: the proposed one, with a dash and the first free number
-     * appended if necessary. @param proposed characters that are invalid in an id are dropped
+     * appended if necessary.
+     *
+     * @param proposed characters that are invalid in an id are dropped
      */
     String newId(String proposed) {
         String base = Ids.sanitized(proposed);

@@ -43,10 +43,13 @@ public final class CibPush {
     public record Unchanged(String note) implements Result {}
 
     /**
-     * Applies a pushed CIB. @param current the cluster's CIB @param pushed the CIB from the
-     * file @param scope the section to push; empty for all @param original the CIB from which the
-     * pushed one was derived. If present, only the differences are applied, which preserves
-     * concurrent changes
+     * Applies a pushed CIB.
+     *
+     * @param current the cluster's CIB
+     * @param pushed the CIB from the file
+     * @param scope the section to push; empty for all
+     * @param original the CIB from which the pushed one was derived. If present, only the
+     *     differences are applied, which preserves concurrent changes
      */
     public static Result apply(
             Element current, Element pushed, String scope, Optional<Element> original) {

@@ -14,7 +14,11 @@ final class CloneCommands {
     private static final Set<String> MEMBERS = Set.of("primitive", "group");
     private static final String PROMOTABLE = "promotable";
 
-    /** The arguments after the resource id. @param id the clone id; empty to generate one */
+    /**
+     * The arguments after the resource id.
+     *
+     * @param id the clone id; empty to generate one
+     */
     private record Parts(String id, Map<String, String> meta) {}
 
     private CloneCommands() {}

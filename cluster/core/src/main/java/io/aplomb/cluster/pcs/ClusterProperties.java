@@ -20,9 +20,12 @@ final class ClusterProperties {
     private ClusterProperties() {}
 
     /**
-     * The definition of one property. @param choices the values of a select; otherwise empty @param
-     * readOnly whether only the cluster sets it @param advanced whether it is for expert use @param
-     * ignored whether it is accepted for compatibility but has no effect in Aplomb
+     * The definition of one property.
+     *
+     * @param choices the values of a select; otherwise empty
+     * @param readOnly whether only the cluster sets it
+     * @param advanced whether it is for expert use
+     * @param ignored whether it is accepted for compatibility but has no effect in Aplomb
      */
     record Property(
             String name,

@@ -13,8 +13,10 @@ import java.util.Optional;
 public sealed interface ClusterRequest {
 
     /**
-     * A machine. @param name the node name @param addresses one per network, in order; empty if the
-     * name is the address
+     * A machine.
+     *
+     * @param name the node name
+     * @param addresses one per network, in order; empty if the name is the address
      */
     record Host(String name, List<String> addresses) {
         /** Makes an unmodifiable copy. */
@@ -32,10 +34,12 @@ public sealed interface ClusterRequest {
     }
 
     /**
-     * {@code cluster setup}: creates a cluster from these machines. @param start whether to start
-     * it immediately @param enable whether to start it at boot @param waitSeconds how long to wait
-     * for the start; 0 for no limit, empty for no wait @param force whether to proceed if a machine
-     * already belongs to a cluster
+     * {@code cluster setup}: creates a cluster from these machines.
+     *
+     * @param start whether to start it immediately
+     * @param enable whether to start it at boot
+     * @param waitSeconds how long to wait for the start; 0 for no limit, empty for no wait
+     * @param force whether to proceed if a machine already belongs to a cluster
      */
     record Setup(
             String cluster,
@@ -52,9 +56,11 @@ public sealed interface ClusterRequest {
     }
 
     /**
-     * {@code host auth}, {@code cluster auth}: authenticates machines to each other. @param user
-     * empty if not specified @param password empty if not specified @param tokenFile the path of a
-     * token file; empty if not specified
+     * {@code host auth}, {@code cluster auth}: authenticates machines to each other.
+     *
+     * @param user empty if not specified
+     * @param password empty if not specified
+     * @param tokenFile the path of a token file; empty if not specified
      */
     record Authenticate(List<Host> hosts, String user, String password, String tokenFile)
             implements ClusterRequest {
@@ -98,8 +104,10 @@ public sealed interface ClusterRequest {
     }
 
     /**
-     * {@code cluster start|stop|enable|disable|kill|destroy}. @param waitSeconds as in {@link
-     * Setup} @param force whether to proceed even if quorum would be lost
+     * {@code cluster start|stop|enable|disable|kill|destroy}.
+     *
+     * @param waitSeconds as in {@link Setup}
+     * @param force whether to proceed even if quorum would be lost
      */
     record Nodes(Action action, Scope scope, Optional<Long> waitSeconds, boolean force)
             implements ClusterRequest {}
@@ -109,8 +117,10 @@ public sealed interface ClusterRequest {
             implements ClusterRequest {}
 
     /**
-     * {@code cluster node remove}. @param skipOffline whether to proceed if a node is
-     * unreachable @param force whether to proceed even if quorum would be lost
+     * {@code cluster node remove}.
+     *
+     * @param skipOffline whether to proceed if a node is unreachable
+     * @param force whether to proceed even if quorum would be lost
      */
     record RemoveNodes(List<String> nodes, boolean skipOffline, boolean force)
             implements ClusterRequest {
@@ -124,8 +134,9 @@ public sealed interface ClusterRequest {
     record ClearNode(String node, boolean force) implements ClusterRequest {}
 
     /**
-     * {@code cluster link add}: adds a network. @param addresses each node's address in it, by node
-     * name
+     * {@code cluster link add}: adds a network.
+     *
+     * @param addresses each node's address in it, by node name
      */
     record AddLink(Map<String, String> addresses) implements ClusterRequest {
         /** Makes an unmodifiable copy. */
@@ -135,8 +146,10 @@ public sealed interface ClusterRequest {
     }
 
     /**
-     * {@code cluster link update}: changes addresses in a network. @param link the network
-     * number @param addresses the new addresses, by node name
+     * {@code cluster link update}: changes addresses in a network.
+     *
+     * @param link the network number
+     * @param addresses the new addresses, by node name
      */
     record UpdateLink(int link, Map<String, String> addresses) implements ClusterRequest {
         /** Makes an unmodifiable copy. */
@@ -190,9 +203,12 @@ public sealed interface ClusterRequest {
     }
 
     /**
-     * Prints a status. @param names the items to show; empty for all @param full whether to include
-     * all details @param hideInactive whether to omit inactive resources @param format {@code text}
-     * or {@code json}
+     * Prints a status.
+     *
+     * @param names the items to show; empty for all
+     * @param full whether to include all details
+     * @param hideInactive whether to omit inactive resources
+     * @param format {@code text} or {@code json}
      */
     record Show(
             Subject subject, List<String> names, boolean full, boolean hideInactive, String format)
@@ -203,7 +219,11 @@ public sealed interface ClusterRequest {
         }
     }
 
-    /** {@code stonith fence}. @param off whether to power the node off instead of rebooting it */
+    /**
+     * {@code stonith fence}.
+     *
+     * @param off whether to power the node off instead of rebooting it
+     */
     record Fence(String node, boolean off) implements ClusterRequest {}
 
     /**
@@ -244,16 +264,21 @@ public sealed interface ClusterRequest {
 
     /**
      * {@code cluster cib FILE}, {@code config backup FILE}: writes text to a file on the caller's
-     * side. @param file relative to the caller's working directory; empty for standard output
+     * side.
+     *
+     * @param file relative to the caller's working directory; empty for standard output
      */
     record WriteFile(String file, String text) implements ClusterRequest {}
 
     /**
      * {@code cluster cib-push}: reads a file on the caller's side, applies it with {@link
-     * CibPush#apply}, stores the result and prints {@code CIB updated}. @param file the file with
-     * the new CIB @param scope the section to push; empty for all @param original the file from
-     * which the new CIB was derived, to apply only the differences; empty for none @param
-     * waitSeconds as in {@link Setup}
+     * CibPush#apply}, stores the result and prints {@code CIB updated}.
+     *
+     * @param file the file with the new CIB
+     * @param scope the section to push; empty for all
+     * @param original the file from which the new CIB was derived, to apply only the differences;
+     *     empty for none
+     * @param waitSeconds as in {@link Setup}
      */
     record PushCib(String file, String scope, String original, Optional<Long> waitSeconds)
             implements ClusterRequest {}
@@ -274,9 +299,11 @@ public sealed interface ClusterRequest {
     }
 
     /**
-     * {@code config checkpoint}. @param first a checkpoint number, or {@code live} for the current
-     * configuration; empty for a list @param second the second checkpoint of a diff; otherwise
-     * empty
+     * {@code config checkpoint}.
+     *
+     * @param first a checkpoint number, or {@code live} for the current configuration; empty for a
+     *     list
+     * @param second the second checkpoint of a diff; otherwise empty
      */
     record Checkpoint(CheckpointAction action, String first, String second)
             implements ClusterRequest {}

@@ -5,8 +5,10 @@ package io.aplomb.cluster.pcs;
 interface CommandSet {
 
     /**
-     * Runs the command. @param call the invocation, without the arguments that selected this
-     * command @throws InvalidCommand if the command fails
+     * Runs the command.
+     *
+     * @param call the invocation, without the arguments that selected this command
+     * @throws InvalidCommand if the command fails
      */
     PcsResult run(Invocation call);
 }

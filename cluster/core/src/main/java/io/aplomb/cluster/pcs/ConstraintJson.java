@@ -22,7 +22,11 @@ final class ConstraintJson {
 
     private ConstraintJson() {}
 
-    /** Returns the JSON for the given kinds of constraint. @param kinds the element names */
+    /**
+     * Returns the JSON for the given kinds of constraint.
+     *
+     * @param kinds the element names
+     */
     static String of(CibEdit cib, List<String> kinds) {
         Map<String, Object> lists = new LinkedHashMap<>();
         for (String kind : kinds) {

@@ -9,9 +9,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Parsed resource sets: {@code A B [OPTIONS] [set C ... [OPTIONS]] [setoptions OPTIONS]}. @param
- * sets at least one, none of them empty @param constraintOptions the options after {@code
- * setoptions}
+ * Parsed resource sets: {@code A B [OPTIONS] [set C ... [OPTIONS]] [setoptions OPTIONS]}.
+ *
+ * @param sets at least one, none of them empty
+ * @param constraintOptions the options after {@code setoptions}
  */
 record ConstraintSets(List<ResourceSet> sets, Map<String, String> constraintOptions) {
 
@@ -69,8 +70,10 @@ record ConstraintSets(List<ResourceSet> sets, Map<String, String> constraintOpti
     }
 
     /**
-     * Returns the validated constraint options, including an id. @param allowed the allowed options
-     * other than the id @param kind the constraint kind, for generating the id
+     * Returns the validated constraint options, including an id.
+     *
+     * @param allowed the allowed options other than the id
+     * @param kind the constraint kind, for generating the id
      */
     Map<String, String> options(Set<String> allowed, String kind, Invocation call) {
         Set<String> names = new TreeSet<>(allowed);

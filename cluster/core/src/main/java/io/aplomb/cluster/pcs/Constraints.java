@@ -95,8 +95,10 @@ final class Constraints {
 
     /**
      * Removes a resource from the constraints: deletes those that name it, removes it from sets,
-     * and deletes whatever becomes empty. @param about matches the constraints that name the
-     * resource directly @param withSets matches the constraints whose sets are searched
+     * and deletes whatever becomes empty.
+     *
+     * @param about matches the constraints that name the resource directly
+     * @param withSets matches the constraints whose sets are searched
      */
     static Element withoutResource(
             Element section,

@@ -53,9 +53,11 @@ final class DefaultsRule {
     }
 
     /**
-     * A node of the syntax tree. @param attributes the attributes of the resulting element; {@code
-     * boolean-op} for a rule @param dateParts the fields of a duration or date specification,
-     * including duplicates @param children the terms of a rule
+     * A node of the syntax tree.
+     *
+     * @param attributes the attributes of the resulting element; {@code boolean-op} for a rule
+     * @param dateParts the fields of a duration or date specification, including duplicates
+     * @param children the terms of a rule
      */
     record Part(
             Kind kind,
@@ -76,8 +78,9 @@ final class DefaultsRule {
     }
 
     /**
-     * Parses a rule. The root is always of kind RULE. @throws InvalidCommand with the error
-     * position, if the text is invalid
+     * Parses a rule. The root is always of kind RULE.
+     *
+     * @throws InvalidCommand with the error position, if the text is invalid
      */
     static Part parse(String text) {
         DefaultsRule parser = new DefaultsRule(text);

@@ -50,8 +50,9 @@ final class DefaultsRuleElements {
     }
 
     /**
-     * Reports the errors in a rule. @param ofOperations whether conditions on operations and node
-     * attributes are allowed
+     * Reports the errors in a rule.
+     *
+     * @param ofOperations whether conditions on operations and node attributes are allowed
      */
     void check(DefaultsRule.Part rule, boolean ofOperations) {
         Set<DefaultsRule.Kind> kinds = new LinkedHashSet<>();
@@ -200,7 +201,11 @@ final class DefaultsRuleElements {
         }
     }
 
-    /** Converts a rule to an element. @param owner the id of the parent element */
+    /**
+     * Converts a rule to an element.
+     *
+     * @param owner the id of the parent element
+     */
     Element rule(DefaultsRule.Part rule, String owner) {
         return element(rule, owner).with("score", "INFINITY");
     }

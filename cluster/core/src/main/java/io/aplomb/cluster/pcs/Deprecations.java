@@ -5,7 +5,11 @@ final class Deprecations {
 
     private Deprecations() {}
 
-    /** Warns about a deprecated command. @param instead the replacement, without {@code pcs} */
+    /**
+     * Warns about a deprecated command.
+     *
+     * @param instead the replacement, without {@code pcs}
+     */
     static void command(String instead, Invocation call) {
         call.reports()
                 .deprecation(

@@ -13,7 +13,9 @@ final class Elements {
 
     /**
      * Returns the element with the given id, if it has one of the given names and is in the
-     * section. @param reports receives the error otherwise
+     * section.
+     *
+     * @param reports receives the error otherwise
      */
     static Optional<Element> find(
             String id, Set<String> names, String section, CibEdit cib, Reports reports) {

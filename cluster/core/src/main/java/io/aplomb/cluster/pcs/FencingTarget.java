@@ -4,9 +4,11 @@ import io.aplomb.cluster.model.Element;
 import java.util.Set;
 
 /**
- * The nodes that a fencing level applies to. @param type {@code node}, {@code regexp} or {@code
- * attrib} @param value the node name, the pattern or the attribute value @param attribute the node
- * attribute's name; empty for the other types
+ * The nodes that a fencing level applies to.
+ *
+ * @param type {@code node}, {@code regexp} or {@code attrib}
+ * @param value the node name, the pattern or the attribute value
+ * @param attribute the node attribute's name; empty for the other types
  */
 record FencingTarget(String type, String value, String attribute) {
 

@@ -182,7 +182,11 @@ final class GroupCommands {
         return Wait.finish(Wait.of(call), List.of(), RuntimeRequest.Expectation.SETTLED, call);
     }
 
-    /** Removes resources from a group. @param ids the resources; empty for all */
+    /**
+     * Removes resources from a group.
+     *
+     * @param ids the resources; empty for all
+     */
     static void remove(String group, List<String> ids, Invocation call) {
         CibEdit cib = call.cib();
         Element element =

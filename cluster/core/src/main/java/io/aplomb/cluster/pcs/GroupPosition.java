@@ -13,17 +13,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A position in a group at which to insert resources. @param group the group id @param neighbour
- * the adjacent resource; empty for the end @param after whether to insert after it rather than
- * before
+ * A position in a group at which to insert resources.
+ *
+ * @param group the group id
+ * @param neighbour the adjacent resource; empty for the end
+ * @param after whether to insert after it rather than before
  */
 record GroupPosition(String group, String neighbour, boolean after) {
 
     private static final Pattern NUMBERED = Pattern.compile(".*?(\\d+)");
 
     /**
-     * Returns the position that {@code --before} or {@code --after} specifies. @throws
-     * InvalidCommand if the adjacent resource does not exist
+     * Returns the position that {@code --before} or {@code --after} specifies.
+     *
+     * @throws InvalidCommand if the adjacent resource does not exist
      */
     static GroupPosition of(String group, Invocation call) {
         PcsOptions options = call.options();

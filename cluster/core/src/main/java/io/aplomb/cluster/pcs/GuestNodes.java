@@ -39,8 +39,9 @@ final class GuestNodes {
     }
 
     /**
-     * Reports the errors of meta attributes that make a resource a guest node. @param canRemove
-     * whether an empty name removes the guest node
+     * Reports the errors of meta attributes that make a resource a guest node.
+     *
+     * @param canRemove whether an empty name removes the guest node
      */
     static void checkMeta(Map<String, String> meta, boolean canRemove, Invocation call) {
         String node = meta.get(NAME);

@@ -15,8 +15,9 @@ final class HostArguments {
     private HostArguments() {}
 
     /**
-     * Parses a list of hosts. @param label the term for a name in messages: {@code node name} or
-     * {@code host name}
+     * Parses a list of hosts.
+     *
+     * @param label the term for a name in messages: {@code node name} or {@code host name}
      */
     static List<ClusterRequest.Host> parse(List<String> args, String label) {
         if (args.isEmpty()) {

@@ -18,8 +18,9 @@ final class Ids {
     }
 
     /**
-     * Reports syntax errors in an id. @param description the term for the id in messages, such as
-     * {@code resource name}
+     * Reports syntax errors in an id.
+     *
+     * @param description the term for the id in messages, such as {@code resource name}
      */
     static void check(String id, String description, Reports reports) {
         if (id.isEmpty()) {

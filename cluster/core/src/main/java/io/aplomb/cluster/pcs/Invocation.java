@@ -4,9 +4,13 @@ import io.aplomb.cluster.model.Element;
 import java.util.List;
 
 /**
- * The context of one command invocation. @param request the original request @param args the
- * remaining positional arguments @param options all options of the command line @param reports the
- * messages for standard error @param cib the working copy of the CIB
+ * The context of one command invocation.
+ *
+ * @param request the original request
+ * @param args the remaining positional arguments
+ * @param options all options of the command line
+ * @param reports the messages for standard error
+ * @param cib the working copy of the CIB
  */
 record Invocation(
         PcsRequest request, List<String> args, PcsOptions options, Reports reports, CibEdit cib) {
@@ -60,7 +64,11 @@ record Invocation(
                 : new PcsResult.Changed(root, output, reports.lines());
     }
 
-    /** Returns the modified CIB. @throws InvalidCommand if the command left a dangling reference */
+    /**
+     * Returns the modified CIB.
+     *
+     * @throws InvalidCommand if the command left a dangling reference
+     */
     Element validatedRoot() {
         ResourceReferences.requireConsistent(request.cib(), cib);
         return cib.root();

@@ -32,9 +32,11 @@ final class OperationCommands {
     }
 
     /**
-     * Adds an operation. @param args its name and options; other arguments without {@code =} are
-     * ignored @param before the id of the operation to insert it before; empty for the end @param
-     * strict whether a second operation with the same name requires {@code --force}
+     * Adds an operation.
+     *
+     * @param args its name and options; other arguments without {@code =} are ignored
+     * @param before the id of the operation to insert it before; empty for the end
+     * @param strict whether a second operation with the same name requires {@code --force}
      */
     static void add(
             String resource, List<String> args, String before, boolean strict, Invocation call) {

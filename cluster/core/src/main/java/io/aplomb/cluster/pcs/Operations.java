@@ -54,7 +54,11 @@ final class Operations {
 
     private Operations() {}
 
-    /** Parses operation arguments. @param groups the arguments after each {@code op} */
+    /**
+     * Parses operation arguments.
+     *
+     * @param groups the arguments after each {@code op}
+     */
     static List<Map<String, String>> parse(List<List<String>> groups) {
         List<List<String>> operations = new ArrayList<>();
         for (List<String> group : groups) {
@@ -89,9 +93,10 @@ final class Operations {
     }
 
     /**
-     * Validates the specified operations and adds the agent's defaults for the other names. @param
-     * agent the metadata; without actions if the agent is unknown @param necessaryOnly whether to
-     * add only {@code monitor}
+     * Validates the specified operations and adds the agent's defaults for the other names.
+     *
+     * @param agent the metadata; without actions if the agent is unknown
+     * @param necessaryOnly whether to add only {@code monitor}
      */
     static List<Map<String, String>> complete(
             List<Map<String, String>> specified,

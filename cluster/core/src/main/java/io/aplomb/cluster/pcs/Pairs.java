@@ -44,8 +44,9 @@ final class Pairs {
     }
 
     /**
-     * Creates a set with the pairs sorted by name, including empty values. @param id the proposed
-     * id, which also prefixes the ids of the pairs
+     * Creates a set with the pairs sorted by name, including empty values.
+     *
+     * @param id the proposed id, which also prefixes the ids of the pairs
      */
     static Element newSet(String kind, String id, Map<String, String> pairs, CibEdit cib) {
         Element set = Element.of(kind, Map.of("id", cib.newId(id)));

@@ -12,8 +12,9 @@ final class PcsArguments {
     private PcsArguments() {}
 
     /**
-     * Parses pairs, keeping their order. @throws InvalidCommand if an argument has no {@code =}, or
-     * a name has two different values
+     * Parses pairs, keeping their order.
+     *
+     * @throws InvalidCommand if an argument has no {@code =}, or a name has two different values
      */
     static Map<String, String> pairs(List<String> args) {
         Map<String, String> pairs = new LinkedHashMap<>();

@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a command line. They may appear in any position, and a long option may be
- * abbreviated to a unique prefix. Immutable. @param values the values by full option name,
- * including dashes; empty for an option without a value
+ * abbreviated to a unique prefix. Immutable.
+ *
+ * @param values the values by full option name, including dashes; empty for an option without a
+ *     value
  */
 record PcsOptions(Map<String, String> values) {
 
@@ -87,10 +89,18 @@ record PcsOptions(Map<String, String> values) {
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
     }
 
-    /** A parsed command line. @param deprecations warnings about deprecated syntax */
+    /**
+     * A parsed command line.
+     *
+     * @param deprecations warnings about deprecated syntax
+     */
     record Parsed(List<String> args, PcsOptions options, List<String> deprecations) {}
 
-    /** Parses a command line. @throws InvalidCommand if an option is unknown or repeated */
+    /**
+     * Parses a command line.
+     *
+     * @throws InvalidCommand if an option is unknown or repeated
+     */
     static Parsed parse(List<String> line) {
         List<String> args = new ArrayList<>();
         List<String> negative = new ArrayList<>();
@@ -275,8 +285,9 @@ record PcsOptions(Map<String, String> values) {
     }
 
     /**
-     * Returns the value of {@code --output-format}, by default {@code text}. @param supported the
-     * formats that the command supports
+     * Returns the value of {@code --output-format}, by default {@code text}.
+     *
+     * @param supported the formats that the command supports
      */
     String outputFormat(String... supported) {
         String format = value("--output-format").orElse("text");

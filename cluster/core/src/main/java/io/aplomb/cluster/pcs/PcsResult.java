@@ -13,8 +13,10 @@ public sealed interface PcsResult {
 
     /**
      * The command changed the CIB; exit code 0. The version attributes ({@code epoch} ...) are
-     * unchanged, because the caller increments them when it stores the CIB. @param output the text
-     * for standard output, with line endings @param warnings the lines for standard error
+     * unchanged, because the caller increments them when it stores the CIB.
+     *
+     * @param output the text for standard output, with line endings
+     * @param warnings the lines for standard error
      */
     record Changed(Element cib, String output, List<String> warnings) implements PcsResult {
         /** Copies the list. */
@@ -24,8 +26,10 @@ public sealed interface PcsResult {
     }
 
     /**
-     * The command only printed text, or had nothing to change; exit code 0. @param output the text
-     * for standard output, with line endings @param warnings the lines for standard error
+     * The command only printed text, or had nothing to change; exit code 0.
+     *
+     * @param output the text for standard output, with line endings
+     * @param warnings the lines for standard error
      */
     record Printed(String output, List<String> warnings) implements PcsResult {
         /** Copies the list. */
@@ -35,8 +39,9 @@ public sealed interface PcsResult {
     }
 
     /**
-     * The command failed; exit code 1. @param errors the lines for standard error, including
-     * earlier warnings
+     * The command failed; exit code 1.
+     *
+     * @param errors the lines for standard error, including earlier warnings
      */
     record Refused(List<String> errors) implements PcsResult {
         /** Copies the list. */
@@ -47,8 +52,9 @@ public sealed interface PcsResult {
 
     /**
      * The command needs the running cluster to act. For a CIB from a file, the only such requests
-     * are to read or write files or to show the status. @param warnings the lines for standard
-     * error, printed before any other output
+     * are to read or write files or to show the status.
+     *
+     * @param warnings the lines for standard error, printed before any other output
      */
     record Delegated(RuntimeRequest request, List<String> warnings) implements PcsResult {
         /** Copies the list. */

@@ -13,7 +13,11 @@ final class Reports {
     private final boolean force;
     private boolean failed;
 
-    /** Creates an empty collector. @param force whether {@code --force} is set */
+    /**
+     * Creates an empty collector.
+     *
+     * @param force whether {@code --force} is set
+     */
     Reports(boolean force) {
         this.force = force;
     }

@@ -22,8 +22,9 @@ final class ResourceAgents {
     }
 
     /**
-     * Returns the agent's metadata, or empty if the agent is missing and {@code --force} is
-     * set. @throws InvalidCommand if the agent is missing and {@code --force} is not set
+     * Returns the agent's metadata, or empty if the agent is missing and {@code --force} is set.
+     *
+     * @throws InvalidCommand if the agent is missing and {@code --force} is not set
      */
     static Optional<AgentMetadata> metadata(AgentName name, Invocation call) {
         return switch (call.agents().lookup(name.full())) {
@@ -56,8 +57,9 @@ final class ResourceAgents {
     }
 
     /**
-     * Reports clone options that the agent does not support. @param of a message suffix that names
-     * the resource if there are several; may be empty
+     * Reports clone options that the agent does not support.
+     *
+     * @param of a message suffix that names the resource if there are several; may be empty
      */
     static void checkClone(
             Map<String, String> options,

@@ -11,10 +11,12 @@ import java.util.function.Predicate;
 
 /**
  * The resources that {@code pcs resource config} and {@code pcs stonith config} show, and their
- * output in the three formats. @param primitives the selected primitives, including nested
- * ones @param groups the selected groups, including cloned ones @param clones the selected clones,
- * including legacy {@code master} elements @param shown the requested ids; empty for all top-level
- * resources
+ * output in the three formats.
+ *
+ * @param primitives the selected primitives, including nested ones
+ * @param groups the selected groups, including cloned ones
+ * @param clones the selected clones, including legacy {@code master} elements
+ * @param shown the requested ids; empty for all top-level resources
  */
 record ResourceConfig(
         List<Element> primitives, List<Element> groups, List<Element> clones, Set<String> shown) {

@@ -16,8 +16,10 @@ final class ResourceCreate implements CommandSet {
     private static final String PROMOTABLE = "promotable";
 
     /**
-     * The arguments after the name and the agent. @param cloneOptions the clone options; empty if
-     * the resource is not cloned @param cloneId empty to generate one
+     * The arguments after the name and the agent.
+     *
+     * @param cloneOptions the clone options; empty if the resource is not cloned
+     * @param cloneId empty to generate one
      */
     private record Parts(
             Map<String, String> parameters,

@@ -20,8 +20,9 @@ final class ResourceDelete implements CommandSet {
     }
 
     /**
-     * Deletes a resource. On a live cluster it is stopped first, unless {@code --force} is
-     * set. @param command the top-level command, {@code resource} or {@code stonith}
+     * Deletes a resource. On a live cluster it is stopped first, unless {@code --force} is set.
+     *
+     * @param command the top-level command, {@code resource} or {@code stonith}
      */
     static PcsResult delete(String id, String command, Invocation call) {
         Optional<Element> found = new ResourceTree(call.cib()).find(id);

@@ -18,8 +18,9 @@ final class ResourceHistory {
     private ResourceHistory() {}
 
     /**
-     * Returns the nodes on which any of the primitives runs, in document order. @param promoted
-     * whether to count only the promoted role
+     * Returns the nodes on which any of the primitives runs, in document order.
+     *
+     * @param promoted whether to count only the promoted role
      */
     static List<String> activeNodes(Element cib, List<Element> primitives, boolean promoted) {
         Set<String> ids = new HashSet<>();

@@ -33,8 +33,10 @@ final class ResourceMove {
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT);
 
     /**
-     * The resource to move. @param node empty if none is named @param until the expiry time of the
-     * constraint; empty for none
+     * The resource to move.
+     *
+     * @param node empty if none is named
+     * @param until the expiry time of the constraint; empty for none
      */
     private record Target(Element resource, String node, String until, boolean promoted) {
         String id() {
@@ -316,8 +318,9 @@ final class ResourceMove {
     }
 
     /**
-     * Adds a constraint. @param ids the ids of the constraint, its rule, the node expression and
-     * the expiry expression
+     * Adds a constraint.
+     *
+     * @param ids the ids of the constraint, its rule, the node expression and the expiry expression
      */
     private static void add(
             Target target, String node, String score, List<String> ids, Invocation call) {

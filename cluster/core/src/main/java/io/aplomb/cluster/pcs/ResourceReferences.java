@@ -35,7 +35,9 @@ final class ResourceReferences {
 
     /**
      * Rejects a change that introduces a dangling reference or a duplicate id, which Pacemaker's
-     * schema forbids. @param before the CIB before the command
+     * schema forbids.
+     *
+     * @param before the CIB before the command
      */
     static void requireConsistent(Element before, CibEdit after) {
         CibEdit old = new CibEdit(before);
@@ -104,8 +106,9 @@ final class ResourceReferences {
     }
 
     /**
-     * Removes all references to the id, and the elements that become empty. @param verbose whether
-     * to report each constraint
+     * Removes all references to the id, and the elements that become empty.
+     *
+     * @param verbose whether to report each constraint
      */
     void remove(String id, boolean verbose) {
         removeFromTags(id, verbose);

@@ -18,8 +18,9 @@ final class ResourceRuntime {
     }
 
     /**
-     * Implements {@code status} for resources or fence devices. @param stonith whether to show
-     * fence devices
+     * Implements {@code status} for resources or fence devices.
+     *
+     * @param stonith whether to show fence devices
      */
     static PcsResult status(Invocation call, boolean stonith) {
         call.options().only("-f", "--hide-inactive");

@@ -38,7 +38,9 @@ final class ResourceTree {
 
     /**
      * Returns the element with the given id if it is of one of the kinds, and reports an error
-     * otherwise. @param kinds the element names, possibly including {@code tag}
+     * otherwise.
+     *
+     * @param kinds the element names, possibly including {@code tag}
      */
     Optional<Element> find(String id, Set<String> kinds, Reports reports) {
         Optional<Element> found = cib.find(id, kinds);
@@ -68,8 +70,9 @@ final class ResourceTree {
     }
 
     /**
-     * Resolves resource and tag ids to distinct resources, and reports ids that are
-     * neither. @return the resources, in the order of the ids
+     * Resolves resource and tag ids to distinct resources, and reports ids that are neither.
+     *
+     * @return the resources, in the order of the ids
      */
     List<Element> expand(List<String> ids, Reports reports) {
         Set<String> kinds = new TreeSet<>(ALL);

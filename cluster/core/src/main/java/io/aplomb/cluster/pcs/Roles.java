@@ -30,8 +30,9 @@ final class Roles {
     }
 
     /**
-     * Returns the name to store in a CIB. @param currentRoleNames whether its schema is 3.7 or
-     * later
+     * Returns the name to store in a CIB.
+     *
+     * @param currentRoleNames whether its schema is 3.7 or later
      */
     static String forCib(String role, boolean currentRoleNames) {
         String primary = primary(role);

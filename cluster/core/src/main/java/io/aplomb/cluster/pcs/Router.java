@@ -7,9 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dispatches to the subcommand that the next argument names. @param path the command path so far,
- * such as {@code resource group} @param commands the subcommands by name @param defaultCommand the
- * subcommand to run if there is no argument; null to show the usage text
+ * Dispatches to the subcommand that the next argument names.
+ *
+ * @param path the command path so far, such as {@code resource group}
+ * @param commands the subcommands by name
+ * @param defaultCommand the subcommand to run if there is no argument; null to show the usage text
  */
 record Router(String path, Map<String, CommandSet> commands, @Nullable String defaultCommand)
         implements CommandSet {

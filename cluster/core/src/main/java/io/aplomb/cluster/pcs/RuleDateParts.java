@@ -55,8 +55,10 @@ final class RuleDateParts {
     }
 
     /**
-     * Parses the fields. @param keyword {@code date-spec} or {@code duration} @throws
-     * RuleSyntaxException if a field is invalid
+     * Parses the fields.
+     *
+     * @param keyword {@code date-spec} or {@code duration}
+     * @throws RuleSyntaxException if a field is invalid
      */
     static Map<String, String> parse(String text, String keyword) {
         Map<String, String> parts = new LinkedHashMap<>();

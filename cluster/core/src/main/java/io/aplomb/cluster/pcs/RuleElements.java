@@ -14,9 +14,10 @@ final class RuleElements {
     private final boolean hasIntegerType;
 
     /**
-     * Creates a converter. @param idAllocator reserves and returns an unused id based on the
-     * proposed one @param hasIntegerType whether the schema is 3.5 or later and so has the type
-     * {@code integer}
+     * Creates a converter.
+     *
+     * @param idAllocator reserves and returns an unused id based on the proposed one
+     * @param hasIntegerType whether the schema is 3.5 or later and so has the type {@code integer}
      */
     RuleElements(UnaryOperator<String> idAllocator, boolean hasIntegerType) {
         this.idAllocator = idAllocator;
@@ -24,7 +25,10 @@ final class RuleElements {
     }
 
     /**
-     * Converts a rule. @param id the proposed id @throws RuleSyntaxException if a date is invalid
+     * Converts a rule.
+     *
+     * @param id the proposed id
+     * @throws RuleSyntaxException if a date is invalid
      */
     Element rule(RuleTerm term, String id) {
         String taken = idAllocator.apply(id);

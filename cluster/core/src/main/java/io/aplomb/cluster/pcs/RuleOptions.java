@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The options that precede the expression of a location rule. @param values the specified options,
- * by name @param expression the remaining arguments
+ * The options that precede the expression of a location rule.
+ *
+ * @param values the specified options, by name
+ * @param expression the remaining arguments
  */
 record RuleOptions(Map<String, String> values, List<String> expression) {
 

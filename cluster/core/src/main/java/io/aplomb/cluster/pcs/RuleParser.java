@@ -58,7 +58,11 @@ final class RuleParser {
         this.tokens = tokens;
     }
 
-    /** Parses a rule. @throws RuleSyntaxException if the arguments are not a valid rule */
+    /**
+     * Parses a rule.
+     *
+     * @throws RuleSyntaxException if the arguments are not a valid rule
+     */
     static RuleTerm parse(List<String> args) {
         RuleParser parser = new RuleParser(tokens(joinDates(separateParentheses(args))));
         RuleTerm rule = parser.expression(0);

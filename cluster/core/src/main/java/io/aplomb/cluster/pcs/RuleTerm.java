@@ -5,10 +5,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A node in the syntax tree of a location rule. @param symbol the operator or type, or {@link
- * #LITERAL} @param text the text of a literal; otherwise empty @param operands the operator's
- * operands @param dateParts the fields of a date specification or duration, in input order, such as
- * {@code hours} to {@code 8-17}
+ * A node in the syntax tree of a location rule.
+ *
+ * @param symbol the operator or type, or {@link #LITERAL}
+ * @param text the text of a literal; otherwise empty
+ * @param operands the operator's operands
+ * @param dateParts the fields of a date specification or duration, in input order, such as {@code
+ *     hours} to {@code 8-17}
  */
 record RuleTerm(
         String symbol, String text, List<RuleTerm> operands, Map<String, String> dateParts) {

@@ -12,9 +12,11 @@ final class RuleText {
     private RuleText() {}
 
     /**
-     * Formats a rule as lines, indenting each nested level by two spaces. @param ids whether to
-     * show ids @param expired whether to mark the rule as expired @param indent the indentation of
-     * the first line, in spaces
+     * Formats a rule as lines, indenting each nested level by two spaces.
+     *
+     * @param ids whether to show ids
+     * @param expired whether to mark the rule as expired
+     * @param indent the indentation of the first line, in spaces
      */
     static List<String> lines(Element rule, boolean ids, boolean expired, int indent) {
         List<String> lines = new ArrayList<>();

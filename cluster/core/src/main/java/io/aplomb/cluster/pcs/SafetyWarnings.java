@@ -16,8 +16,9 @@ final class SafetyWarnings {
     private SafetyWarnings() {}
 
     /**
-     * Warns if the configuration no longer protects against split-brain. @param touched the
-     * properties that the command set or removed
+     * Warns if the configuration no longer protects against split-brain.
+     *
+     * @param touched the properties that the command set or removed
      */
     static void warn(Collection<String> touched, Invocation call) {
         Map<String, String> properties = PropertyCommands.configured(call.cib());

@@ -12,8 +12,10 @@ final class StonithMismatch {
     private StonithMismatch() {}
 
     /**
-     * Warns if the ids do not match the command family. @param ids resource or tag ids @param
-     * command the subcommand, such as {@code op add}
+     * Warns if the ids do not match the command family.
+     *
+     * @param ids resource or tag ids
+     * @param command the subcommand, such as {@code op add}
      */
     static void warn(List<String> ids, String command, Invocation call) {
         List<Element> resources = new ResourceTree(call.cib()).expand(ids);
@@ -27,8 +29,9 @@ final class StonithMismatch {
     }
 
     /**
-     * Returns the warning text. @param what the wrong kind of argument, such as {@code stonith
-     * resources}
+     * Returns the warning text.
+     *
+     * @param what the wrong kind of argument, such as {@code stonith resources}
      */
     static String of(String what) {
         return "Ability of this command to accept "

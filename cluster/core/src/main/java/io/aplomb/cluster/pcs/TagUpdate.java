@@ -8,9 +8,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A change to the members of a tag. @param added the ids to add, in order @param removed the ids to
- * remove @param neighbour the member next to which ids are added; empty for the end @param after
- * whether to add after it rather than before
+ * A change to the members of a tag.
+ *
+ * @param added the ids to add, in order
+ * @param removed the ids to remove
+ * @param neighbour the member next to which ids are added; empty for the end
+ * @param after whether to add after it rather than before
  */
 record TagUpdate(List<String> added, List<String> removed, String neighbour, boolean after) {
 

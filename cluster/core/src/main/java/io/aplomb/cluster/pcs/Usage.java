@@ -17,7 +17,9 @@ final class Usage {
 
     /**
      * Returns the usage of the commands that start with the path, or of the whole top-level command
-     * if none does. @param path the command path; empty for the list of top-level commands
+     * if none does.
+     *
+     * @param path the command path; empty for the list of top-level commands
      */
     static List<String> of(String path) {
         if (path.isEmpty()) {

@@ -14,8 +14,9 @@ final class Validation {
     private Validation() {}
 
     /**
-     * Returns the message for names that are not allowed; empty if all are. @param type the option
-     * type, such as {@code resource}; may be empty
+     * Returns the message for names that are not allowed; empty if all are.
+     *
+     * @param type the option type, such as {@code resource}; may be empty
      */
     static List<String> unknownNames(
             Collection<String> supplied, Collection<String> allowed, String type) {
@@ -61,8 +62,9 @@ final class Validation {
     }
 
     /**
-     * Returns the message for an invalid value. @param hint lists or describes the allowed values;
-     * may be empty
+     * Returns the message for an invalid value.
+     *
+     * @param hint lists or describes the allowed values; may be empty
      */
     static String badValue(String name, String value, String hint) {
         return "'"

@@ -4,12 +4,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The {@code --wait} option. @param timeoutSeconds 0 for pcs's default limit */
+/**
+ * The {@code --wait} option.
+ *
+ * @param timeoutSeconds 0 for pcs's default limit
+ */
 record Wait(long timeoutSeconds) {
 
     /**
-     * Parses the option; empty if it is absent. @throws InvalidCommand if the timeout is invalid or
-     * there is no running cluster
+     * Parses the option; empty if it is absent.
+     *
+     * @throws InvalidCommand if the timeout is invalid or there is no running cluster
      */
     static Optional<Wait> of(Invocation call) {
         Optional<String> value = call.options().value("--wait");

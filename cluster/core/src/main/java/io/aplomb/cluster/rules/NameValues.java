@@ -43,8 +43,9 @@ public final class NameValues {
     }
 
     /**
-     * Merges the values of the sets into an existing map. @param firstSetId the case-insensitive id
-     * of the set to process first; may be empty
+     * Merges the values of the sets into an existing map.
+     *
+     * @param firstSetId the case-insensitive id of the set to process first; may be empty
      */
     public static void addTo(
             Map<String, String> values,

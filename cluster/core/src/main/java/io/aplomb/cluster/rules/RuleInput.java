@@ -8,12 +8,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The context in which a rule is evaluated. An expression about an absent component is false; the
- * time is always present. @param now the time, in the zone whose fields a {@code date_spec}
- * tests @param localZone the zone of times that specify none @param nodeAttributes a node's
- * attributes, including special ones such as {@code #uname}; null for no node, which makes every
- * attribute expression false @param role the resource's role, such as {@code Promoted} @param agent
- * the resource's agent @param operation the operation being configured @param match the resource
- * that a location constraint matched
+ * time is always present.
+ *
+ * @param now the time, in the zone whose fields a {@code date_spec} tests
+ * @param localZone the zone of times that specify none
+ * @param nodeAttributes a node's attributes, including special ones such as {@code #uname}; null
+ *     for no node, which makes every attribute expression false
+ * @param role the resource's role, such as {@code Promoted}
+ * @param agent the resource's agent
+ * @param operation the operation being configured
+ * @param match the resource that a location constraint matched
  */
 public record RuleInput(
         OffsetDateTime now,
@@ -25,8 +29,11 @@ public record RuleInput(
         @Nullable Match match) {
 
     /**
-     * The agent of a resource. @param standard the class, such as {@code ocf} @param provider the
-     * provider, if the class has providers @param type the agent type, such as {@code IPaddr2}
+     * The agent of a resource.
+     *
+     * @param standard the class, such as {@code ocf}
+     * @param provider the provider, if the class has providers
+     * @param type the agent type, such as {@code IPaddr2}
      */
     public record Agent(
             @Nullable String standard, @Nullable String provider, @Nullable String type) {}
@@ -36,10 +43,12 @@ public record RuleInput(
 
     /**
      * The resource that a location constraint matched. If absent, {@code value-source} is ignored
-     * and values are literal, as in the rules of name-value sets. @param groups the whole match of
-     * the constraint's pattern, then its groups (empty strings if unmatched); an empty list if
-     * there is no pattern @param parameters the resource's instance attributes @param
-     * metaAttributes the resource's meta attributes
+     * and values are literal, as in the rules of name-value sets.
+     *
+     * @param groups the whole match of the constraint's pattern, then its groups (empty strings if
+     *     unmatched); an empty list if there is no pattern
+     * @param parameters the resource's instance attributes
+     * @param metaAttributes the resource's meta attributes
      */
     public record Match(
             List<String> groups,

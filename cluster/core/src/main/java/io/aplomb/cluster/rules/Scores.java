@@ -15,9 +15,11 @@ public final class Scores {
     public static final int INFINITY = 1_000_000;
 
     /**
-     * The scores of the node health values (properties node-health-red, -yellow and -green). @param
-     * red the score of {@code red} @param yellow the score of {@code yellow} @param green the score
-     * of {@code green}
+     * The scores of the node health values (properties node-health-red, -yellow and -green).
+     *
+     * @param red the score of {@code red}
+     * @param yellow the score of {@code yellow}
+     * @param green the score of {@code green}
      */
     public record Colours(int red, int yellow, int green) {
 

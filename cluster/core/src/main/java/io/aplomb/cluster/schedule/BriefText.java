@@ -10,8 +10,9 @@ final class BriefText {
     private BriefText() {}
 
     /**
-     * Returns one line per agent and node. @param showTotals whether to include the totals, and
-     * agents with no running resource
+     * Returns one line per agent and node.
+     *
+     * @param showTotals whether to include the totals, and agents with no running resource
      */
     static List<String> lines(List<Primitive> resources, boolean showTotals) {
         Map<String, Integer> all = new TreeMap<>();

@@ -8,9 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Immutable snapshot of the nodes and resource locations in a CIB, before scheduling. @param quorum
- * whether the partition has quorum @param fencing whether nodes can be fenced @param machines the
- * cluster nodes @param instances every primitive, with each clone instance listed separately
+ * Immutable snapshot of the nodes and resource locations in a CIB, before scheduling.
+ *
+ * @param quorum whether the partition has quorum
+ * @param fencing whether nodes can be fenced
+ * @param machines the cluster nodes
+ * @param instances every primitive, with each clone instance listed separately
  */
 public record ClusterStatus(
         boolean quorum,
@@ -36,17 +39,23 @@ public record ClusterStatus(
     }
 
     /**
-     * The status of one node. @param unclean whether its state is unknown @param capacity its
-     * utilization attributes by name; may be empty
+     * The status of one node.
+     *
+     * @param unclean whether its state is unknown
+     * @param capacity its utilization attributes by name; may be empty
      */
     public record NodeStatus(
             String name, boolean online, boolean unclean, Map<String, Integer> capacity) {}
 
     /**
-     * The status of one primitive or clone instance. @param resource the configured id, without an
-     * instance number @param cloneSet the clone it belongs to @param nodes the nodes on which it is
-     * known to be active @param promoted whether it is in the promoted role @param needs its
-     * utilization attributes by name @param monitorMs the interval of its first recurring monitor
+     * The status of one primitive or clone instance.
+     *
+     * @param resource the configured id, without an instance number
+     * @param cloneSet the clone it belongs to
+     * @param nodes the nodes on which it is known to be active
+     * @param promoted whether it is in the promoted role
+     * @param needs its utilization attributes by name
+     * @param monitorMs the interval of its first recurring monitor
      */
     public record ResourceInstance(
             String id,

@@ -1,9 +1,11 @@
 package io.aplomb.cluster.schedule;
 
 /**
- * One component of a node's score, recorded when it was applied. @param name the constraint or
- * resource it comes from; empty if the cause needs no name @param node the node name @param score
- * the amount added; -INFINITY for a ban
+ * One component of a node's score, recorded when it was applied.
+ *
+ * @param name the constraint or resource it comes from; empty if the cause needs no name
+ * @param node the node name
+ * @param score the amount added; -INFINITY for a ban
  */
 public record Contribution(Cause cause, String name, String node, int score) {
 

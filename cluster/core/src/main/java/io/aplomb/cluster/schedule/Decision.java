@@ -48,16 +48,22 @@ public final class Decision {
     }
 
     /**
-     * The result of a simulation. @param text the executed actions, in order @param cib the
-     * resulting CIB @param displayCib the resulting CIB plus the entries that crm_simulate writes
-     * for cancelled operations; it treats them as evidence that the resource is active when it
-     * prints the status @param complete whether every action was executed
+     * The result of a simulation.
+     *
+     * @param text the executed actions, in order
+     * @param cib the resulting CIB
+     * @param displayCib the resulting CIB plus the entries that crm_simulate writes for cancelled
+     *     operations; it treats them as evidence that the resource is active when it prints the
+     *     status
+     * @param complete whether every action was executed
      */
     public record Outcome(String text, Element cib, Element displayCib, boolean complete) {}
 
     /**
-     * Returns the placement scores and the remaining capacities, one per line. @param scores
-     * whether to include the scores @param utilization whether to include the capacities
+     * Returns the placement scores and the remaining capacities, one per line.
+     *
+     * @param scores whether to include the scores
+     * @param utilization whether to include the capacities
      */
     public List<String> scores(boolean scores, boolean utilization) {
         return cluster.scores.texts(scores, utilization);
@@ -74,8 +80,9 @@ public final class Decision {
     }
 
     /**
-     * Returns the transition graph in the DOT language. @param all whether to include actions that
-     * will not be executed
+     * Returns the transition graph in the DOT language.
+     *
+     * @param all whether to include actions that will not be executed
      */
     public String graphDot(boolean all) {
         return GraphDot.of(cluster, graph, all);

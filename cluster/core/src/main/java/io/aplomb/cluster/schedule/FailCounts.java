@@ -28,8 +28,10 @@ final class FailCounts {
     }
 
     /**
-     * The failures of a resource on a node. @param count the fail count, at most INFINITY @param
-     * lastS the time of the last failure, in seconds since the epoch; 0 if unknown
+     * The failures of a resource on a node.
+     *
+     * @param count the fail count, at most INFINITY
+     * @param lastS the time of the last failure, in seconds since the epoch; 0 if unknown
      */
     record Failures(int count, long lastS) {}
 

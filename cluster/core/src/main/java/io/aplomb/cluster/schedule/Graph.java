@@ -6,8 +6,9 @@ import java.util.List;
 record Graph(List<Synapse> synapses) {
 
     /**
-     * One action of the graph. @param priority the action is skipped if one of higher priority
-     * fails
+     * One action of the graph.
+     *
+     * @param priority the action is skipped if one of higher priority fails
      */
     record Synapse(Action action, List<Action> inputs, int priority) {}
 }

@@ -3,8 +3,9 @@ package io.aplomb.cluster.schedule;
 import java.util.Map;
 
 /**
- * A resource's scores for nodes, from a location constraint or from node health. @param role the
- * role that it applies to; UNKNOWN for any
+ * A resource's scores for nodes, from a location constraint or from node health.
+ *
+ * @param role the role that it applies to; UNKNOWN for any
  */
 record LocationConstraint(
         String id,

@@ -4,7 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An ordering between two actions. Each side is either an action, or the key of a resource action
- * that may be created later. @param kind flags of {@link OrderingFlags}
+ * that may be created later.
+ *
+ * @param kind flags of {@link OrderingFlags}
  */
 record Ordering(
         @Nullable Resource firstResource,

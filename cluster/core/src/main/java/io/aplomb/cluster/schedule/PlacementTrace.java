@@ -3,12 +3,16 @@ package io.aplomb.cluster.schedule;
 import java.util.List;
 
 /**
- * The placement decision for one resource, with the scores that led to it. Immutable. @param id the
- * configured id, or the name of a clone instance @param role the next role @param now the nodes it
- * currently runs on @param next the nodes it will run on @param disabled whether its target role is
- * Stopped @param instances the configured number of instances; 0 if it is not a clone @param
- * threshold the number of failures after which it leaves a node @param nodeScores the score of each
- * candidate node
+ * The placement decision for one resource, with the scores that led to it. Immutable.
+ *
+ * @param id the configured id, or the name of a clone instance
+ * @param role the next role
+ * @param now the nodes it currently runs on
+ * @param next the nodes it will run on
+ * @param disabled whether its target role is Stopped
+ * @param instances the configured number of instances; 0 if it is not a clone
+ * @param threshold the number of failures after which it leaves a node
+ * @param nodeScores the score of each candidate node
  */
 public record PlacementTrace(
         String id,
@@ -30,9 +34,11 @@ public record PlacementTrace(
     }
 
     /**
-     * The resource's score on one node. @param score the total that decided the placement @param
-     * failures the effective fail count on the node @param contributions the parts of the score, in
-     * the order they were added
+     * The resource's score on one node.
+     *
+     * @param score the total that decided the placement
+     * @param failures the effective fail count on the node
+     * @param contributions the parts of the score, in the order they were added
      */
     public record NodeScore(
             NodeState node, int score, int failures, List<Contribution> contributions) {
@@ -44,8 +50,9 @@ public record PlacementTrace(
     }
 
     /**
-     * The state of a node. @param fencingReason the reason for fencing it; empty if it is not
-     * fenced
+     * The state of a node.
+     *
+     * @param fencingReason the reason for fencing it; empty if it is not fenced
      */
     public record NodeState(
             String name,

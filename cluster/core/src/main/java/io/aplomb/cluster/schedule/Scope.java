@@ -6,9 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Filter for the nodes and resources that a status report shows. @param nodes the node names; empty
- * for all @param resources the display names, without instance numbers for anonymous clones; empty
- * for all
+ * Filter for the nodes and resources that a status report shows.
+ *
+ * @param nodes the node names; empty for all
+ * @param resources the display names, without instance numbers for anonymous clones; empty for all
  */
 record Scope(Optional<Set<String>> nodes, Optional<Set<String>> resources) {
     static final Scope ALL = new Scope(Optional.empty(), Optional.empty());

@@ -14,7 +14,11 @@ final class ScoreLog {
     /** A score or utilization line. Lines are kept in the order in which they were logged. */
     private record OutputLine(boolean ofUtilization, String text) {}
 
-    /** One score. @param text the formatted line */
+    /**
+     * One score.
+     *
+     * @param text the formatted line
+     */
     record Line(
             String resource, @Nullable String node, int score, boolean promotion, String text) {}
 

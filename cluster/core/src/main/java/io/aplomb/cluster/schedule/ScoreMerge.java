@@ -18,9 +18,11 @@ final class ScoreMerge {
     private ScoreMerge() {}
 
     /**
-     * Merge options. @param positiveOnly whether the merge may not push a score below 0 @param
-     * optional whether to discard the merge if it leaves no usable node @param forward whether to
-     * follow primaries instead of dependents
+     * Merge options.
+     *
+     * @param positiveOnly whether the merge may not push a score below 0
+     * @param optional whether to discard the merge if it leaves no usable node
+     * @param forward whether to follow primaries instead of dependents
      */
     record Mode(boolean positiveOnly, boolean optional, boolean forward) {
         Mode optionally() {

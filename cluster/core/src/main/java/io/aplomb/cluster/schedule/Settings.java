@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cluster properties, with Pacemaker's defaults.
  *
- * <p>Source: Pacemaker Explained, "Cluster-Wide Configuration", and pacemaker-schedulerd(7). @param
- * healthBase the initial health score of a node under the {@code progressive} strategy @param
- * shutdownLockLimitMs how long a resource stays locked to its node; 0 for no limit @param
- * fencingTimeoutMs the timeout of one fencing action
+ * <p>Source: Pacemaker Explained, "Cluster-Wide Configuration", and pacemaker-schedulerd(7).
+ *
+ * @param healthBase the initial health score of a node under the {@code progressive} strategy
+ * @param shutdownLockLimitMs how long a resource stays locked to its node; 0 for no limit
+ * @param fencingTimeoutMs the timeout of one fencing action
  */
 public record Settings(
         Map<String, String> all,

@@ -154,7 +154,11 @@ final class Simulation {
         aborted = true;
     }
 
-    /** An injected failure. @param resource the name that the injection used for the resource */
+    /**
+     * An injected failure.
+     *
+     * @param resource the name that the injection used for the resource
+     */
     private record Failure(String resource, int rc) {}
 
     private Optional<Failure> failure(Primitive resource, Action action) {

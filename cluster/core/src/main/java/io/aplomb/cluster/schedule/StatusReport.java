@@ -30,26 +30,36 @@ public final class StatusReport {
     }
 
     /**
-     * Display options for resources. @param inactive whether to include inactive resources @param
-     * each whether to show each clone instance on its own line @param brief whether to count
-     * resources by agent and node
+     * Display options for resources.
+     *
+     * @param inactive whether to include inactive resources
+     * @param each whether to show each clone instance on its own line
+     * @param brief whether to count resources by agent and node
      */
     public record DisplayOptions(boolean inactive, boolean each, boolean brief) {}
 
-    /** A failed operation. @param entry its history entry */
+    /**
+     * A failed operation.
+     *
+     * @param entry its history entry
+     */
     public record Failure(String resource, String node, Element entry) {}
 
     /**
-     * A location constraint that keeps a resource off a node. @param promotedOnly whether it only
-     * prevents promotion there
+     * A location constraint that keeps a resource off a node.
+     *
+     * @param promotedOnly whether it only prevents promotion there
      */
     public record Ban(String id, String resource, String node, int score, boolean promotedOnly) {}
 
     /**
-     * The operation history of a resource on a node. @param resource the display name, without an
-     * instance number for anonymous clones @param entry the name in the history @param operations
-     * the history entries, oldest first @param failCount at most INFINITY; 0 if nothing
-     * failed @param lastFailureS in seconds since the epoch; 0 if unknown
+     * The operation history of a resource on a node.
+     *
+     * @param resource the display name, without an instance number for anonymous clones
+     * @param entry the name in the history
+     * @param operations the history entries, oldest first
+     * @param failCount at most INFINITY; 0 if nothing failed
+     * @param lastFailureS in seconds since the epoch; 0 if unknown
      */
     public record ResourceHistory(
             String resource,
@@ -74,8 +84,11 @@ public final class StatusReport {
     }
 
     /**
-     * The status of one node. @param state the state as text, such as {@code online} @param running
-     * one line per resource running on it, without the node name @param element the XML form
+     * The status of one node.
+     *
+     * @param state the state as text, such as {@code online}
+     * @param running one line per resource running on it, without the node name
+     * @param element the XML form
      */
     public record NodeLine(
             String name, String id, String state, List<String> running, Element element) {
@@ -93,8 +106,10 @@ public final class StatusReport {
     }
 
     /**
-     * Returns a report restricted to some nodes and resources. @param node a name or a tag; empty
-     * for all @param resource a name or a tag; empty for all
+     * Returns a report restricted to some nodes and resources.
+     *
+     * @param node a name or a tag; empty for all
+     * @param resource a name or a tag; empty for all
      */
     public StatusReport only(String node, String resource) {
         return new StatusReport(cluster, Scope.of(cluster, node, resource));

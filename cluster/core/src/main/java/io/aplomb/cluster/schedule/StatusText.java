@@ -21,10 +21,12 @@ final class StatusText {
     }
 
     /**
-     * Display options for resources. @param pending whether to show pending operations @param
-     * inactive whether to include inactive resources @param each whether to show each clone
-     * instance on its own line @param brief whether to only count standalone primitives and group
-     * members
+     * Display options for resources.
+     *
+     * @param pending whether to show pending operations
+     * @param inactive whether to include inactive resources
+     * @param each whether to show each clone instance on its own line
+     * @param brief whether to only count standalone primitives and group members
      */
     record DisplayOptions(
             boolean pending, boolean inactive, boolean each, boolean brief, Scope scope) {

@@ -1,8 +1,10 @@
 package io.aplomb.cluster.simulate;
 
 /**
- * A simulated event to inject into a CIB. @param kind the kind of event @param subject the node,
- * ticket, value or operation it applies to
+ * A simulated event to inject into a CIB.
+ *
+ * @param kind the kind of event
+ * @param subject the node, ticket, value or operation it applies to
  */
 public record InjectedChange(Kind kind, String subject) {
 

@@ -5,9 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An operation result to inject, written as {@code vip_monitor_10000@node1=7}. @param resource the
- * resource; a clone instance includes its number, as in {@code web:0} @param task the operation
- * name @param intervalMs 0 for a one-time operation @param rc the agent's OCF exit code
+ * An operation result to inject, written as {@code vip_monitor_10000@node1=7}.
+ *
+ * @param resource the resource; a clone instance includes its number, as in {@code web:0}
+ * @param task the operation name
+ * @param intervalMs 0 for a one-time operation
+ * @param rc the agent's OCF exit code
  */
 public record InjectedResult(String resource, String task, long intervalMs, String node, int rc) {
 

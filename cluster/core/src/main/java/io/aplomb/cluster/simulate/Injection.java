@@ -29,8 +29,10 @@ public final class Injection {
     }
 
     /**
-     * The result of an injection. @param lines the messages for the applied changes, in
-     * order @param problems the errors; the CIB is usable only if there are none
+     * The result of an injection.
+     *
+     * @param lines the messages for the applied changes, in order
+     * @param problems the errors; the CIB is usable only if there are none
      */
     public record Injected(Element cib, List<String> lines, List<String> problems) {
         public Injected {
@@ -40,8 +42,9 @@ public final class Injection {
     }
 
     /**
-     * Applies changes to a CIB. @param nowS the time recorded for failures, in seconds since the
-     * epoch
+     * Applies changes to a CIB.
+     *
+     * @param nowS the time recorded for failures, in seconds since the epoch
      */
     public static Injected apply(Element cib, List<InjectedChange> changes, long nowS) {
         Injection injection = new Injection(cib, nowS);

@@ -57,17 +57,23 @@ public final class LossPlan {
     }
 
     /**
-     * An overloaded node. @param kind the utilization attribute; empty if resources are counted
-     * instead @param used the amount required, or the number of resources @param limit the
-     * capacity, or an even share of the resources
+     * An overloaded node.
+     *
+     * @param kind the utilization attribute; empty if resources are counted instead
+     * @param used the amount required, or the number of resources
+     * @param limit the capacity, or an even share of the resources
      */
     public record Overload(String node, String kind, int used, int limit) {}
 
     /**
-     * The outcome of one simulated loss. @param lost the lost nodes @param quorumLost whether the
-     * loss removed quorum @param stopped the resources that stop because of the loss; {@code db
-     * (promoted)} for a clone that lost all promoted instances @param overloads the overloaded
-     * nodes @param twice the resources that may run in two places
+     * The outcome of one simulated loss.
+     *
+     * @param lost the lost nodes
+     * @param quorumLost whether the loss removed quorum
+     * @param stopped the resources that stop because of the loss; {@code db (promoted)} for a clone
+     *     that lost all promoted instances
+     * @param overloads the overloaded nodes
+     * @param twice the resources that may run in two places
      */
     public record Loss(
             List<String> lost,
@@ -90,9 +96,11 @@ public final class LossPlan {
     }
 
     /**
-     * The outcomes of all simulated losses. @param nodes the online nodes, which are lost in
-     * turn @param byUtilization whether overload is judged by node capacity rather than by resource
-     * count
+     * The outcomes of all simulated losses.
+     *
+     * @param nodes the online nodes, which are lost in turn
+     * @param byUtilization whether overload is judged by node capacity rather than by resource
+     *     count
      */
     public record Plan(List<String> nodes, boolean byUtilization, List<Loss> losses) {
         public Plan {

@@ -157,8 +157,9 @@ final class StatusEdits {
     }
 
     /**
-     * Records an operation result in a node's history. @param agent supplies the agent's class,
-     * provider and type
+     * Records an operation result in a node's history.
+     *
+     * @param agent supplies the agent's class, provider and type
      */
     static Element history(Element cib, InjectedResult result, Element agent, long nowS) {
         Element fresh = element("lrm_resource", "id", result.resource());

@@ -33,8 +33,9 @@ public final class WhatIf {
     }
 
     /**
-     * The effective time of a simulation. @param optionText the time as the user wrote it; empty if
-     * it comes from the CIB or the clock
+     * The effective time of a simulation.
+     *
+     * @param optionText the time as the user wrote it; empty if it comes from the CIB or the clock
      */
     public record Time(OffsetDateTime now, Origin origin, Optional<String> optionText) {
 
@@ -58,9 +59,11 @@ public final class WhatIf {
     }
 
     /**
-     * The parameters of a simulation. @param failing the actions that fail, such as {@code
-     * vip_stop_0@node1=1} @param scores whether to show scores @param utilization whether to show
-     * capacities
+     * The parameters of a simulation.
+     *
+     * @param failing the actions that fail, such as {@code vip_stop_0@node1=1}
+     * @param scores whether to show scores
+     * @param utilization whether to show capacities
      */
     public record Request(
             Time time,
@@ -76,11 +79,14 @@ public final class WhatIf {
     }
 
     /**
-     * The result of a simulation. @param text the output, in Pacemaker's fancy form @param scores
-     * the output lines that show scores and capacities @param input the CIB with the changes
-     * injected @param output the final CIB; the same as the input if no transition was
-     * simulated @param decision empty if the scheduler did not run @param problems the errors; if
-     * there are any, the other components are meaningless
+     * The result of a simulation.
+     *
+     * @param text the output, in Pacemaker's fancy form
+     * @param scores the output lines that show scores and capacities
+     * @param input the CIB with the changes injected
+     * @param output the final CIB; the same as the input if no transition was simulated
+     * @param decision empty if the scheduler did not run
+     * @param problems the errors; if there are any, the other components are meaningless
      */
     public record Result(
             String text,

@@ -211,9 +211,10 @@ final class SimulatedCluster {
     }
 
     /**
-     * Builds a configuration with the given number of monitored addresses, plus a clone. @param
-     * device whether to add a fence device; a node without a lease then keeps its resources running
-     * until it is fenced
+     * Builds a configuration with the given number of monitored addresses, plus a clone.
+     *
+     * @param device whether to add a fence device; a node without a lease then keeps its resources
+     *     running until it is fenced
      */
     static Element configuration(ClusterState state, int resources, boolean device) {
         List<Element> all = new ArrayList<>();

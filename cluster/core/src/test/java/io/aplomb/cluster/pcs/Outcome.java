@@ -10,9 +10,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The result of a command line, in the form that transcripts store. @param code the exit
- * code @param output the lines of standard output @param errors the lines of standard error @param
- * clusterRequest the request to the cluster; empty for none @param after the resulting CIB
+ * The result of a command line, in the form that transcripts store.
+ *
+ * @param code the exit code
+ * @param output the lines of standard output
+ * @param errors the lines of standard error
+ * @param clusterRequest the request to the cluster; empty for none
+ * @param after the resulting CIB
  */
 record Outcome(
         int code, List<String> output, List<String> errors, String clusterRequest, Element after) {
@@ -80,8 +84,9 @@ record Outcome(
     }
 
     /**
-     * Returns the transcript lines that follow the command. @param asPcs whether to omit the
-     * messages that only Aplomb prints
+     * Returns the transcript lines that follow the command.
+     *
+     * @param asPcs whether to omit the messages that only Aplomb prints
      */
     List<String> block(Element before, boolean asPcs) {
         List<String> block = new ArrayList<>();

@@ -34,7 +34,12 @@ record Transcript(Path file, List<Section> sections) {
     /** A sequence of commands on one CIB. */
     record Section(List<String> heading, String base, List<Step> steps) {}
 
-    /** One command. @param comments the lines before it @param block the lines after it */
+    /**
+     * One command.
+     *
+     * @param comments the lines before it
+     * @param block the lines after it
+     */
     record Step(List<String> comments, String mark, String line, List<String> block) {
 
         /** Returns whether pcs must give the same result. */

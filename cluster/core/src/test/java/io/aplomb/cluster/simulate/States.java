@@ -15,9 +15,12 @@ final class States {
     private States() {}
 
     /**
-     * Builds a CIB. @param nodes the number of nodes, all online @param properties the cluster
-     * properties, as nvpair XML @param resources the resources, as XML @param running {@code
-     * resource@node} for each running resource
+     * Builds a CIB.
+     *
+     * @param nodes the number of nodes, all online
+     * @param properties the cluster properties, as nvpair XML
+     * @param resources the resources, as XML
+     * @param running {@code resource@node} for each running resource
      */
     static Element state(int nodes, String properties, String resources, String... running) {
         StringJoiner members = new StringJoiner("");

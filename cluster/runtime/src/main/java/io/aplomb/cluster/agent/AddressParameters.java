@@ -14,11 +14,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parsed parameters of {@code IPaddr2}. Immutable. @param nic the interface, or empty to use the
- * one whose network contains the address @param netmask the prefix length, or -1 to use that of the
- * network @param broadcast {@code +}, {@code -}, an address, or empty to let the agent
- * choose @param label the label suffix that follows the interface name and a colon, or empty for
- * none @param announcements the number of announcements to send to neighbours; 0 for none
+ * Parsed parameters of {@code IPaddr2}. Immutable.
+ *
+ * @param nic the interface, or empty to use the one whose network contains the address
+ * @param netmask the prefix length, or -1 to use that of the network
+ * @param broadcast {@code +}, {@code -}, an address, or empty to let the agent choose
+ * @param label the label suffix that follows the interface name and a colon, or empty for none
+ * @param announcements the number of announcements to send to neighbours; 0 for none
  */
 record AddressParameters(
         IpAddress ip,

@@ -10,8 +10,10 @@ import java.util.Set;
 interface Agent {
 
     /**
-     * Runs an operation and blocks until it finishes. @param interruption the handle through which
-     * the caller can abort the operation @throws InterruptedException if the operation was aborted
+     * Runs an operation and blocks until it finishes.
+     *
+     * @param interruption the handle through which the caller can abort the operation
+     * @throws InterruptedException if the operation was aborted
      */
     AgentResult perform(AgentCall call, Interruption interruption) throws InterruptedException;
 

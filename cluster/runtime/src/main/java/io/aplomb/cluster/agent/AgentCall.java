@@ -9,10 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Immutable description of one agent invocation. @param resource the resource name as used in
- * operation histories @param operation the action, such as start, stop or monitor @param timeoutMs
- * the time after which the caller aborts the operation; agents may use it to budget their
- * steps @param parameters the agent's parameters, including the {@code CRM_meta_} ones
+ * Immutable description of one agent invocation.
+ *
+ * @param resource the resource name as used in operation histories
+ * @param operation the action, such as start, stop or monitor
+ * @param timeoutMs the time after which the caller aborts the operation; agents may use it to
+ *     budget their steps
+ * @param parameters the agent's parameters, including the {@code CRM_meta_} ones
  */
 public record AgentCall(
         String resource,

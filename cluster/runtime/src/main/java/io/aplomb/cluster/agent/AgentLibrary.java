@@ -55,8 +55,10 @@ public final class AgentLibrary {
     private record CacheEntry(FileTime modified, long bytes, Metadata result) {}
 
     /**
-     * Result of a metadata query. @param xml the metadata, or empty if it is unavailable @param
-     * reason a human-readable reason why it is unavailable, without a trailing period
+     * Result of a metadata query.
+     *
+     * @param xml the metadata, or empty if it is unavailable
+     * @param reason a human-readable reason why it is unavailable, without a trailing period
      */
     public record Metadata(Optional<String> xml, String reason) {
 

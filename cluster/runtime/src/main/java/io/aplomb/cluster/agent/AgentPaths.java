@@ -6,12 +6,17 @@ import java.util.Optional;
 
 /**
  * Immutable set of the paths where agents are installed and keep their state. The paths are per
- * node, so that several nodes can share a machine. @param node the node name @param state the
- * node's state directory @param run the directory for agents' state files and PID files; where
- * possible, one that is cleared on reboot @param ocfRoot usually {@code /usr/lib/ocf} @param
- * initScripts usually {@code /etc/init.d} @param fenceAgents usually {@code /usr/sbin} @param
- * unitOverrides usually {@code /run/systemd/system} @param searchPath the program search path, in
- * the format of PATH
+ * node, so that several nodes can share a machine.
+ *
+ * @param node the node name
+ * @param state the node's state directory
+ * @param run the directory for agents' state files and PID files; where possible, one that is
+ *     cleared on reboot
+ * @param ocfRoot usually {@code /usr/lib/ocf}
+ * @param initScripts usually {@code /etc/init.d}
+ * @param fenceAgents usually {@code /usr/sbin}
+ * @param unitOverrides usually {@code /run/systemd/system}
+ * @param searchPath the program search path, in the format of PATH
  */
 public record AgentPaths(
         String node,

@@ -3,15 +3,20 @@ package io.aplomb.cluster.agent;
 import io.aplomb.cluster.controller.OperationResult.Status;
 
 /**
- * Immutable result of an agent operation. @param rc the exit code, as defined by {@link Ocf} @param
- * status whether the operation ran to completion @param exitReason a human-readable reason, or
- * empty if the agent gave none @param output the agent's output
+ * Immutable result of an agent operation.
+ *
+ * @param rc the exit code, as defined by {@link Ocf}
+ * @param status whether the operation ran to completion
+ * @param exitReason a human-readable reason, or empty if the agent gave none
+ * @param output the agent's output
  */
 public record AgentResult(int rc, Status status, String exitReason, Output output) {
 
     /**
-     * Captured output of an agent run, possibly truncated. @param text standard output @param error
-     * standard error
+     * Captured output of an agent run, possibly truncated.
+     *
+     * @param text standard output
+     * @param error standard error
      */
     public record Output(String text, String error) {
 

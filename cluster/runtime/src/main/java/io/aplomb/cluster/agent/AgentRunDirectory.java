@@ -28,8 +28,9 @@ final class AgentRunDirectory {
     }
 
     /**
-     * Empties a directory unless that was already done during this boot. @param bootId the kernel's
-     * boot ID
+     * Empties a directory unless that was already done during this boot.
+     *
+     * @param bootId the kernel's boot ID
      */
     static void emptyOnce(Path directory, String bootId) throws IOException {
         Path mark = directory.resolve(MARK);

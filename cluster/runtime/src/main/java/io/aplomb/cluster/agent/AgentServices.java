@@ -23,12 +23,17 @@ public interface AgentServices {
         UTILIZATION
     }
 
-    /** A cluster node. @param member whether the node is currently a member */
+    /**
+     * A cluster node.
+     *
+     * @param member whether the node is currently a member
+     */
     record Node(String name, long id, boolean member) {}
 
     /**
-     * A node on which a resource is active. @param promoted whether the resource has the promoted
-     * role there
+     * A node on which a resource is active.
+     *
+     * @param promoted whether the resource has the promoted role there
      */
     record Location(String node, boolean promoted) {}
 
@@ -55,9 +60,11 @@ public interface AgentServices {
     Optional<String> attribute(String node, String name, Store store) throws RequestFailedException;
 
     /**
-     * Sets a node attribute. @param value the new value, or null to remove the attribute @param
-     * dampening how long to wait for further changes, such as {@code 5s}, or null to keep the
-     * current setting
+     * Sets a node attribute.
+     *
+     * @param value the new value, or null to remove the attribute
+     * @param dampening how long to wait for further changes, such as {@code 5s}, or null to keep
+     *     the current setting
      */
     void attribute(
             String node,
@@ -71,8 +78,10 @@ public interface AgentServices {
     Optional<String> option(String name) throws RequestFailedException;
 
     /**
-     * Sets a cluster option. @param set the ID of the property set, or null for the default
-     * set @param value the new value, or null to remove the option
+     * Sets a cluster option.
+     *
+     * @param set the ID of the property set, or null for the default set
+     * @param value the new value, or null to remove the option
      */
     void option(@Nullable String set, String name, @Nullable String value)
             throws RequestFailedException;

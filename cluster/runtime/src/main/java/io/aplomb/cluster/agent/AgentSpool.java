@@ -68,9 +68,10 @@ public final class AgentSpool implements Closeable {
     }
 
     /**
-     * Installs the commands that agents call and starts serving requests. @param program the main
-     * executable, such as {@code /usr/bin/aplomb}, which handles the requests that are not served
-     * here
+     * Installs the commands that agents call and starts serving requests.
+     *
+     * @param program the main executable, such as {@code /usr/bin/aplomb}, which handles the
+     *     requests that are not served here
      */
     public static AgentSpool open(AgentPaths paths, AgentServices services, Path program)
             throws IOException {

@@ -85,8 +85,9 @@ final class AgentTools {
     }
 
     /**
-     * Executes a command. May block as {@link AgentServices} does. @param instance the caller's
-     * OCF_RESOURCE_INSTANCE, or empty if it has none
+     * Executes a command. May block as {@link AgentServices} does.
+     *
+     * @param instance the caller's OCF_RESOURCE_INSTANCE, or empty if it has none
      */
     ToolResult execute(String tool, String instance, List<String> arguments) {
         try {

@@ -44,7 +44,9 @@ public final class Agents implements Closeable {
 
     /**
      * Creates the directories that agents need and starts the threads shared by the built-in
-     * agents. @throws IOException if the state directory is not writable
+     * agents.
+     *
+     * @throws IOException if the state directory is not writable
      */
     public static Agents open(AgentPaths paths, FenceRegistry devices) throws IOException {
         AgentRunDirectory.prepare(paths);

@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Immutable instructions with which the watchdog stops a resource without the daemon's help. @param
- * removals the addresses to remove first @param stop the ways to stop the resource, tried in order
- * until one succeeds @param demote the ways to demote it, or empty if the agent has none @param
- * processes the resource's processes, which are killed if there is no time for an orderly stop
+ * Immutable instructions with which the watchdog stops a resource without the daemon's help.
+ *
+ * @param removals the addresses to remove first
+ * @param stop the ways to stop the resource, tried in order until one succeeds
+ * @param demote the ways to demote it, or empty if the agent has none
+ * @param processes the resource's processes, which are killed if there is no time for an orderly
+ *     stop
  */
 record EmergencyStopPlan(
         List<Removal> removals,

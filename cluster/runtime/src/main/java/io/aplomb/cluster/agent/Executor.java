@@ -72,9 +72,10 @@ public final class Executor implements Closeable {
     }
 
     /**
-     * Starts an executor. The processes that it runs inherit the namespaces of the calling
-     * thread. @param limit the maximum number of concurrent operations (node-action-limit) @param
-     * firstCallId the call ID of the first request
+     * Starts an executor. The processes that it runs inherit the namespaces of the calling thread.
+     *
+     * @param limit the maximum number of concurrent operations (node-action-limit)
+     * @param firstCallId the call ID of the first request
      */
     public static Executor start(
             Clock clock, Agents agents, ExecutorListener listener, int limit, long firstCallId) {
@@ -98,8 +99,9 @@ public final class Executor implements Closeable {
 
     /**
      * Cancels a recurring operation or a request that has not started. If one is found, the
-     * listener receives {@link OperationResult.Status#CANCELLED} for it. @return whether one was
-     * found
+     * listener receives {@link OperationResult.Status#CANCELLED} for it.
+     *
+     * @return whether one was found
      */
     public boolean cancel(String resource, String operation, long intervalMs) {
         lock.lock();
@@ -154,9 +156,10 @@ public final class Executor implements Closeable {
     }
 
     /**
-     * Runs an operation outside the cluster's control, for debugging, and waits for it to
-     * finish. @param resource the resource name, which agents use to name their state files @param
-     * trace whether to enable agent tracing
+     * Runs an operation outside the cluster's control, for debugging, and waits for it to finish.
+     *
+     * @param resource the resource name, which agents use to name their state files
+     * @param trace whether to enable agent tracing
      */
     public AgentResult debug(
             AgentName agent,
@@ -177,8 +180,9 @@ public final class Executor implements Closeable {
 
     /**
      * Cancels all recurring operations and stops every resource of this node, dependents first.
-     * Used when the node leaves the cluster. Blocks until all stops have finished. @return the
-     * resources that could not be stopped
+     * Used when the node leaves the cluster. Blocks until all stops have finished.
+     *
+     * @return the resources that could not be stopped
      */
     public List<String> stopAll() throws InterruptedException {
         for (OperationRequest request : recurring()) {

@@ -11,9 +11,12 @@ import java.util.Map;
 public interface FenceRegistry {
 
     /**
-     * Registers a device. @param agent the fence agent, such as {@code fence_ipmilan} @param
-     * parameters the fence agent's parameters and Pacemaker's own, such as {@code
-     * pcmk_host_list} @throws InterruptedException if interrupted while waiting
+     * Registers a device.
+     *
+     * @param agent the fence agent, such as {@code fence_ipmilan}
+     * @param parameters the fence agent's parameters and Pacemaker's own, such as {@code
+     *     pcmk_host_list}
+     * @throws InterruptedException if interrupted while waiting
      */
     AgentResult register(String name, String agent, Map<String, String> parameters, long timeoutMs)
             throws InterruptedException;

@@ -33,8 +33,10 @@ final class GratuitousArpSender implements Closeable {
     private @Nullable FrameSocket socket;
 
     /**
-     * Announces an address on an interface and schedules the repetitions. @param count the total
-     * number of announcements @param refresh whether to repeat indefinitely
+     * Announces an address on an interface and schedules the repetitions.
+     *
+     * @param count the total number of announcements
+     * @param refresh whether to repeat indefinitely
      */
     void announce(IpAddress address, Link link, int count, long intervalMs, boolean refresh)
             throws SystemCallException {

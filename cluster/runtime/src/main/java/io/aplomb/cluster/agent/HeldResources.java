@@ -25,8 +25,10 @@ final class HeldResources {
     private final Map<String, HeldResource> held = new LinkedHashMap<>();
 
     /**
-     * One held resource. @param call the last call, kept so that the resource can be stopped @param
-     * reported whether the watchdog has received this state
+     * One held resource.
+     *
+     * @param call the last call, kept so that the resource can be stopped
+     * @param reported whether the watchdog has received this state
      */
     record HeldResource(
             AgentCall call,

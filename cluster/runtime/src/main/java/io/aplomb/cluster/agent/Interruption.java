@@ -21,7 +21,11 @@ final class Interruption {
     private boolean abortRequested;
     private boolean forced;
 
-    /** Aborts the operation. @param force whether to send SIGKILL instead of SIGTERM */
+    /**
+     * Aborts the operation.
+     *
+     * @param force whether to send SIGKILL instead of SIGTERM
+     */
     synchronized void abort(boolean force) {
         abortRequested = true;
         forced |= force;

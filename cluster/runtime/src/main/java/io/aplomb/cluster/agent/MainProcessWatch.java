@@ -43,7 +43,11 @@ final class MainProcessWatch implements AutoCloseable {
     /** Resources whose processes have been identified, including those that have none. */
     private final Set<String> known = ConcurrentHashMap.newKeySet();
 
-    /** Creates a watch. @param onExit receives the resource name, usually on the watcher thread */
+    /**
+     * Creates a watch.
+     *
+     * @param onExit receives the resource name, usually on the watcher thread
+     */
     MainProcessWatch(
             AgentPaths paths,
             ProcessExitWatcher exitWatcher,

@@ -47,8 +47,9 @@ final class MarkedProcesses {
 
     /**
      * Returns the processes whose parent is not in the set. These are the main processes of
-     * daemons, as opposed to their short-lived workers. @param sessions the sessions to exclude,
-     * which are those of agent programs still running
+     * daemons, as opposed to their short-lived workers.
+     *
+     * @param sessions the sessions to exclude, which are those of agent programs still running
      */
     static Set<Integer> roots(Map<Integer, ProcessStatus> all, Set<Integer> sessions) {
         return all.values().stream()

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Immutable snapshot of the mount table ({@code /proc/self/mountinfo}, proc(5)). @param all the
- * entries in mount order
+ * Immutable snapshot of the mount table ({@code /proc/self/mountinfo}, proc(5)).
+ *
+ * @param all the entries in mount order
  */
 record Mounts(List<Mount> all) {
 

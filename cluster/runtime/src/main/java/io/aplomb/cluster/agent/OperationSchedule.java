@@ -72,9 +72,12 @@ final class OperationSchedule {
     private long lastSequence;
 
     /**
-     * Creates an empty schedule. @param random returns a number from 0 (inclusive) to its argument
-     * (exclusive), which is at least 1 @param limit the maximum number of concurrent runs, at least
-     * 1 @param firstCallId the call ID of the first request
+     * Creates an empty schedule.
+     *
+     * @param random returns a number from 0 (inclusive) to its argument (exclusive), which is at
+     *     least 1
+     * @param limit the maximum number of concurrent runs, at least 1
+     * @param firstCallId the call ID of the first request
      */
     OperationSchedule(LongUnaryOperator random, int limit, long firstCallId) {
         this.random = random;
@@ -219,7 +222,9 @@ final class OperationSchedule {
 
     /**
      * Cancels a recurring operation or a request that has not started. {@link Status#CANCELLED} is
-     * reported once it is no longer running. @return whether one was found
+     * reported once it is no longer running.
+     *
+     * @return whether one was found
      */
     boolean cancel(
             String resource,

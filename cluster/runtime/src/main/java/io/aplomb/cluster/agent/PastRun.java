@@ -1,10 +1,13 @@
 package io.aplomb.cluster.agent;
 
 /**
- * Immutable record of a finished operation run. @param rc the exit code, as defined by {@link
- * Ocf} @param ranAtS the time of the run in seconds since the epoch @param executedMs the
- * duration @param output the tail of its standard output @param error the tail of its standard
- * error
+ * Immutable record of a finished operation run.
+ *
+ * @param rc the exit code, as defined by {@link Ocf}
+ * @param ranAtS the time of the run in seconds since the epoch
+ * @param executedMs the duration
+ * @param output the tail of its standard output
+ * @param error the tail of its standard error
  */
 public record PastRun(
         String resource,

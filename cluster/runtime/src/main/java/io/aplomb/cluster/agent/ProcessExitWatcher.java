@@ -62,8 +62,10 @@ final class ProcessExitWatcher implements Closeable {
     }
 
     /**
-     * Watches a process until it exits or {@link #unwatch} is called. @param process the
-     * descriptor, which this watcher closes @param onExit called once, on the watcher thread
+     * Watches a process until it exits or {@link #unwatch} is called.
+     *
+     * @param process the descriptor, which this watcher closes
+     * @param onExit called once, on the watcher thread
      */
     void watch(String owner, ProcessDescriptor process, Runnable onExit) {
         synchronized (all) {

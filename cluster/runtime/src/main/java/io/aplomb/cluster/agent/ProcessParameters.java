@@ -7,12 +7,15 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Parsed parameters of {@code aplomb:Process}. Immutable. @param command the command to run @param
- * health a command whose exit status 0 means healthy, or empty for none @param user the user to run
- * as, or empty for the daemon's user @param group the group to run as, or empty for the user's
- * primary group @param environment variables added to the agent environment @param log the log
- * file, or empty for one in the state directory @param pidFile a PID file for the agent to write,
- * or empty for none
+ * Parsed parameters of {@code aplomb:Process}. Immutable.
+ *
+ * @param command the command to run
+ * @param health a command whose exit status 0 means healthy, or empty for none
+ * @param user the user to run as, or empty for the daemon's user
+ * @param group the group to run as, or empty for the user's primary group
+ * @param environment variables added to the agent environment
+ * @param log the log file, or empty for one in the state directory
+ * @param pidFile a PID file for the agent to write, or empty for none
  */
 record ProcessParameters(
         List<String> command,

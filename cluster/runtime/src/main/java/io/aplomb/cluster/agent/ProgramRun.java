@@ -89,8 +89,10 @@ final class ProgramRun {
     }
 
     /**
-     * Runs a program and waits for it to exit. @param keptBytes the number of trailing bytes to
-     * keep of each output stream @throws SystemCallException if the program cannot be started
+     * Runs a program and waits for it to exit.
+     *
+     * @param keptBytes the number of trailing bytes to keep of each output stream
+     * @throws SystemCallException if the program cannot be started
      */
     static Completion run(Command command, Interruption interruption, int keptBytes)
             throws SystemCallException {

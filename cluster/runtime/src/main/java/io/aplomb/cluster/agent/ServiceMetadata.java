@@ -6,8 +6,9 @@ final class ServiceMetadata {
     private ServiceMetadata() {}
 
     /**
-     * Returns the metadata of a service, with Pacemaker's actions and timeouts. @param kind a
-     * description such as {@code systemd unit}
+     * Returns the metadata of a service, with Pacemaker's actions and timeouts.
+     *
+     * @param kind a description such as {@code systemd unit}
      */
     static String of(String name, String kind) {
         return """

@@ -23,8 +23,9 @@ final class TomcatBase {
     private TomcatBase() {}
 
     /**
-     * Creates the missing directories and files. @param user the user that needs write access, or
-     * empty for the daemon's user
+     * Creates the missing directories and files.
+     *
+     * @param user the user that needs write access, or empty for the daemon's user
      */
     static void prepare(TomcatParameters wanted, String user) throws IOException {
         Path base = wanted.base();

@@ -9,11 +9,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Parsed parameters of {@code aplomb:Tomcat}. Immutable. @param home CATALINA_HOME, which instances
- * share @param base CATALINA_BASE, which belongs to this instance @param address the listen
- * address @param war the application as an archive or a directory, or empty to deploy those in
- * {@code base/webapps} @param context the context path of that application, or empty for the root
- * context @param health the path of the health check @param javaOptions the JVM options
+ * Parsed parameters of {@code aplomb:Tomcat}. Immutable.
+ *
+ * @param home CATALINA_HOME, which instances share
+ * @param base CATALINA_BASE, which belongs to this instance
+ * @param address the listen address
+ * @param war the application as an archive or a directory, or empty to deploy those in {@code
+ *     base/webapps}
+ * @param context the context path of that application, or empty for the root context
+ * @param health the path of the health check
+ * @param javaOptions the JVM options
  */
 record TomcatParameters(
         Path home,

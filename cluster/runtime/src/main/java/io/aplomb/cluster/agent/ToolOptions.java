@@ -19,9 +19,11 @@ final class ToolOptions {
     }
 
     /**
-     * Definition of an option that a command supports. @param longName the long name without
-     * leading hyphens @param value whether the option takes a value @param optional whether that
-     * value may be omitted
+     * Definition of an option that a command supports.
+     *
+     * @param longName the long name without leading hyphens
+     * @param value whether the option takes a value
+     * @param optional whether that value may be omitted
      */
     record OptionSpec(char letter, String longName, boolean value, boolean optional) {
 

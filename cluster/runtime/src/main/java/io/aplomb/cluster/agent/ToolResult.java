@@ -1,9 +1,11 @@
 package io.aplomb.cluster.agent;
 
 /**
- * Result of a command that an agent ran against the cluster. @param rc the exit status, a value of
- * Pacemaker's {@code crm_exit_t} @param output the lines for standard output @param error the lines
- * for standard error
+ * Result of a command that an agent ran against the cluster.
+ *
+ * @param rc the exit status, a value of Pacemaker's {@code crm_exit_t}
+ * @param output the lines for standard output
+ * @param error the lines for standard error
  */
 record ToolResult(int rc, String output, String error) {
 

@@ -10,9 +10,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Immutable command line split into options and operands, for commands with a fixed set of
- * options. @param operands the arguments that are not options @param options the option values by
- * name, including dashes; an empty string for an option without a value
+ * Immutable command line split into options and operands, for commands with a fixed set of options.
+ *
+ * @param operands the arguments that are not options
+ * @param options the option values by name, including dashes; an empty string for an option without
+ *     a value
  */
 public record Arguments(List<String> operands, Map<String, String> options) {
     /** Makes unmodifiable copies. */
@@ -23,9 +25,11 @@ public record Arguments(List<String> operands, Map<String, String> options) {
 
     /**
      * Parses a command line. Options may appear anywhere, and {@code --name=value} is equivalent to
-     * {@code --name value}. @param flags the options that take no value, or an optional one after
-     * {@code =} @param valued the options that require a value @throws CommandFailure for any other
-     * option
+     * {@code --name value}.
+     *
+     * @param flags the options that take no value, or an optional one after {@code =}
+     * @param valued the options that require a value
+     * @throws CommandFailure for any other option
      */
     public static Arguments of(List<String> line, Set<String> flags, Set<String> valued)
             throws CommandFailure {

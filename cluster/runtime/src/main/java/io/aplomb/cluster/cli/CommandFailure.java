@@ -10,8 +10,10 @@ public final class CommandFailure extends Exception {
     private final int code;
 
     /**
-     * Creates a failure. @param code the exit code @param lines the lines to print to standard
-     * error
+     * Creates a failure.
+     *
+     * @param code the exit code
+     * @param lines the lines to print to standard error
      */
     public CommandFailure(int code, List<String> lines) {
         super(String.join("\n", lines));

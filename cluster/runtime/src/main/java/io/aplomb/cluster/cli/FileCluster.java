@@ -17,7 +17,11 @@ public final class FileCluster implements ClusterAccess {
     private final Caller caller;
     private final String path;
 
-    /** Creates a target. @param path the path as the user specified it */
+    /**
+     * Creates a target.
+     *
+     * @param path the path as the user specified it
+     */
     public FileCluster(Caller caller, String path) {
         this.caller = caller;
         this.path = path;

@@ -29,8 +29,11 @@ public final class LiveCluster implements ClusterAccess {
     private final Consumer<String> warnings;
 
     /**
-     * Creates a target. @param node supplies this machine's node if it is running @param author the
-     * user who issues the commands, for the history @param warnings receives warnings for that user
+     * Creates a target.
+     *
+     * @param node supplies this machine's node if it is running
+     * @param author the user who issues the commands, for the history
+     * @param warnings receives warnings for that user
      */
     public LiveCluster(
             Supplier<Optional<ClusterNode>> node,

@@ -4,8 +4,11 @@ package io.aplomb.cluster.cli;
 @FunctionalInterface
 public interface Tool {
     /**
-     * Runs the program. @return the exit code @throws CommandFailure with the output for standard
-     * error @throws InterruptedException if the client disconnects
+     * Runs the program.
+     *
+     * @return the exit code
+     * @throws CommandFailure with the output for standard error
+     * @throws InterruptedException if the client disconnects
      */
     int run(ToolCall call) throws CommandFailure, InterruptedException;
 

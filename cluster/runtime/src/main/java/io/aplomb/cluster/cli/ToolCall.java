@@ -4,8 +4,11 @@ import io.aplomb.host.rpc.Caller;
 import java.util.List;
 
 /**
- * One invocation of a program. @param caller the client that receives the output @param arguments
- * the arguments after the program name @param cluster the target of the command
+ * One invocation of a program.
+ *
+ * @param caller the client that receives the output
+ * @param arguments the arguments after the program name
+ * @param cluster the target of the command
  */
 public record ToolCall(Caller caller, List<String> arguments, ClusterAccess cluster) {
     /** Makes an immutable copy of the arguments. */

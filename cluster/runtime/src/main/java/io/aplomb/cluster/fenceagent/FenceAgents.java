@@ -51,7 +51,11 @@ public final class FenceAgents {
 
     private final List<Path> directories;
 
-    /** Creates an instance. @param directories the directories to search for agents, in order */
+    /**
+     * Creates an instance.
+     *
+     * @param directories the directories to search for agents, in order
+     */
     public FenceAgents(List<Path> directories) {
         this.directories = List.copyOf(directories);
     }
@@ -79,9 +83,10 @@ public final class FenceAgents {
     }
 
     /**
-     * Runs an agent and waits for it to exit. @param arguments the parameters, which must not
-     * contain line breaks @param timeoutMs the time after which the agent and its descendants are
-     * killed
+     * Runs an agent and waits for it to exit.
+     *
+     * @param arguments the parameters, which must not contain line breaks
+     * @param timeoutMs the time after which the agent and its descendants are killed
      */
     public FenceAgentResult run(String agent, Map<String, String> arguments, long timeoutMs)
             throws InterruptedException {

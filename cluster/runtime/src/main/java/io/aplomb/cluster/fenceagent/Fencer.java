@@ -65,7 +65,11 @@ public final class Fencer implements Closeable {
     private final Map<Long, Thread> runs = new HashMap<>();
     private @Nullable Future<?> timer;
 
-    /** Creates a fencer. @param self the name of this node */
+    /**
+     * Creates a fencer.
+     *
+     * @param self the name of this node
+     */
     public Fencer(String self, FenceAgents agents, RandomGenerator random) {
         this.self = self;
         this.agents = agents;
@@ -82,10 +86,13 @@ public final class Fencer implements Closeable {
     }
 
     /**
-     * Fences a node. @param action off, reboot or on @param timeout the timeout for each action of
-     * a device that has none of its own @param delay the delay before the first device acts, in
-     * addition to the device's own; a negative value disables all delays @return a future that the
-     * fencer's thread completes with the outcome, never exceptionally
+     * Fences a node.
+     *
+     * @param action off, reboot or on
+     * @param timeout the timeout for each action of a device that has none of its own
+     * @param delay the delay before the first device acts, in addition to the device's own; a
+     *     negative value disables all delays
+     * @return a future that the fencer's thread completes with the outcome, never exceptionally
      */
     public CompletableFuture<FencingRecord> fence(
             String target, String action, Duration timeout, Duration delay) {
@@ -113,7 +120,9 @@ public final class Fencer implements Closeable {
 
     /**
      * Registers a device that was started on this node. These parameters take precedence over this
-     * node's copy of the configuration. @param agent the fence agent, such as {@code fence_ipmilan}
+     * node's copy of the configuration.
+     *
+     * @param agent the fence agent, such as {@code fence_ipmilan}
      */
     public void register(String name, String agent, Map<String, String> parameters) {
         input(new FenceInput.Registered(new FenceDevice(name, agent, parameters, 0)));
@@ -128,8 +137,10 @@ public final class Fencer implements Closeable {
     }
 
     /**
-     * Checks that a device works. @return a future that completes with the agent's result, never
-     * exceptionally, or is cancelled when the fencer closes
+     * Checks that a device works.
+     *
+     * @return a future that completes with the agent's result, never exceptionally, or is cancelled
+     *     when the fencer closes
      */
     public CompletableFuture<FenceAgentResult> monitor(String name, Duration timeout) {
         String id = Long.toString(numbers.incrementAndGet());

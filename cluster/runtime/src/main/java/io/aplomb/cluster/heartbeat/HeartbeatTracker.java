@@ -47,9 +47,12 @@ final class HeartbeatTracker {
     }
 
     /**
-     * Processes a received heartbeat. @return the send time of our latest heartbeat that the peer
-     * has received, or {@link Long#MIN_VALUE} if unknown @throws LinkProtocolException if it is out
-     * of sequence or echoes a heartbeat that was never sent
+     * Processes a received heartbeat.
+     *
+     * @return the send time of our latest heartbeat that the peer has received, or {@link
+     *     Long#MIN_VALUE} if unknown
+     * @throws LinkProtocolException if it is out of sequence or echoes a heartbeat that was never
+     *     sent
      */
     long received(LinkFrame.Heartbeat heartbeat, long nowNs) throws LinkProtocolException {
         if (heartbeat.sequence() != receivedSequence + 1) {

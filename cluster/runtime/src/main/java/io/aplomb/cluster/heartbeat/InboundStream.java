@@ -23,9 +23,10 @@ final class InboundStream {
     }
 
     /**
-     * Accepts a chunk. A duplicate that already arrived over another link is ignored. @return the
-     * message that the chunk completes, if any @throws LinkProtocolException if an earlier chunk is
-     * missing or the message is too long
+     * Accepts a chunk. A duplicate that already arrived over another link is ignored.
+     *
+     * @return the message that the chunk completes, if any
+     * @throws LinkProtocolException if an earlier chunk is missing or the message is too long
      */
     Optional<byte[]> accept(LinkFrame.Chunk chunk) throws LinkProtocolException {
         if (chunk.number() < expected) {

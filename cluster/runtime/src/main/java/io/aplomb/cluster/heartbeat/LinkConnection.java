@@ -84,9 +84,11 @@ final class LinkConnection {
     private long deadlineNs;
 
     /**
-     * Creates a connection. @param key a selection key without attachment, to which this connection
-     * attaches itself @param outgoing whether this is an outgoing connection that is still
-     * connecting @param scratch a buffer for outgoing frames, shared by all connections
+     * Creates a connection.
+     *
+     * @param key a selection key without attachment, to which this connection attaches itself
+     * @param outgoing whether this is an outgoing connection that is still connecting
+     * @param scratch a buffer for outgoing frames, shared by all connections
      */
     LinkConnection(
             Owner owner, SelectionKey key, boolean outgoing, ByteBuffer scratch, long createdNs) {
@@ -254,7 +256,11 @@ final class LinkConnection {
         return stage == Stage.OPEN && tls != null && !tls.isPending();
     }
 
-    /** Sends a frame, or drops it if the send buffer is full. @return whether the frame was sent */
+    /**
+     * Sends a frame, or drops it if the send buffer is full.
+     *
+     * @return whether the frame was sent
+     */
     boolean send(LinkFrame frame) {
         TlsChannel secured = tls;
         if (stage == Stage.CLOSED || secured == null || !secured.hasRoom()) {

@@ -13,13 +13,17 @@ sealed interface LinkFrame {
     }
 
     /**
-     * A heartbeat. @param ready whether the sender is willing to consider the receiver up @param
-     * sequence the heartbeat number on this connection, starting at 1 @param echo the sequence
-     * number of the latest heartbeat received on this connection, or 0 for none @param echoAgeUs
-     * the time since that heartbeat was received @param tick the number of the heartbeat round to
-     * this node across all links, starting at 1; it orders payloads @param expected the number of
-     * the next chunk expected, which acknowledges all earlier ones @param payload up to {@link
-     * HeartbeatPayload#MAX_BYTES} bytes
+     * A heartbeat.
+     *
+     * @param ready whether the sender is willing to consider the receiver up
+     * @param sequence the heartbeat number on this connection, starting at 1
+     * @param echo the sequence number of the latest heartbeat received on this connection, or 0 for
+     *     none
+     * @param echoAgeUs the time since that heartbeat was received
+     * @param tick the number of the heartbeat round to this node across all links, starting at 1;
+     *     it orders payloads
+     * @param expected the number of the next chunk expected, which acknowledges all earlier ones
+     * @param payload up to {@link HeartbeatPayload#MAX_BYTES} bytes
      */
     record Heartbeat(
             boolean ready,
@@ -37,10 +41,12 @@ sealed interface LinkFrame {
     }
 
     /**
-     * A fragment of a message. @param number the sequence number, which starts at 0 when the nodes
-     * become up to each other @param last whether this fragment completes the message @param from
-     * the offset of the fragment in {@code bytes} @param bytes the whole message when sending, or
-     * only the fragment when received
+     * A fragment of a message.
+     *
+     * @param number the sequence number, which starts at 0 when the nodes become up to each other
+     * @param last whether this fragment completes the message
+     * @param from the offset of the fragment in {@code bytes}
+     * @param bytes the whole message when sending, or only the fragment when received
      */
     record Chunk(long number, boolean last, byte[] bytes, int from, int length)
             implements LinkFrame {

@@ -63,7 +63,9 @@ final class LinkFrameCodec {
 
     /**
      * Consumes the next frame from the buffer. Returns null and consumes nothing if the frame is
-     * incomplete. @throws LinkProtocolException if the data is not a valid frame
+     * incomplete.
+     *
+     * @throws LinkProtocolException if the data is not a valid frame
      */
     static @Nullable LinkFrame read(ByteBuffer from) throws LinkProtocolException {
         if (from.remaining() < HEAD_BYTES) {

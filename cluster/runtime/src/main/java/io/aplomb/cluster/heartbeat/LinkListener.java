@@ -15,7 +15,9 @@ public interface LinkListener {
 
     /**
      * Called when a node goes down. Unacknowledged messages to it are discarded, and may or may not
-     * have been received. @param silentNs the time since anything was last received from it
+     * have been received.
+     *
+     * @param silentNs the time since anything was last received from it
      */
     void peerDown(String peer, DownCause cause, long silentNs);
 

@@ -5,16 +5,22 @@ import java.time.Duration;
 
 /**
  * Immutable settings for the links of a node. The nodes of a cluster should use the same values,
- * but need not. @param heartbeatInterval the interval between heartbeats on a link @param
- * silenceTimeout the time without input after which a link is lost, and with its last link the
- * node @param connect the timeout of one connection attempt @param handshake the time allowed from
- * the start of a connection to its first heartbeat @param damping how long a node that was lost
- * twice within {@link #DAMPING_WINDOW} must be responsive before it counts as up again; doubles
- * with each further loss, up to {@link #MAX_DAMPING}; zero disables damping @param messageBytes the
- * maximum message size @param queueBytes the maximum size of unacknowledged messages per
- * node @param realTimePriority the thread's real-time priority from 1 to 99, applied where
- * permitted, or 0 for none @param trafficClass the traffic class byte of the IP header, for
- * switches that prioritize traffic (RFC 2474)
+ * but need not.
+ *
+ * @param heartbeatInterval the interval between heartbeats on a link
+ * @param silenceTimeout the time without input after which a link is lost, and with its last link
+ *     the node
+ * @param connect the timeout of one connection attempt
+ * @param handshake the time allowed from the start of a connection to its first heartbeat
+ * @param damping how long a node that was lost twice within {@link #DAMPING_WINDOW} must be
+ *     responsive before it counts as up again; doubles with each further loss, up to {@link
+ *     #MAX_DAMPING}; zero disables damping
+ * @param messageBytes the maximum message size
+ * @param queueBytes the maximum size of unacknowledged messages per node
+ * @param realTimePriority the thread's real-time priority from 1 to 99, applied where permitted, or
+ *     0 for none
+ * @param trafficClass the traffic class byte of the IP header, for switches that prioritize traffic
+ *     (RFC 2474)
  */
 public record LinkSettings(
         Duration heartbeatInterval,

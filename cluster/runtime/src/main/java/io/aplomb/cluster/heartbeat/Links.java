@@ -80,8 +80,10 @@ public final class Links implements AutoCloseable {
     }
 
     /**
-     * Starts the links with no peers. Call {@link #setPeers} to add them. @throws IOException if no
-     * selector can be opened @throws GeneralSecurityException if the identity is unusable
+     * Starts the links with no peers. Call {@link #setPeers} to add them.
+     *
+     * @throws IOException if no selector can be opened
+     * @throws GeneralSecurityException if the identity is unusable
      */
     public static Links start(
             ClusterIdentity identity,
@@ -144,9 +146,12 @@ public final class Links implements AutoCloseable {
 
     /**
      * Sends a message. Messages from one thread arrive in order and exactly once, unless the node
-     * goes down before acknowledging them. @param bytes the message, at most {@link
-     * LinkSettings#messageBytes} long, which must not be modified afterwards @return false if the
-     * message was dropped because the node is down or unknown, or its queue is full
+     * goes down before acknowledging them.
+     *
+     * @param bytes the message, at most {@link LinkSettings#messageBytes} long, which must not be
+     *     modified afterwards
+     * @return false if the message was dropped because the node is down or unknown, or its queue is
+     *     full
      */
     public boolean send(String peer, byte[] bytes) {
         Check.argument(bytes.length <= settings.messageBytes(), "message too long");
@@ -204,9 +209,10 @@ public final class Links implements AutoCloseable {
     }
 
     /**
-     * Shuts down the links and waits for the thread to exit, unless called from that thread. @param
-     * goodbye whether to notify the other nodes that this one is leaving; otherwise they see the
-     * equivalent of a crash
+     * Shuts down the links and waits for the thread to exit, unless called from that thread.
+     *
+     * @param goodbye whether to notify the other nodes that this one is leaving; otherwise they see
+     *     the equivalent of a crash
      */
     public void close(boolean goodbye) {
         detector.execute(() -> detector.end(goodbye));

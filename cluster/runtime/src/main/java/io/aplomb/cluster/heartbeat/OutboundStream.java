@@ -54,9 +54,10 @@ final class OutboundStream {
     }
 
     /**
-     * Discards the chunks before the given number, which the peer has acknowledged. @return the
-     * total weight of the messages that are now fully acknowledged @throws LinkProtocolException if
-     * those chunks were never sent
+     * Discards the chunks before the given number, which the peer has acknowledged.
+     *
+     * @return the total weight of the messages that are now fully acknowledged
+     * @throws LinkProtocolException if those chunks were never sent
      */
     long confirmed(long expected) throws LinkProtocolException {
         if (expected > sentUpTo) {
@@ -90,7 +91,11 @@ final class OutboundStream {
         }
     }
 
-    /** Resets the stream and discards all queued data. @return the number of messages discarded */
+    /**
+     * Resets the stream and discards all queued data.
+     *
+     * @return the number of messages discarded
+     */
     int clear() {
         rewind();
         int lost = (int) waiting.stream().filter(LinkFrame.Chunk::last).count();

@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Immutable identity and link addresses of a node. @param name the unique node name @param id the
- * ID in its certificate @param addresses one resolved address per network, with the networks in the
- * same order for all nodes
+ * Immutable identity and link addresses of a node.
+ *
+ * @param name the unique node name
+ * @param id the ID in its certificate
+ * @param addresses one resolved address per network, with the networks in the same order for all
+ *     nodes
  */
 public record Peer(String name, UUID id, List<InetSocketAddress> addresses) {
 

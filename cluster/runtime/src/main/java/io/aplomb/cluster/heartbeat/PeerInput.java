@@ -4,14 +4,18 @@ package io.aplomb.cluster.heartbeat;
 sealed interface PeerInput {
 
     /**
-     * A connection is established and both ends are identified. @param incarnation a random ID of
-     * the peer's process @param session how often that process has declared this node down
+     * A connection is established and both ends are identified.
+     *
+     * @param incarnation a random ID of the peer's process
+     * @param session how often that process has declared this node down
      */
     record Connected(int link, long incarnation, long session) implements PeerInput {}
 
     /**
-     * A heartbeat was received. @param ready whether the peer is willing to consider this node
-     * up @param confirmedNs the send time of our latest heartbeat that the peer has received
+     * A heartbeat was received.
+     *
+     * @param ready whether the peer is willing to consider this node up
+     * @param confirmedNs the send time of our latest heartbeat that the peer has received
      */
     record HeartbeatReceived(int link, boolean ready, long confirmedNs) implements PeerInput {}
 

@@ -60,8 +60,9 @@ final class PeerState {
     private volatile boolean up;
 
     /**
-     * Creates the state for a peer. @param initiates whether this node, and not the peer, initiates
-     * the connections
+     * Creates the state for a peer.
+     *
+     * @param initiates whether this node, and not the peer, initiates the connections
      */
     PeerState(Peer peer, LinkSettings settings, boolean initiates) {
         this.peer = peer;
@@ -285,8 +286,9 @@ final class PeerState {
     }
 
     /**
-     * Sends chunks for as long as the kernel accepts them immediately. @return whether more could
-     * be sent now
+     * Sends chunks for as long as the kernel accepts them immediately.
+     *
+     * @return whether more could be sent now
      */
     boolean pump() {
         boolean carried = carrier != null && carrier.stage() == LinkConnection.Stage.OPEN;

@@ -20,8 +20,10 @@ final class StallDetector {
     }
 
     /**
-     * Records that the thread is running. @param expectedNs the time at which it should have
-     * run @return the length of the stall in nanoseconds, or 0 if the delay is within the tolerance
+     * Records that the thread is running.
+     *
+     * @param expectedNs the time at which it should have run
+     * @return the length of the stall in nanoseconds, or 0 if the delay is within the tolerance
      */
     long measure(long expectedNs, long nowNs) {
         long lateNs = nowNs - expectedNs;

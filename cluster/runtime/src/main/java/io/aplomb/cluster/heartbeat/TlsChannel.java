@@ -42,8 +42,11 @@ final class TlsChannel {
     private boolean handshaken;
 
     /**
-     * Creates a channel. @param tasks the executor for handshake tasks @param taskDone called on
-     * the task's thread; it must arrange for the owner's thread to call {@link #resume}
+     * Creates a channel.
+     *
+     * @param tasks the executor for handshake tasks
+     * @param taskDone called on the task's thread; it must arrange for the owner's thread to call
+     *     {@link #resume}
      */
     <C extends ReadableByteChannel & WritableByteChannel> TlsChannel(
             C channel, SSLEngine engine, Executor tasks, Runnable taskDone) {
@@ -87,7 +90,11 @@ final class TlsChannel {
         progress(reader);
     }
 
-    /** Reads a bounded amount of the available input. @return false at the end of the stream */
+    /**
+     * Reads a bounded amount of the available input.
+     *
+     * @return false at the end of the stream
+     */
     boolean read(Reader reader) throws IOException {
         for (int round = 0; round < MAX_READS; round++) {
             int count = encrypted.hasRemaining() ? in.read(encrypted) : 0;
@@ -137,7 +144,9 @@ final class TlsChannel {
 
     /**
      * Sends close_notify, or the alert of a failed handshake, if that is possible without blocking
-     * (RFC 8446, 6.1). @return whether the socket accepted it
+     * (RFC 8446, 6.1).
+     *
+     * @return whether the socket accepted it
      */
     boolean sendClose() {
         try {

@@ -35,8 +35,10 @@ final class TlsWarmup {
     }
 
     /**
-     * Runs the handshake. @throws GeneralSecurityException if the node does not trust its own
-     * certificate, because it has expired or was not issued by its CA
+     * Runs the handshake.
+     *
+     * @throws GeneralSecurityException if the node does not trust its own certificate, because it
+     *     has expired or was not issued by its CA
      */
     static void run(ClusterIdentity identity) throws GeneralSecurityException {
         SSLContext context =

@@ -48,8 +48,10 @@ public final class EnrolChannel implements Closeable {
     }
 
     /**
-     * Sends a request and waits for the reply. @param timeout the timeout for the reply @throws
-     * IOException on timeout or connection failure, after which the channel is unusable
+     * Sends a request and waits for the reply.
+     *
+     * @param timeout the timeout for the reply
+     * @throws IOException on timeout or connection failure, after which the channel is unusable
      */
     public EnrolReply call(EnrolRequest request, Duration timeout) throws IOException {
         socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
@@ -58,8 +60,9 @@ public final class EnrolChannel implements Closeable {
     }
 
     /**
-     * Serves requests until the peer closes the connection. @param idle the maximum time between
-     * two requests
+     * Serves requests until the peer closes the connection.
+     *
+     * @param idle the maximum time between two requests
      */
     void serve(EnrolHandler handler, Duration idle) throws IOException {
         socket.setSoTimeout(Math.toIntExact(idle.toMillis()));

@@ -33,7 +33,10 @@ public final class EnrolClient {
     private final KnownHosts hosts;
 
     /**
-     * Creates a client. @param self this machine's name @param state this machine's state directory
+     * Creates a client.
+     *
+     * @param self this machine's name
+     * @param state this machine's state directory
      */
     public EnrolClient(String self, Path state) throws IOException {
         this.self = self;
@@ -42,8 +45,10 @@ public final class EnrolClient {
     }
 
     /**
-     * Connects to a known host. @throws EnrolException with UNKNOWN if either machine does not know
-     * the other, or OTHER_MACHINE if the peer presents a different certificate
+     * Connects to a known host.
+     *
+     * @throws EnrolException with UNKNOWN if either machine does not know the other, or
+     *     OTHER_MACHINE if the peer presents a different certificate
      */
     public EnrolChannel connect(String host, InetSocketAddress at) throws IOException {
         Optional<String> known = hosts.fingerprint(host);
@@ -69,7 +74,9 @@ public final class EnrolClient {
 
     /**
      * Authenticates this machine and another to each other with a shared token. A known host may be
-     * authenticated again. @throws EnrolException with WRONG_TOKEN or TOO_MANY_ATTEMPTS
+     * authenticated again.
+     *
+     * @throws EnrolException with WRONG_TOKEN or TOO_MANY_ATTEMPTS
      */
     public EnrolChannel authenticate(String host, InetSocketAddress at, String token)
             throws IOException {
@@ -86,10 +93,12 @@ public final class EnrolClient {
     }
 
     /**
-     * Asks a member to admit this machine to its cluster, and then serves the member's
-     * requests. @param member an authenticated channel to the member @param handler handles the
-     * member's requests @return {@link EnrolReply.Refused} with the reason, or {@link
-     * EnrolReply.Done} once the member has no more requests
+     * Asks a member to admit this machine to its cluster, and then serves the member's requests.
+     *
+     * @param member an authenticated channel to the member
+     * @param handler handles the member's requests
+     * @return {@link EnrolReply.Refused} with the reason, or {@link EnrolReply.Done} once the
+     *     member has no more requests
      */
     public EnrolReply join(EnrolChannel member, EnrolRequest.Join request, EnrolHandler handler)
             throws IOException {

@@ -9,16 +9,19 @@ import java.io.IOException;
 public interface EnrolHandler {
 
     /**
-     * Handles a request. @param host the name of the requesting machine @return the reply, which is
-     * {@link EnrolReply.Refused} if the request cannot be fulfilled
+     * Handles a request.
+     *
+     * @param host the name of the requesting machine
+     * @return the reply, which is {@link EnrolReply.Refused} if the request cannot be fulfilled
      */
     EnrolReply handle(EnrolRequest request, String host);
 
     /**
      * Admits a machine whose join request was answered with {@link EnrolReply.Done}: requests its
-     * key and sends it what it needs to become a node. The channel is closed afterwards. @param
-     * machine the channel to the joining machine, which now serves requests @throws IOException if
-     * the machine stops responding
+     * key and sends it what it needs to become a node. The channel is closed afterwards.
+     *
+     * @param machine the channel to the joining machine, which now serves requests
+     * @throws IOException if the machine stops responding
      */
     default void admit(EnrolRequest.Join join, EnrolChannel machine) throws IOException {}
 }

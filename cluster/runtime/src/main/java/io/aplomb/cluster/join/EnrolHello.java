@@ -52,9 +52,11 @@ record EnrolHello(String host, Optional<String> token) {
     }
 
     /**
-     * The server's reply. @param refusal the reason for rejection, or empty if accepted @param host
-     * the server's name @param confirmation the server's confirmation of the proof, or empty before
-     * the proof
+     * The server's reply.
+     *
+     * @param refusal the reason for rejection, or empty if accepted
+     * @param host the server's name
+     * @param confirmation the server's confirmation of the proof, or empty before the proof
      */
     record Verdict(Optional<EnrolException.Reason> refusal, String host, byte[] confirmation) {
 

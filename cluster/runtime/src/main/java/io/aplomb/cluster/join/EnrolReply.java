@@ -4,9 +4,13 @@ package io.aplomb.cluster.join;
 public sealed interface EnrolReply {
 
     /**
-     * Status of a machine. @param host its name @param version its Aplomb version @param cluster
-     * the cluster that it is configured for, or empty for none @param running whether its node is
-     * running @param enabled whether its node starts at boot
+     * Status of a machine.
+     *
+     * @param host its name
+     * @param version its Aplomb version
+     * @param cluster the cluster that it is configured for, or empty for none
+     * @param running whether its node is running
+     * @param enabled whether its node starts at boot
      */
     record Status(String host, String version, String cluster, boolean running, boolean enabled)
             implements EnrolReply {}

@@ -17,11 +17,13 @@ public sealed interface EnrolRequest {
     record NewKey(String node) implements EnrolRequest {}
 
     /**
-     * Configures the machine as a node. The reply is {@link EnrolReply.Done}. @param certificate
-     * the node's certificate for the key that it generated, in DER @param authority the cluster's
-     * CA certificate, in DER @param authorityKey the CA with its private key ({@code
-     * ClusterAuthority.encoded}), for a node that may admit others @param membership the encoded
-     * cluster membership
+     * Configures the machine as a node. The reply is {@link EnrolReply.Done}.
+     *
+     * @param certificate the node's certificate for the key that it generated, in DER
+     * @param authority the cluster's CA certificate, in DER
+     * @param authorityKey the CA with its private key ({@code ClusterAuthority.encoded}), for a
+     *     node that may admit others
+     * @param membership the encoded cluster membership
      */
     record Prepare(
             byte[] certificate, byte[] authority, Optional<byte[]> authorityKey, byte[] membership)
@@ -60,9 +62,12 @@ public sealed interface EnrolRequest {
 
     /**
      * Asks to join the receiver's cluster. After the reply {@link EnrolReply.Done}, client and
-     * server swap roles. @param node the requested node name @param addresses one address per
-     * network @param linkPort the port for heartbeat links @param storePort the port for the
-     * replicated store
+     * server swap roles.
+     *
+     * @param node the requested node name
+     * @param addresses one address per network
+     * @param linkPort the port for heartbeat links
+     * @param storePort the port for the replicated store
      */
     record Join(String node, List<String> addresses, int linkPort, int storePort)
             implements EnrolRequest {

@@ -83,9 +83,11 @@ public final class EnrolServer implements Closeable {
     }
 
     /**
-     * Starts a server. @param self this machine's name @param at the listen address; port 0 selects
-     * a free port @throws IOException if the address cannot be bound or the state directory is
-     * unusable
+     * Starts a server.
+     *
+     * @param self this machine's name
+     * @param at the listen address; port 0 selects a free port
+     * @throws IOException if the address cannot be bound or the state directory is unusable
      */
     public static EnrolServer start(
             String self, Path state, InetSocketAddress at, EnrolTokens tokens, EnrolHandler handler)

@@ -42,8 +42,11 @@ public final class EnrolTokens {
     private final InstantSource clock;
 
     /**
-     * Creates a store. @param state this machine's state directory @param provisioned {@link
-     * #PROVISIONED}, except in tests @param environment the environment of this process
+     * Creates a store.
+     *
+     * @param state this machine's state directory
+     * @param provisioned {@link #PROVISIONED}, except in tests
+     * @param environment the environment of this process
      */
     public EnrolTokens(
             Path state, Path provisioned, Map<String, String> environment, InstantSource clock) {
@@ -60,7 +63,11 @@ public final class EnrolTokens {
         }
     }
 
-    /** Creates a token that admits one machine. @param lifetime the time until the token expires */
+    /**
+     * Creates a token that admits one machine.
+     *
+     * @param lifetime the time until the token expires
+     */
     public synchronized String create(Duration lifetime) throws IOException {
         String token = EnrolToken.generate();
         List<OneTime> all = new ArrayList<>(oneTime());
@@ -94,8 +101,9 @@ public final class EnrolTokens {
     }
 
     /**
-     * Returns the token to present to a host, or empty if there is none. @param explicit the token
-     * from the command line
+     * Returns the token to present to a host, or empty if there is none.
+     *
+     * @param explicit the token from the command line
      */
     public synchronized Optional<String> outgoing(Optional<String> explicit, String host)
             throws IOException {

@@ -59,8 +59,10 @@ final class TokenProof {
     private final JPAKEParticipant participant;
 
     /**
-     * Creates one end of a proof. @param token the shared token, which must not be empty @param
-     * channel the keying material exported from the TLS connection
+     * Creates one end of a proof.
+     *
+     * @param token the shared token, which must not be empty
+     * @param channel the keying material exported from the TLS connection
      */
     TokenProof(Role role, String token, byte[] channel) {
         this.role = role;

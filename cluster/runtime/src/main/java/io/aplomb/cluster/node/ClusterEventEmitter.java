@@ -63,7 +63,9 @@ final class ClusterEventEmitter {
 
     /**
      * Reports an event that was committed or that the controller observed. Operations are reported
-     * by the node that executes them. @param nowMs milliseconds since the epoch
+     * by the node that executes them.
+     *
+     * @param nowMs milliseconds since the epoch
      */
     void event(ClusterEvent event, long nowMs) {
         EventKind kind =

@@ -56,8 +56,9 @@ public interface ClusterNode {
     CompletableFuture<AgentDebugResult> debug(AgentDebugRequest call);
 
     /**
-     * Fences a node and records the result in the cluster state. @param action {@code off}, {@code
-     * reboot} or {@code on}
+     * Fences a node and records the result in the cluster state.
+     *
+     * @param action {@code off}, {@code reboot} or {@code on}
      */
     CompletableFuture<FencingRecord> fence(String target, String action, Duration timeout);
 
@@ -66,8 +67,11 @@ public interface ClusterNode {
 
     /**
      * Leaves the cluster. Requests a shutdown, so that resources move to other nodes first, and
-     * then stops the node. Blocks. @param timeout the time after which the node stops regardless,
-     * stopping its remaining resources locally @return whether the node left gracefully
+     * then stops the node. Blocks.
+     *
+     * @param timeout the time after which the node stops regardless, stopping its remaining
+     *     resources locally
+     * @return whether the node left gracefully
      */
     boolean stop(Duration timeout);
 

@@ -8,17 +8,22 @@ import java.nio.file.Path;
 public interface ClusterNodeFactory {
     /**
      * Starts the node. It is running when this method returns; {@link ClusterNode#view} shows
-     * whether it has reached the other nodes. @param stateDirectory a directory in which a cluster
-     * was set up or joined @throws IOException if the directory has no cluster or is unusable; the
-     * message is suitable for the operator
+     * whether it has reached the other nodes.
+     *
+     * @param stateDirectory a directory in which a cluster was set up or joined
+     * @throws IOException if the directory has no cluster or is unusable; the message is suitable
+     *     for the operator
      */
     ClusterNode start(Path stateDirectory) throws IOException;
 
     /**
      * Forms a new group of voters from this machine's state after the permanent loss of a majority.
-     * No node may be running on the directory. @param survivors the remaining members; the others
-     * among them regain their vote when they contact this node @throws IOException if a majority
-     * still exists or the directory is unusable; the message is suitable for the operator
+     * No node may be running on the directory.
+     *
+     * @param survivors the remaining members; the others among them regain their vote when they
+     *     contact this node
+     * @throws IOException if a majority still exists or the directory is unusable; the message is
+     *     suitable for the operator
      */
     void recover(Path stateDirectory, Membership survivors) throws IOException;
 }

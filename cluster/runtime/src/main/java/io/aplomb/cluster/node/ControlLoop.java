@@ -32,10 +32,13 @@ final class ControlLoop implements AutoCloseable {
     private volatile boolean ended;
 
     /**
-     * Creates a loop. @param polledInputs polls for inputs that are not pushed; they are delivered
-     * first in each iteration, because queued inputs are older @param effects applies the
-     * controller's effects, and must not block @param onFatalError receives any error that
-     * terminates the thread, which would otherwise leave a node that looks alive but does nothing
+     * Creates a loop.
+     *
+     * @param polledInputs polls for inputs that are not pushed; they are delivered first in each
+     *     iteration, because queued inputs are older
+     * @param effects applies the controller's effects, and must not block
+     * @param onFatalError receives any error that terminates the thread, which would otherwise
+     *     leave a node that looks alive but does nothing
      */
     ControlLoop(
             String name,

@@ -16,9 +16,11 @@ final class LeadershipReconciler {
     private LeadershipReconciler() {}
 
     /**
-     * Returns the input that corrects the controller's view, if one is needed. @param believed the
-     * leader according to the controller @param leadsTerm the term in which the controller is the
-     * leader, or a negative value if it is not
+     * Returns the input that corrects the controller's view, if one is needed.
+     *
+     * @param believed the leader according to the controller
+     * @param leadsTerm the term in which the controller is the leader, or a negative value if it is
+     *     not
      */
     static Optional<Input> correction(
             StoreStatus status, @Nullable String believed, long leadsTerm) {

@@ -31,8 +31,10 @@ final class LeaseFile {
     private long sinceNs;
 
     /**
-     * Reads the file. @param state the node's state directory @param nowNs the start time of the
-     * process
+     * Reads the file.
+     *
+     * @param state the node's state directory
+     * @param nowNs the start time of the process
      */
     LeaseFile(Path state, long nowNs) {
         this.file = state.resolve("lease");
@@ -61,8 +63,10 @@ final class LeaseFile {
     }
 
     /**
-     * Sets the duration of future grants. @return the duration that may be used, which is shorter
-     * than requested if the file cannot be written
+     * Sets the duration of future grants.
+     *
+     * @return the duration that may be used, which is shorter than requested if the file cannot be
+     *     written
      */
     int use(int wantedMs, long nowNs) {
         if (wantedMs > persistedMs) {

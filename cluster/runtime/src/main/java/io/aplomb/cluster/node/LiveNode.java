@@ -226,9 +226,11 @@ final class LiveNode implements ClusterNode {
     }
 
     /**
-     * Starts the node of a state directory. @param superseded receives the new generation if the
-     * other nodes have continued without this one @throws IOException if no cluster was set up or
-     * joined, or a component cannot be started
+     * Starts the node of a state directory.
+     *
+     * @param superseded receives the new generation if the other nodes have continued without this
+     *     one
+     * @throws IOException if no cluster was set up or joined, or a component cannot be started
      */
     static LiveNode start(Path state, NodeSettings settings, Consumer<Long> superseded)
             throws IOException {

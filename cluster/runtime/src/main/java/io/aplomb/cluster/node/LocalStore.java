@@ -28,8 +28,10 @@ final class LocalStore {
     private final String identity;
 
     /**
-     * Creates an instance. @param me this node's membership entry @param trusted decides which
-     * holders of a cluster certificate may connect
+     * Creates an instance.
+     *
+     * @param me this node's membership entry
+     * @param trusted decides which holders of a cluster certificate may connect
      */
     LocalStore(
             NodeFiles files,
@@ -112,8 +114,9 @@ final class LocalStore {
     }
 
     /**
-     * Makes this node the only voter, keeping all its data. The store must be closed. @param known
-     * the membership to use if nothing has been committed yet
+     * Makes this node the only voter, keeping all its data. The store must be closed.
+     *
+     * @param known the membership to use if nothing has been committed yet
      */
     Membership continueAlone(Membership known) throws IOException {
         ReplicatedClusterState all = new ReplicatedClusterState(known, _ -> {});

@@ -42,9 +42,10 @@ final class NodeCertificateRenewal {
     }
 
     /**
-     * Renews the certificate if that is due. A failure is logged, and the next call tries
-     * again. @param me this node with its current addresses @return whether the certificate was
-     * renewed
+     * Renews the certificate if that is due. A failure is logged, and the next call tries again.
+     *
+     * @param me this node with its current addresses
+     * @return whether the certificate was renewed
      */
     synchronized boolean renewIfDue(Member me) {
         if (!identity.isRenewalDue(clock.instant())) {

@@ -1,9 +1,12 @@
 package io.aplomb.cluster.node;
 
 /**
- * Immutable event observed by a node. @param atMs the time in milliseconds since the epoch @param
- * node the node concerned, or empty for the whole cluster @param subject the resource, device or
- * peer, or empty if there is none @param text a description, without the time
+ * Immutable event observed by a node.
+ *
+ * @param atMs the time in milliseconds since the epoch
+ * @param node the node concerned, or empty for the whole cluster
+ * @param subject the resource, device or peer, or empty if there is none
+ * @param text a description, without the time
  */
 public record NodeEvent(long atMs, Kind kind, String node, String subject, String text) {
     /** Category of an event. */

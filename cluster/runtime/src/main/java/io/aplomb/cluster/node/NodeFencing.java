@@ -11,8 +11,11 @@ public interface NodeFencing extends FenceRegistry, AutoCloseable {
     void configuration(ClusterState state);
 
     /**
-     * Fences a node. @param action off, reboot or on @param timeoutMs the timeout for each device
-     * action that has none of its own @param delayMs the delay before fencing starts
+     * Fences a node.
+     *
+     * @param action off, reboot or on
+     * @param timeoutMs the timeout for each device action that has none of its own
+     * @param delayMs the delay before fencing starts
      */
     CompletableFuture<FencingRecord> fence(
             String target, String action, long timeoutMs, long delayMs);

@@ -25,8 +25,10 @@ final class NodeLease implements HeartbeatPayload {
     private volatile long untilNs;
 
     /**
-     * Creates an instance. @param file the persisted maximum grant duration @param wake called when
-     * the lease is acquired; must not block
+     * Creates an instance.
+     *
+     * @param file the persisted maximum grant duration
+     * @param wake called when the lease is acquired; must not block
      */
     NodeLease(String self, LeaseFile file, LeaseWatchdog watchdog, Runnable wake) {
         this.file = file;

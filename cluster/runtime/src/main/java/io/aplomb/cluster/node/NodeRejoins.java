@@ -42,8 +42,9 @@ final class NodeRejoins {
 
     /**
      * Checks whether a node has returned and, if so, makes it a voter again. Call this on the
-     * leader only. @param isBack whether a node is reachable and has reinitialized for the current
-     * generation
+     * leader only.
+     *
+     * @param isBack whether a node is reachable and has reinitialized for the current generation
      */
     void poll(ClusterState state, Predicate<String> isBack) {
         Membership now = state.membership();

@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.function.Function;
 
 /**
- * Immutable node settings. Cluster properties may override some of them ({@link
- * SafetyTuning}). @param fencing creates the fencing for the named node @param program the main
- * executable, which agents may call under its other names @param eventSink receives timeline events
+ * Immutable node settings. Cluster properties may override some of them ({@link SafetyTuning}).
+ *
+ * @param fencing creates the fencing for the named node
+ * @param program the main executable, which agents may call under its other names
+ * @param eventSink receives timeline events
  */
 public record NodeSettings(
         LinkSettings links,

@@ -4,13 +4,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Immutable snapshot of a node's local view of the cluster. Times are in milliseconds. @param self
- * the node's name @param leader the leader as far as this node knows, or empty if there is
- * none @param term the leader's term @param appliedIndex the index of the last log entry applied on
- * this node @param lackOfQuorum the reason why there is no quorum, or empty if there is one @param
- * leaseLeftMs how long this node may keep running resources without a lease renewal; 0 if it may
- * not run any @param busy one line per pending operation on the leader; empty on other nodes @param
- * members all cluster members, including this node @param events the recent events, oldest first
+ * Immutable snapshot of a node's local view of the cluster. Times are in milliseconds.
+ *
+ * @param self the node's name
+ * @param leader the leader as far as this node knows, or empty if there is none
+ * @param term the leader's term
+ * @param appliedIndex the index of the last log entry applied on this node
+ * @param lackOfQuorum the reason why there is no quorum, or empty if there is one
+ * @param leaseLeftMs how long this node may keep running resources without a lease renewal; 0 if it
+ *     may not run any
+ * @param busy one line per pending operation on the leader; empty on other nodes
+ * @param members all cluster members, including this node
+ * @param events the recent events, oldest first
  */
 public record NodeView(
         String self,
@@ -39,10 +44,13 @@ public record NodeView(
     }
 
     /**
-     * A member as seen from this node. @param reachable whether this node receives its heartbeats;
-     * always true for itself @param leaseLeftMs the remaining duration of its lease, which only the
-     * leader knows, or -1 if unknown @param links one link per network, in the order of the
-     * member's addresses; empty for this node
+     * A member as seen from this node.
+     *
+     * @param reachable whether this node receives its heartbeats; always true for itself
+     * @param leaseLeftMs the remaining duration of its lease, which only the leader knows, or -1 if
+     *     unknown
+     * @param links one link per network, in the order of the member's addresses; empty for this
+     *     node
      */
     public record MemberView(
             String name, boolean reachable, long leaseLeftMs, List<LinkView> links) {
@@ -53,9 +61,13 @@ public record NodeView(
     }
 
     /**
-     * A link to another node. @param network the network number, starting at 0 @param address the
-     * remote address @param roundTripUs the latest round-trip estimate in microseconds, or -1
-     * before the first measurement @param silentMs the time since the last heartbeat
+     * A link to another node.
+     *
+     * @param network the network number, starting at 0
+     * @param address the remote address
+     * @param roundTripUs the latest round-trip estimate in microseconds, or -1 before the first
+     *     measurement
+     * @param silentMs the time since the last heartbeat
      */
     public record LinkView(
             int network, String address, boolean up, long roundTripUs, long silentMs) {}

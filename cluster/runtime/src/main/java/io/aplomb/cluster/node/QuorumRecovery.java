@@ -20,9 +20,11 @@ final class QuorumRecovery {
     private QuorumRecovery() {}
 
     /**
-     * Performs the recovery. @param survivors the new membership, which includes this machine's
-     * node @throws IOException if a majority still exists, if this node is not a survivor or cannot
-     * be the leader, or if its data is damaged
+     * Performs the recovery.
+     *
+     * @param survivors the new membership, which includes this machine's node
+     * @throws IOException if a majority still exists, if this node is not a survivor or cannot be
+     *     the leader, or if its data is damaged
      */
     static void recover(Path state, NodeSettings settings, Membership survivors)
             throws IOException {

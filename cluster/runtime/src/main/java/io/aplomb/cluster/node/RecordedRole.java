@@ -17,7 +17,9 @@ enum RecordedRole {
     }
 
     /**
-     * Returns the role after the latest operation. @param history an {@code lrm_resource} element
+     * Returns the role after the latest operation.
+     *
+     * @param history an {@code lrm_resource} element
      */
     static RecordedRole of(Element history) {
         List<Element> operations =

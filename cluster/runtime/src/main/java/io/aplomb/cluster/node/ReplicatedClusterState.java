@@ -28,8 +28,9 @@ final class ReplicatedClusterState implements ReplicatedStateMachine {
     private volatile ClusterState state;
 
     /**
-     * Creates the initial state. @param listener notified of every change, in order, on the store's
-     * thread; must not block
+     * Creates the initial state.
+     *
+     * @param listener notified of every change, in order, on the store's thread; must not block
      */
     ReplicatedClusterState(Membership membership, Consumer<Input> listener) {
         this.listener = listener;

@@ -31,8 +31,10 @@ final class ReplicationMonitor {
     private final Map<String, Long> linkedSinceNs = new HashMap<>();
 
     /**
-     * Returns the inputs for the leader's controller. @param isLinked whether the links to a node
-     * are up @param nowNs the current monotonic time
+     * Returns the inputs for the leader's controller.
+     *
+     * @param isLinked whether the links to a node are up
+     * @param nowNs the current monotonic time
      */
     List<Input> poll(StoreStatus status, Predicate<String> isLinked, long nowNs) {
         List<Input> inputs = new ArrayList<>();

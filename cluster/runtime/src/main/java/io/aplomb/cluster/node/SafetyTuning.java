@@ -39,7 +39,11 @@ final class SafetyTuning {
     private boolean settled = true;
     private long sinceNs;
 
-    /** Creates an instance. @param initial the settings with which the links were started */
+    /**
+     * Creates an instance.
+     *
+     * @param initial the settings with which the links were started
+     */
     SafetyTuning(LinkSettings initial, Links links, LeaseWatchdog leaseWatchdog) {
         this.initial = initial;
         this.links = links;

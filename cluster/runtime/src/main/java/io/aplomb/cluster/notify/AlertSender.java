@@ -9,9 +9,12 @@ import io.aplomb.cluster.alert.Recipient;
 import java.time.ZoneId;
 
 /**
- * Identity of the cluster node that sends an alert. @param cluster the cluster name @param
- * clusterId the unique cluster ID @param node the name of the sending node @param zone the time
- * zone for times in messages
+ * Identity of the cluster node that sends an alert.
+ *
+ * @param cluster the cluster name
+ * @param clusterId the unique cluster ID
+ * @param node the name of the sending node
+ * @param zone the time zone for times in messages
  */
 record AlertSender(String cluster, String clusterId, String node, ZoneId zone) {
 

@@ -76,7 +76,11 @@ public final class AlertService implements AutoCloseable {
     private boolean committing;
     private long nextCommitNs;
 
-    /** Starts the alert thread. @param submit commits a command to the replicated log */
+    /**
+     * Starts the alert thread.
+     *
+     * @param submit commits a command to the replicated log
+     */
     public AlertService(String self, Function<Command, CompletableFuture<?>> submit) {
         this(self, submit, new ScriptAlertChannel(), RetryPolicy.DEFAULT.delays());
     }

@@ -49,7 +49,11 @@ final class ScriptAlertChannel {
         this(UserDatabase.user(PACEMAKER_USER));
     }
 
-    /** Creates a channel. @param user the user to run scripts as, or empty for the current user */
+    /**
+     * Creates a channel.
+     *
+     * @param user the user to run scripts as, or empty for the current user
+     */
     ScriptAlertChannel(Optional<UserDatabase.User> user) {
         boolean other = user.isPresent() && Processes.getuid() == 0;
         // setpriv(1) replaces itself with the script, so no intermediate process remains.

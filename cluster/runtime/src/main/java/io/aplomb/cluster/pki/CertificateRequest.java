@@ -37,8 +37,10 @@ public final class CertificateRequest {
     }
 
     /**
-     * Verifies a request and returns its public key. @throws GeneralSecurityException if the
-     * request is malformed, uses an unsupported algorithm or is not signed by that key
+     * Verifies a request and returns its public key.
+     *
+     * @throws GeneralSecurityException if the request is malformed, uses an unsupported algorithm
+     *     or is not signed by that key
      */
     public static PublicKey verified(byte[] request) throws GeneralSecurityException {
         try {

@@ -24,8 +24,10 @@ import org.bouncycastle.asn1.x500.style.BCStyle;
 /**
  * The private certificate authority of one cluster. Every node that may admit others has its key.
  * The holder of the key can make any machine a member, which root on any member can do anyway.
- * Immutable. @param certificate the self-signed certificate that all nodes trust @param key the key
- * that signs node certificates
+ * Immutable.
+ *
+ * @param certificate the self-signed certificate that all nodes trust
+ * @param key the key that signs node certificates
  */
 public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
 
@@ -58,9 +60,11 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
     }
 
     /**
-     * Issues a node certificate. @param key the node's public key, whose possession it has proved
-     * ({@link CertificateRequest}) @param addresses IP addresses to add as alternative names; may
-     * be empty, because nodes are recognized by their identity
+     * Issues a node certificate.
+     *
+     * @param key the node's public key, whose possession it has proved ({@link CertificateRequest})
+     * @param addresses IP addresses to add as alternative names; may be empty, because nodes are
+     *     recognized by their identity
      */
     public X509Certificate issue(
             NodeSubject node, PublicKey key, List<InetAddress> addresses, Instant now)
@@ -81,8 +85,9 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
     }
 
     /**
-     * Loads the CA from a state directory, or returns empty if there is none. @throws IOException
-     * if the file is unreadable or damaged
+     * Loads the CA from a state directory, or returns empty if there is none.
+     *
+     * @throws IOException if the file is unreadable or damaged
      */
     public static Optional<ClusterAuthority> load(Path state) throws IOException {
         Path file = state.resolve(FILE);

@@ -15,9 +15,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A node's identity within its cluster. Immutable. @param subject the subject of the
- * certificate @param key the node's private key @param certificate the certificate for that
- * key @param authority the CA certificate, which is the node's only trust anchor
+ * A node's identity within its cluster. Immutable.
+ *
+ * @param subject the subject of the certificate
+ * @param key the node's private key
+ * @param certificate the certificate for that key
+ * @param authority the CA certificate, which is the node's only trust anchor
  */
 public record ClusterIdentity(
         NodeSubject subject,
@@ -36,8 +39,10 @@ public record ClusterIdentity(
     }
 
     /**
-     * Creates an identity from a key and the certificate issued for it. @throws
-     * GeneralSecurityException if the certificate is for another key or is not signed by the CA
+     * Creates an identity from a key and the certificate issued for it.
+     *
+     * @throws GeneralSecurityException if the certificate is for another key or is not signed by
+     *     the CA
      */
     public static ClusterIdentity of(
             PrivateKey key, X509Certificate certificate, X509Certificate authority)
@@ -56,8 +61,9 @@ public record ClusterIdentity(
     }
 
     /**
-     * Loads the identity from a state directory, or returns empty if the node is not in a
-     * cluster. @throws IOException if a file is unreadable or damaged
+     * Loads the identity from a state directory, or returns empty if the node is not in a cluster.
+     *
+     * @throws IOException if a file is unreadable or damaged
      */
     public static Optional<ClusterIdentity> load(Path state) throws IOException {
         Path file = state.resolve(FILE);

@@ -30,9 +30,10 @@ public final class ClusterTls {
     private ClusterTls() {}
 
     /**
-     * Returns a context for a node's connections that checks membership at every handshake. @param
-     * members decides which nodes may connect; called on the handshake threads @param clock the
-     * clock for checking certificate expiry
+     * Returns a context for a node's connections that checks membership at every handshake.
+     *
+     * @param members decides which nodes may connect; called on the handshake threads
+     * @param clock the clock for checking certificate expiry
      */
     public static SSLContext context(
             ClusterIdentity identity, Predicate<NodeSubject> members, InstantSource clock)

@@ -16,9 +16,11 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 
 /**
  * The subject of a node certificate. A node that is removed and added again gets a new ID under the
- * same name, which invalidates its old certificate. @param cluster the cluster name @param node the
- * node name, unique among the current members @param id a random ID assigned when the node joined
- * and never reused
+ * same name, which invalidates its old certificate.
+ *
+ * @param cluster the cluster name
+ * @param node the node name, unique among the current members
+ * @param id a random ID assigned when the node joined and never reused
  */
 public record NodeSubject(String cluster, String node, UUID id) {
 
@@ -44,8 +46,9 @@ public record NodeSubject(String cluster, String node, UUID id) {
     }
 
     /**
-     * Extracts the subject from a certificate without verifying it. @throws CertificateException if
-     * it is not a node certificate
+     * Extracts the subject from a certificate without verifying it.
+     *
+     * @throws CertificateException if it is not a node certificate
      */
     public static NodeSubject of(X509Certificate certificate) throws CertificateException {
         try {

@@ -9,10 +9,12 @@ import java.util.zip.Inflater;
 
 /**
  * Log wrapper around a command that ensures that a command sent twice is applied once (Ongaro,
- * "Consensus: Bridging Theory and Practice", 6.3). @param session the client session; {@link
- * #NEW_SESSION} opens a session, and {@link #MARK} only obtains a log index @param sequence the
- * command's sequence number within its session @param settled the submitter will not resend any
- * command with a lower sequence number
+ * "Consensus: Bridging Theory and Practice", 6.3).
+ *
+ * @param session the client session; {@link #NEW_SESSION} opens a session, and {@link #MARK} only
+ *     obtains a log index
+ * @param sequence the command's sequence number within its session
+ * @param settled the submitter will not resend any command with a lower sequence number
  */
 record CommandEnvelope(long session, long sequence, long settled, byte[] command) {
     static final long NEW_SESSION = 0;

@@ -24,7 +24,9 @@ final class CommitIndexPropagator {
     private final AtomicInteger phase = new AtomicInteger(IDLE);
 
     /**
-     * Creates a propagator. @param read starts a read; its result is ignored, but it must complete
+     * Creates a propagator.
+     *
+     * @param read starts a read; its result is ignored, but it must complete
      */
     CommitIndexPropagator(Supplier<? extends CompletableFuture<?>> read) {
         this.read = read;

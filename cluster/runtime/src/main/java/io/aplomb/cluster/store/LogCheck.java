@@ -23,8 +23,10 @@ final class LogCheck {
     private LogCheck() {}
 
     /**
-     * Checks the log and removes a torn final write. @param directory the directory of the log
-     * files, which must not be in use @throws StoreDamagedException if there is any other damage
+     * Checks the log and removes a torn final write.
+     *
+     * @param directory the directory of the log files, which must not be in use
+     * @throws StoreDamagedException if there is any other damage
      */
     static List<SegmentFile> checkAndRepair(Path directory, StoreIdentity identity)
             throws IOException {

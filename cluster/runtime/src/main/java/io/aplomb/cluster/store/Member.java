@@ -1,8 +1,10 @@
 package io.aplomb.cluster.store;
 
 /**
- * A node that keeps a replica of the state. Immutable. @param host the address or name at which
- * other nodes reach its store @param priority {@link #ORDINARY} or {@link #WITNESS}
+ * A node that keeps a replica of the state. Immutable.
+ *
+ * @param host the address or name at which other nodes reach its store
+ * @param priority {@link #ORDINARY} or {@link #WITNESS}
  */
 public record Member(MemberId id, String host, int port, int priority) {
     /**

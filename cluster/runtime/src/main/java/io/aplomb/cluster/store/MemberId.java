@@ -5,8 +5,10 @@ import java.util.regex.Pattern;
 /**
  * Identity of a store member. The name is the node's and may be reused by a new machine. The ID
  * belongs to the data on one disk: a node that has lost its data needs a new ID, or it could vote
- * twice. @param name letters, digits, dots, hyphens and underscores @param id the same characters;
- * chosen by the caller and never reused
+ * twice.
+ *
+ * @param name letters, digits, dots, hyphens and underscores
+ * @param id the same characters; chosen by the caller and never reused
  */
 public record MemberId(String name, String id) implements Comparable<MemberId> {
     private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9._-]{1,120}");

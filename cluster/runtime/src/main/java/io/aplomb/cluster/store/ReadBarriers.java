@@ -29,8 +29,10 @@ final class ReadBarriers {
     private boolean inFlight; // guarded by this
 
     /**
-     * Creates an instance. @param mark appends a marker and returns its index @param applied
-     * completes when this node has applied all entries up to an index
+     * Creates an instance.
+     *
+     * @param mark appends a marker and returns its index
+     * @param applied completes when this node has applied all entries up to an index
      */
     ReadBarriers(
             Function<Duration, CompletableFuture<Long>> mark,

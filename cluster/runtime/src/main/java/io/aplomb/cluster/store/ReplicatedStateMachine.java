@@ -14,9 +14,10 @@ public interface ReplicatedStateMachine {
      * <p>The method must be deterministic: it must not use clocks, randomness or local state, so
      * that the same state and command give the same result everywhere. An invalid command must
      * produce a reply, not an exception. An exception stops the store ({@link
-     * StoreListener#failed}) on this and every other node. @param term the term of the leader that
-     * accepted the command; never decreases @param index the command's log index; increases,
-     * possibly with gaps
+     * StoreListener#failed}) on this and every other node.
+     *
+     * @param term the term of the leader that accepted the command; never decreases
+     * @param index the command's log index; increases, possibly with gaps
      */
     Applied apply(long term, long index, byte[] command);
 
@@ -29,6 +30,10 @@ public interface ReplicatedStateMachine {
     /** Replaces the state with the result of an earlier {@link #snapshot}. */
     void restore(byte[] snapshot);
 
-    /** Result of a command. @param reply the reply for the submitter */
+    /**
+     * Result of a command.
+     *
+     * @param reply the reply for the submitter
+     */
     record Applied(byte[] reply) {}
 }

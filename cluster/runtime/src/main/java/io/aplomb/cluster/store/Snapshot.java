@@ -31,7 +31,11 @@ record Snapshot(byte[] sessions, byte[] machine) {
         return out;
     }
 
-    /** Decodes a snapshot. @throws IOException if the data is damaged */
+    /**
+     * Decodes a snapshot.
+     *
+     * @throws IOException if the data is damaged
+     */
     static Snapshot decode(byte[] encoded) throws IOException {
         try {
             ByteBuffer in = ByteBuffer.wrap(encoded);

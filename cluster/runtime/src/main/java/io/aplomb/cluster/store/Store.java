@@ -114,7 +114,9 @@ public final class Store implements AutoCloseable {
 
     /**
      * Bootstraps a new cluster on this node. All initial voters must call this with the same
-     * members. @throws IOException if the directory is already initialized or the port is in use
+     * members.
+     *
+     * @throws IOException if the directory is already initialized or the port is in use
      */
     public static Store bootstrap(
             StoreSettings settings,
@@ -132,9 +134,10 @@ public final class Store implements AutoCloseable {
 
     /**
      * Initializes a node that is to be added to an existing cluster. It participates once a member
-     * has listed it in {@link #setMembers}. @param generation the cluster's current generation,
-     * from a member's {@link #identity()} @throws IOException if the directory is already
-     * initialized or the port is in use
+     * has listed it in {@link #setMembers}.
+     *
+     * @param generation the cluster's current generation, from a member's {@link #identity()}
+     * @throws IOException if the directory is already initialized or the port is in use
      */
     public static Store join(
             StoreSettings settings,
@@ -173,9 +176,10 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Opens an initialized store after a clean shutdown or a crash. @throws StoreDamagedException
-     * if there is damage other than a torn final write @throws IOException if the directory is not
-     * initialized, is in use or belongs to another node
+     * Opens an initialized store after a clean shutdown or a crash.
+     *
+     * @throws StoreDamagedException if there is damage other than a torn final write
+     * @throws IOException if the directory is not initialized, is in use or belongs to another node
      */
     public static Store open(
             StoreSettings settings, ReplicatedStateMachine machine, StoreListener listener)
@@ -222,8 +226,10 @@ public final class Store implements AutoCloseable {
      * values, so that everything that carries them stays ordered.
      *
      * <p>This method does not verify that the majority is gone. If it is not, the result is two
-     * clusters. @param machine the state machine, whose state is replaced @throws
-     * StoreDamagedException if this node's data is damaged
+     * clusters.
+     *
+     * @param machine the state machine, whose state is replaced
+     * @throws StoreDamagedException if this node's data is damaged
      */
     public static StoreIdentity rebuild(StoreSettings settings, ReplicatedStateMachine machine)
             throws IOException {
@@ -235,7 +241,9 @@ public final class Store implements AutoCloseable {
 
     /**
      * Deletes this node's data, so that it can {@link #join} again with a new ID. The store must be
-     * closed. @throws IOException if the data cannot be deleted
+     * closed.
+     *
+     * @throws IOException if the data cannot be deleted
      */
     public static void wipe(Path directory) throws IOException {
         new StoreDirectory(directory).clear();
@@ -253,8 +261,9 @@ public final class Store implements AutoCloseable {
     /**
      * Commits and applies a command. It is forwarded to the leader, retried if necessary and
      * applied at most once. The reply comes from the leader's state machine; the local one may not
-     * have applied the command yet (use {@link #barrier} for that). @param command the command, at
-     * most 1 MB after compression
+     * have applied the command yet (use {@link #barrier} for that).
+     *
+     * @param command the command, at most 1 MB after compression
      */
     public CompletableFuture<byte[]> submit(byte[] command, Duration timeout) {
         return submissions.submit(command, timeout);
@@ -316,8 +325,10 @@ public final class Store implements AutoCloseable {
 
     /**
      * Starts an election immediately. This is always safe, although it may needlessly replace a
-     * live leader. @return whether an election was started; false if this node is already the
-     * leader or has no vote
+     * live leader.
+     *
+     * @return whether an election was started; false if this node is already the leader or has no
+     *     vote
      */
     public CompletableFuture<Boolean> startElection() {
         return CompletableFuture.supplyAsync(
@@ -336,7 +347,9 @@ public final class Store implements AutoCloseable {
      * Reports the failure detector's verdict that a node has died or stopped responding. If it was
      * the leader, the first surviving voter starts an election immediately, the second after {@link
      * StoreTimings#electionStagger}, and so on, each only if there is no new leader by then.
-     * Witnesses come last. Call this on every node. @param name the name of the failed node
+     * Witnesses come last. Call this on every node.
+     *
+     * @param name the name of the failed node
      */
     public void onPeerDead(String name) {
         if (!isLeader(name)) {

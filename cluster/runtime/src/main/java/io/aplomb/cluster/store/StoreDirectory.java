@@ -95,7 +95,9 @@ final class StoreDirectory {
     }
 
     /**
-     * Verifies that the data for an identity exists. @throws StoreDamagedException if it is missing
+     * Verifies that the data for an identity exists.
+     *
+     * @throws StoreDamagedException if it is missing
      */
     void checkPresent(StoreIdentity identity) throws IOException {
         if (!Files.exists(files(identity).metadata())) {
@@ -105,8 +107,9 @@ final class StoreDirectory {
     }
 
     /**
-     * Initial state of a new generation. @param index the index of the last entry that the snapshot
-     * covers
+     * Initial state of a new generation.
+     *
+     * @param index the index of the last entry that the snapshot covers
      */
     record Seed(long term, long index, byte[] snapshot) {}
 

@@ -30,8 +30,10 @@ public interface StoreListener {
     void becameLeader(long term);
 
     /**
-     * Called when this node is not the leader. @param leader the leader, or empty if this node has
-     * stepped down and does not know its successor
+     * Called when this node is not the leader.
+     *
+     * @param leader the leader, or empty if this node has stepped down and does not know its
+     *     successor
      */
     void becameFollower(Optional<MemberId> leader, long term);
 
@@ -52,8 +54,9 @@ public interface StoreListener {
 
     /**
      * Called when this node's store has stopped because of a full or failed disk, or a bug. No
-     * acknowledged data is lost, but the node does not participate until the store is
-     * reopened. @param reason a message for the operator, including the remedy
+     * acknowledged data is lost, but the node does not participate until the store is reopened.
+     *
+     * @param reason a message for the operator, including the remedy
      */
     void failed(String reason);
 }

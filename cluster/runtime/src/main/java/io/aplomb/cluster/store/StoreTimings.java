@@ -6,8 +6,10 @@ import java.time.Duration;
  * Timeouts of the store. The leader sends a heartbeat every half {@code electionMin}. A follower
  * that receives nothing for a random time between {@code electionMin} and {@code electionMax}
  * starts an election. These timers are a fallback for {@link Store#onPeerDead}, which does not wait
- * for them. @param deadline the time within which a submitted command succeeds or fails @param
- * electionStagger the delay between the elections that successive survivors start
+ * for them.
+ *
+ * @param deadline the time within which a submitted command succeeds or fails
+ * @param electionStagger the delay between the elections that successive survivors start
  */
 public record StoreTimings(
         Duration electionMin, Duration electionMax, Duration deadline, Duration electionStagger) {

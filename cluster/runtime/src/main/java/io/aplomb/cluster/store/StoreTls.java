@@ -7,10 +7,12 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * TLS settings of the store: TLS 1.3 with mutual authentication by certificates that the cluster CA
- * has signed. @param current supplies the key's certificate at each handshake, so that a renewed
- * one is used from the next connection on @param trusted consulted at each handshake; it must
- * accept members that this node does not know yet, because they are its source for the new
- * membership
+ * has signed.
+ *
+ * @param current supplies the key's certificate at each handshake, so that a renewed one is used
+ *     from the next connection on
+ * @param trusted consulted at each handshake; it must accept members that this node does not know
+ *     yet, because they are its source for the new membership
  */
 public record StoreTls(
         PrivateKey key,

@@ -51,8 +51,9 @@ final class HardwareWatchdogFeeder implements Closeable {
     }
 
     /**
-     * Sends a keepalive if one is due. @param allowed whether feeding is allowed; if not, the timer
-     * keeps running
+     * Sends a keepalive if one is due.
+     *
+     * @param allowed whether feeding is allowed; if not, the timer keeps running
      */
     Optional<String> feed(boolean allowed, long nowNs) {
         if (watchdog == null || nowNs < nextNs) {

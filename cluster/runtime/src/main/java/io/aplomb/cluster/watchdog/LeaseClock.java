@@ -14,8 +14,10 @@ final class LeaseClock {
     private long differenceNs;
 
     /**
-     * Converts a deadline that has just arrived. @param bootNs the current CLOCK_BOOTTIME, read
-     * before the other clock @param monotonicNs the current CLOCK_MONOTONIC
+     * Converts a deadline that has just arrived.
+     *
+     * @param bootNs the current CLOCK_BOOTTIME, read before the other clock
+     * @param monotonicNs the current CLOCK_MONOTONIC
      */
     long deadline(long byMonotonicNs, long bootNs, long monotonicNs) {
         long now = bootNs - monotonicNs;

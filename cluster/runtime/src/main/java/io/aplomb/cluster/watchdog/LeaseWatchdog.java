@@ -50,9 +50,11 @@ public final class LeaseWatchdog implements Closeable {
     }
 
     /**
-     * Starts the watchdog in the network namespace of the calling thread. @param reportLog the log
-     * to which it writes its reports once the daemon is gone @param listener receives all reports
-     * in order, and must return promptly @throws IOException if the process cannot be started
+     * Starts the watchdog in the network namespace of the calling thread.
+     *
+     * @param reportLog the log to which it writes its reports once the daemon is gone
+     * @param listener receives all reports in order, and must return promptly
+     * @throws IOException if the process cannot be started
      */
     public static LeaseWatchdog start(
             LeaseWatchdogSettings settings,
@@ -76,9 +78,10 @@ public final class LeaseWatchdog implements Closeable {
     }
 
     /**
-     * Sets the time until which this node may keep its resources. @param deadlineNs a {@link
-     * System#nanoTime} value, which may also shorten the current lease @param policy the action to
-     * take when the deadline passes
+     * Sets the time until which this node may keep its resources.
+     *
+     * @param deadlineNs a {@link System#nanoTime} value, which may also shorten the current lease
+     * @param policy the action to take when the deadline passes
      */
     public void lease(long deadlineNs, LeaseExpiryPolicy policy) {
         outbox.lease(new WatchdogCommand.Lease(deadlineNs, policy));
@@ -86,8 +89,10 @@ public final class LeaseWatchdog implements Closeable {
 
     /**
      * Registers a resource. Call this before starting the resource, and again when its stop steps
-     * change. @return a future that completes once the watchdog knows the resource, after which it
-     * may be started
+     * change.
+     *
+     * @return a future that completes once the watchdog knows the resource, after which it may be
+     *     started
      */
     public CompletableFuture<Void> register(LeasedResource resource) {
         return outbox.register(resource);

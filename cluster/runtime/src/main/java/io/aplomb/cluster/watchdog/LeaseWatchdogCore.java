@@ -282,7 +282,9 @@ final class LeaseWatchdogCore {
 
     /**
      * Returns whether a resource can keep running demoted, which requires the same of its
-     * dependencies. @param depth the remaining recursion depth, which guards against cycles
+     * dependencies.
+     *
+     * @param depth the remaining recursion depth, which guards against cycles
      */
     private boolean isDemotable(TrackedResource tracked, int depth) {
         if (tracked.resource.demote().isEmpty() || depth < 0) {

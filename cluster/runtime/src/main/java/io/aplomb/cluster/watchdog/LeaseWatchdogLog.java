@@ -21,7 +21,11 @@ public final class LeaseWatchdogLog {
         this.file = file;
     }
 
-    /** A report with its timestamp. @param atMs milliseconds since the epoch */
+    /**
+     * A report with its timestamp.
+     *
+     * @param atMs milliseconds since the epoch
+     */
     public record Entry(long atMs, WatchdogReport report) {}
 
     Path file() {
@@ -44,7 +48,11 @@ public final class LeaseWatchdogLog {
         }
     }
 
-    /** Reads all entries and deletes the file. @throws IOException if the file cannot be read */
+    /**
+     * Reads all entries and deletes the file.
+     *
+     * @throws IOException if the file cannot be read
+     */
     public List<Entry> drain() throws IOException {
         List<String> lines;
         try {

@@ -6,13 +6,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Immutable settings of the lease watchdog. @param gracefulStopMs the time after the deadline that
- * resources have for a graceful stop; after that their processes are killed, because other nodes
- * will start them @param stopMarginMs the time after the deadline by which all resources must be
- * stopped; after that the machine is reset if {@code selfFence} is not empty @param selfFence the
- * methods of resetting this machine, tried in order until one works; empty to never reset it @param
- * hardwareWatchdog the hardware watchdog, which resets the machine if the process cannot; empty for
- * none
+ * Immutable settings of the lease watchdog.
+ *
+ * @param gracefulStopMs the time after the deadline that resources have for a graceful stop; after
+ *     that their processes are killed, because other nodes will start them
+ * @param stopMarginMs the time after the deadline by which all resources must be stopped; after
+ *     that the machine is reset if {@code selfFence} is not empty
+ * @param selfFence the methods of resetting this machine, tried in order until one works; empty to
+ *     never reset it
+ * @param hardwareWatchdog the hardware watchdog, which resets the machine if the process cannot;
+ *     empty for none
  */
 public record LeaseWatchdogSettings(
         long gracefulStopMs,
@@ -39,9 +42,10 @@ public record LeaseWatchdogSettings(
     }
 
     /**
-     * Settings of the hardware watchdog. @param device the device, such as {@code
-     * /dev/watchdog0} @param timeoutS the number of seconds without a keepalive after which it
-     * resets the machine
+     * Settings of the hardware watchdog.
+     *
+     * @param device the device, such as {@code /dev/watchdog0}
+     * @param timeoutS the number of seconds without a keepalive after which it resets the machine
      */
     public record HardwareWatchdogSettings(Path device, int timeoutS) {
         public HardwareWatchdogSettings {
@@ -69,7 +73,9 @@ public record LeaseWatchdogSettings(
 
         /**
          * Triggers a magic SysRq key, which needs neither disk nor free memory and does not flush
-         * buffers. @param key {@code b} to reset or {@code o} to power off
+         * buffers.
+         *
+         * @param key {@code b} to reset or {@code o} to power off
          */
         record SysRq(char key) implements SelfFence {
             @Override

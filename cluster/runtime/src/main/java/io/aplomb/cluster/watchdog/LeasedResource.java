@@ -10,12 +10,16 @@ import java.util.Set;
 /**
  * Immutable description of a resource that this node may run only while its lease is valid, and of
  * how to stop it. It is registered with the watchdog before it starts and unregistered after it
- * stops. @param id its unique ID @param dependencies the IDs of the resources that must stop after
- * this one, usually those started before it @param removals the addresses and routes to remove
- * first, regardless of how long other steps take @param stop the ways to stop it, tried in order
- * until one succeeds; empty if the removals suffice @param demote the ways to demote it, tried
- * likewise; empty if it is not promoted @param processes the processes to kill when the time for a
- * graceful stop has run out; empty if there are none
+ * stops.
+ *
+ * @param id its unique ID
+ * @param dependencies the IDs of the resources that must stop after this one, usually those started
+ *     before it
+ * @param removals the addresses and routes to remove first, regardless of how long other steps take
+ * @param stop the ways to stop it, tried in order until one succeeds; empty if the removals suffice
+ * @param demote the ways to demote it, tried likewise; empty if it is not promoted
+ * @param processes the processes to kill when the time for a graceful stop has run out; empty if
+ *     there are none
  */
 public record LeasedResource(
         String id,
@@ -54,7 +58,11 @@ public record LeasedResource(
     /** A kernel object that is removed immediately. */
     public sealed interface Removal {}
 
-    /** An IP address with any prefix length. @param device the interface, or empty for any */
+    /**
+     * An IP address with any prefix length.
+     *
+     * @param device the interface, or empty for any
+     */
     public record Address(IpAddress ip, String device) implements Removal {}
 
     /** A route. */

@@ -13,9 +13,10 @@ final class LineBuffer {
     private final StringBuilder rest = new StringBuilder();
 
     /**
-     * Appends data and returns the lines that it completes, without terminators. @throws
-     * IllegalStateException if a line exceeds the limit, which means that the sender is not this
-     * program
+     * Appends data and returns the lines that it completes, without terminators.
+     *
+     * @throws IllegalStateException if a line exceeds the limit, which means that the sender is not
+     *     this program
      */
     List<String> add(byte[] bytes) {
         rest.append(new String(bytes, StandardCharsets.ISO_8859_1));

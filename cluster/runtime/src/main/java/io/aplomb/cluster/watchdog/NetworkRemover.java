@@ -24,9 +24,10 @@ final class NetworkRemover implements Closeable {
     }
 
     /**
-     * Removes all the given addresses and routes. Those that are already absent are
-     * ignored. @throws SystemCallException the first failure, such as EPERM without CAP_NET_ADMIN;
-     * the other removals are still attempted
+     * Removes all the given addresses and routes. Those that are already absent are ignored.
+     *
+     * @throws SystemCallException the first failure, such as EPERM without CAP_NET_ADMIN; the other
+     *     removals are still attempted
      */
     void remove(List<LeasedResource.Removal> removals) throws SystemCallException {
         SystemCallException first = null;

@@ -61,8 +61,10 @@ final class StepRunner implements Closeable {
     }
 
     /**
-     * Starts a step. @param run the ID with which it can be aborted @param toEvent creates the
-     * event for the step's exit status
+     * Starts a step.
+     *
+     * @param run the ID with which it can be aborted
+     * @param toEvent creates the event for the step's exit status
      */
     void start(long run, StopStep step, long nowNs, IntFunction<WatchdogEvent> toEvent) {
         switch (step) {
@@ -125,8 +127,9 @@ final class StepRunner implements Closeable {
     private static final int KILL_PASSES = 3;
 
     /**
-     * Sends SIGKILL to the targets immediately. @return false if some processes could not be looked
-     * up or signalled
+     * Sends SIGKILL to the targets immediately.
+     *
+     * @return false if some processes could not be looked up or signalled
      */
     boolean kill(List<StopStep.Target> targets) {
         try {

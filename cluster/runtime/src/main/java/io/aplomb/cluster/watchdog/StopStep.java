@@ -14,8 +14,10 @@ public sealed interface StopStep {
 
     /**
      * Runs a program, such as an agent's {@code stop} action. Exit status 0 means success. On
-     * timeout, the program and its descendants are killed. @param arguments the program and its
-     * arguments @param environment the complete environment; nothing is inherited
+     * timeout, the program and its descendants are killed.
+     *
+     * @param arguments the program and its arguments
+     * @param environment the complete environment; nothing is inherited
      */
     record Command(List<String> arguments, Map<String, String> environment, long timeoutMs)
             implements StopStep {
@@ -27,8 +29,9 @@ public sealed interface StopStep {
     }
 
     /**
-     * Terminates processes with SIGTERM followed by SIGKILL. @param graceMs the time between the
-     * two signals, or 0 to send SIGKILL immediately
+     * Terminates processes with SIGTERM followed by SIGKILL.
+     *
+     * @param graceMs the time between the two signals, or 0 to send SIGKILL immediately
      */
     record Kill(Target target, long graceMs, long timeoutMs) implements StopStep {}
 
@@ -37,8 +40,9 @@ public sealed interface StopStep {
 
     /**
      * A process group. It matches if its leader has the given start time, or if the leader has
-     * exited and members remain. @param startTicks the leader's {@link
-     * io.aplomb.linux.ProcessStatus#startTicks}
+     * exited and members remain.
+     *
+     * @param startTicks the leader's {@link io.aplomb.linux.ProcessStatus#startTicks}
      */
     record Group(int leader, long startTicks) implements Target {}
 
@@ -46,8 +50,9 @@ public sealed interface StopStep {
     record Session(int leader, long startTicks) implements Target {}
 
     /**
-     * All processes of a version 2 control group. @param path an absolute path below {@code
-     * /sys/fs/cgroup}
+     * All processes of a version 2 control group.
+     *
+     * @param path an absolute path below {@code /sys/fs/cgroup}
      */
     record ControlGroup(String path) implements Target {}
 
@@ -58,8 +63,9 @@ public sealed interface StopStep {
     record Marked(String first, String second) implements Target {}
 
     /**
-     * The process named in a PID file, or none if the file does not exist. @param path an absolute
-     * path
+     * The process named in a PID file, or none if the file does not exist.
+     *
+     * @param path an absolute path
      */
     record PidFile(String path) implements Target {}
 }

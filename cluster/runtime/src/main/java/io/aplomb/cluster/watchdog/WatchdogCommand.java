@@ -9,8 +9,10 @@ sealed interface WatchdogCommand {
     record Configure(LeaseWatchdogSettings settings) implements WatchdogCommand {}
 
     /**
-     * Sets the time until which this node may keep its resources. @param deadlineNs a {@link
-     * System#nanoTime} value; all processes of a machine share that clock
+     * Sets the time until which this node may keep its resources.
+     *
+     * @param deadlineNs a {@link System#nanoTime} value; all processes of a machine share that
+     *     clock
      */
     record Lease(long deadlineNs, LeaseExpiryPolicy policy) implements WatchdogCommand {}
 

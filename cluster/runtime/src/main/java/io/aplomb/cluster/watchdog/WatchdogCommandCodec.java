@@ -49,7 +49,11 @@ final class WatchdogCommandCodec {
         };
     }
 
-    /** Decodes a command. @throws IllegalArgumentException if the line is malformed */
+    /**
+     * Decodes a command.
+     *
+     * @throws IllegalArgumentException if the line is malformed
+     */
     static WatchdogCommand read(String text) {
         ProtocolLine line = ProtocolLine.parse(text);
         ProtocolLine.Reader fields = new ProtocolLine.Reader(line);

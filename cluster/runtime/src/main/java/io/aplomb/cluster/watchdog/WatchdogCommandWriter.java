@@ -33,8 +33,10 @@ final class WatchdogCommandWriter implements Runnable {
     private volatile boolean stopped;
 
     /**
-     * Creates a writer. @param fd a non-blocking descriptor @param kill the action that kills a
-     * hung watchdog
+     * Creates a writer.
+     *
+     * @param fd a non-blocking descriptor
+     * @param kill the action that kills a hung watchdog
      */
     WatchdogCommandWriter(WatchdogOutbox outbox, int fd, Runnable kill) {
         this.outbox = outbox;

@@ -32,7 +32,9 @@ sealed interface WatchdogEffect {
     record Report(WatchdogReport report) implements WatchdogEffect {}
 
     /**
-     * Exits the watchdog process. @param safe whether it is safe to disarm the hardware watchdog
+     * Exits the watchdog process.
+     *
+     * @param safe whether it is safe to disarm the hardware watchdog
      */
     record Exit(boolean safe) implements WatchdogEffect {}
 }

@@ -102,8 +102,9 @@ final class WatchdogOutbox {
     }
 
     /**
-     * Closes the outbox. Commands that are already queued are still sent. @param stopAll whether
-     * the watchdog must stop all resources before it exits
+     * Closes the outbox. Commands that are already queued are still sent.
+     *
+     * @param stopAll whether the watchdog must stop all resources before it exits
      */
     void close(boolean stopAll) {
         lock.lock();
@@ -164,8 +165,9 @@ final class WatchdogOutbox {
     }
 
     /**
-     * Waits up to the given time for pending commands. @return one batch that ends with a mark, or
-     * an empty list if nothing is pending
+     * Waits up to the given time for pending commands.
+     *
+     * @return one batch that ends with a mark, or an empty list if nothing is pending
      */
     List<WatchdogCommand> take(long ms) throws InterruptedException {
         lock.lock();

@@ -6,8 +6,10 @@ import io.aplomb.cluster.controller.LeaseExpiryPolicy;
 public sealed interface WatchdogReport {
 
     /**
-     * The watchdog has started. @param notes a human-readable list of the protections that the
-     * system denied, or empty if there are none
+     * The watchdog has started.
+     *
+     * @param notes a human-readable list of the protections that the system denied, or empty if
+     *     there are none
      */
     record Ready(int pid, String notes) implements WatchdogReport {}
 
@@ -15,15 +17,18 @@ public sealed interface WatchdogReport {
     record Acknowledged(long number) implements WatchdogReport {}
 
     /**
-     * The lease has expired or the daemon is gone, and the watchdog starts to apply the
-     * policy. @param lateMs the delay between the deadline and its detection
+     * The lease has expired or the daemon is gone, and the watchdog starts to apply the policy.
+     *
+     * @param lateMs the delay between the deadline and its detection
      */
     record Lapsed(LeaseExpiryPolicy policy, long lateMs) implements WatchdogReport {}
 
     /**
-     * A resource has stopped or has failed to stop. @param rc 0 on success; otherwise the result of
-     * the last step, which is its exit status, {@link #TIMED_OUT}, {@link #NOT_STARTED} or {@link
-     * #NOT_REMOVED} @param ms the time since the stop round began
+     * A resource has stopped or has failed to stop.
+     *
+     * @param rc 0 on success; otherwise the result of the last step, which is its exit status,
+     *     {@link #TIMED_OUT}, {@link #NOT_STARTED} or {@link #NOT_REMOVED}
+     * @param ms the time since the stop round began
      */
     record Stopped(String id, int rc, long ms) implements WatchdogReport {}
 
@@ -31,8 +36,9 @@ public sealed interface WatchdogReport {
     record Demoted(String id, long ms) implements WatchdogReport {}
 
     /**
-     * The policy has been applied to all resources. @param failed the number of resources that
-     * could not be stopped
+     * The policy has been applied to all resources.
+     *
+     * @param failed the number of resources that could not be stopped
      */
     record AllStopped(int failed, long ms) implements WatchdogReport {}
 
@@ -42,10 +48,18 @@ public sealed interface WatchdogReport {
      */
     record SelfFencing(String method) implements WatchdogReport {}
 
-    /** State of the hardware watchdog. @param fed whether the device is open and being fed */
+    /**
+     * State of the hardware watchdog.
+     *
+     * @param fed whether the device is open and being fed
+     */
     record HardwareWatchdog(boolean fed) implements WatchdogReport {}
 
-    /** A message for the log. @param text a single line */
+    /**
+     * A message for the log.
+     *
+     * @param text a single line
+     */
     record Message(String text) implements WatchdogReport {}
 
     /**

@@ -47,7 +47,11 @@ final class WatchdogReportCodec {
         };
     }
 
-    /** Decodes a report. @throws IllegalArgumentException if the line is malformed */
+    /**
+     * Decodes a report.
+     *
+     * @throws IllegalArgumentException if the line is malformed
+     */
     static WatchdogReport read(String text) {
         ProtocolLine line = ProtocolLine.parse(text);
         ProtocolLine.Reader fields = new ProtocolLine.Reader(line);

@@ -34,8 +34,10 @@ final class ExecutorFixture implements AutoCloseable {
     private volatile boolean watchdogHangs;
 
     /**
-     * Creates a fixture. @param home the directory for all its files @param ocfRoot the directory
-     * that contains {@code resource.d}
+     * Creates a fixture.
+     *
+     * @param home the directory for all its files
+     * @param ocfRoot the directory that contains {@code resource.d}
      */
     ExecutorFixture(Path home, Path ocfRoot) throws IOException {
         this(home, ocfRoot, new NoDevices());

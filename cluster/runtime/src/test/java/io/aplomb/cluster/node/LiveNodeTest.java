@@ -49,7 +49,11 @@ class LiveNodeTest {
         return nodes;
     }
 
-    /** Sets up the nodes. @param certified the time at which their certificates were issued */
+    /**
+     * Sets up the nodes.
+     *
+     * @param certified the time at which their certificates were issued
+     */
     private List<Member> setUp(int count, Instant certified) throws Exception {
         List<Member> members = new ArrayList<>();
         for (int i = 1; i <= count; i++) {

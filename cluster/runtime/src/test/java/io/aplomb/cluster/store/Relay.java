@@ -38,8 +38,9 @@ final class Relay implements Closeable {
     private State state = State.OPEN; // guarded by lock
 
     /**
-     * Starts a relay. @param target supplies the destination port for each connection, or 0 for
-     * none
+     * Starts a relay.
+     *
+     * @param target supplies the destination port for each connection, or 0 for none
      */
     Relay(IntSupplier target) throws IOException {
         this.target = target;

@@ -15,7 +15,11 @@ import java.util.concurrent.ExecutionException;
 final class StoreProcess {
     private StoreProcess() {}
 
-    /** Runs the node. @param args the store directory as the only argument */
+    /**
+     * Runs the node.
+     *
+     * @param args the store directory as the only argument
+     */
     public static void main(String[] args) throws Exception {
         Member self = new Member(new MemberId("n1", "a"), "127.0.0.1", 1);
         StoreSettings settings =

@@ -17,7 +17,8 @@ public final class MakeReadable {
     private MakeReadable() {}
 
     /**
-     * @param arguments the directory @throws IOException if it cannot be read or changed
+     * @param arguments the directory
+     * @throws IOException if it cannot be read or changed
      */
     public static void main(String[] arguments) throws IOException {
         try (Stream<Path> all = Files.walk(Path.of(arguments[0]))) {

@@ -26,8 +26,8 @@ public final class Unpack {
     private Unpack() {}
 
     /**
-     * @param arguments the directory that holds the single archive, then the target
-     *     directory @throws IOException if reading or writing fails
+     * @param arguments the directory that holds the single archive, then the target directory
+     * @throws IOException if reading or writing fails
      */
     public static void main(String[] arguments) throws IOException {
         Path target = Path.of(arguments[1]);

@@ -13,9 +13,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The comparison of one run's acknowledged registrations with the database. @param kept the number
- * of stored registrations @param lost acknowledged numbers that are missing, or belong to another
- * student @param twice students who are stored more than once
+ * The comparison of one run's acknowledged registrations with the database.
+ *
+ * @param kept the number of stored registrations
+ * @param lost acknowledged numbers that are missing, or belong to another student
+ * @param twice students who are stored more than once
  */
 record DatabaseCheck(int kept, List<Long> lost, List<String> twice) {
 
@@ -27,8 +29,10 @@ record DatabaseCheck(int kept, List<Long> lost, List<String> twice) {
     }
 
     /**
-     * Queries the database directly, bypassing the application. @param domain the e-mail domain of
-     * this run @throws SQLException if the database is unavailable for a minute
+     * Queries the database directly, bypassing the application.
+     *
+     * @param domain the e-mail domain of this run
+     * @throws SQLException if the database is unavailable for a minute
      */
     static DatabaseCheck of(String database, String domain, Collection<Acknowledged> acknowledged)
             throws SQLException, InterruptedException {

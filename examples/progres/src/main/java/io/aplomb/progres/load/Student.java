@@ -31,8 +31,10 @@ final class Student {
     }
 
     /**
-     * Registers the student. @throws UnexpectedResponseException if the service does not recover,
-     * or sends an unexpected response
+     * Registers the student.
+     *
+     * @throws UnexpectedResponseException if the service does not recover, or sends an unexpected
+     *     response
      */
     Acknowledged register() throws InterruptedException, UnexpectedResponseException {
         var _ = expect(browser.open("/"), 200);

@@ -13,7 +13,11 @@ final class Field {
         this.invalidFields = invalidFields;
     }
 
-    /** Renders a text input. @param autocomplete the value of {@code autocomplete} */
+    /**
+     * Renders a text input.
+     *
+     * @param autocomplete the value of {@code autocomplete}
+     */
     void text(String name, String value, String autocomplete, boolean hint) {
         field(
                 name,

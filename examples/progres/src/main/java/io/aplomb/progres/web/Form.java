@@ -13,9 +13,11 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * A submitted registration form, valid or not. @param request the idempotency key issued with the
- * form, or a new one @param invalidFields the names of the invalid fields, in form order @param
- * document empty if the file is missing or was rejected
+ * A submitted registration form, valid or not.
+ *
+ * @param request the idempotency key issued with the form, or a new one
+ * @param invalidFields the names of the invalid fields, in form order
+ * @param document empty if the file is missing or was rejected
  */
 record Form(
         UUID request,

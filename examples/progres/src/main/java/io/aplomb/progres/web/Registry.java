@@ -37,8 +37,10 @@ final class Registry {
     }
 
     /**
-     * Stores a registration. Idempotent for a given request key. @param request the client's
-     * idempotency key @throws SQLException if the result is unknown; the client should retry
+     * Stores a registration. Idempotent for a given request key.
+     *
+     * @param request the client's idempotency key
+     * @throws SQLException if the result is unknown; the client should retry
      */
     Outcome register(UUID request, Candidate candidate, Document document) throws SQLException {
         try (Connection connection = open()) {
@@ -133,7 +135,11 @@ final class Registry {
         }
     }
 
-    /** Checks that the database responds. @throws SQLException if it does not */
+    /**
+     * Checks that the database responds.
+     *
+     * @throws SQLException if it does not
+     */
     void check() throws SQLException {
         try (Connection connection = open();
                 Statement statement = connection.createStatement()) {

@@ -5,8 +5,10 @@ import jakarta.servlet.http.HttpSession;
 import java.util.Optional;
 
 /**
- * The registration that a session may view. @param number the registration number @param email the
- * address that, with the number, authenticates its owner
+ * The registration that a session may view.
+ *
+ * @param number the registration number
+ * @param email the address that, with the number, authenticates its owner
  */
 record Visitor(long number, String email) {
 

@@ -5,11 +5,15 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * An observation or action recorded by an Aplomb process. Immutable. @param at the time of the
- * event @param node the reporting machine @param component the reporting process: {@code proxy},
- * {@code vrrp}, {@code cluster}, {@code probe} or {@code lab} @param subject the server, address,
- * node or resource concerned @param text free-form details; may be empty @param measurements
- * measured values, in the declaration order of {@link Measurement}
+ * An observation or action recorded by an Aplomb process. Immutable.
+ *
+ * @param at the time of the event
+ * @param node the reporting machine
+ * @param component the reporting process: {@code proxy}, {@code vrrp}, {@code cluster}, {@code
+ *     probe} or {@code lab}
+ * @param subject the server, address, node or resource concerned
+ * @param text free-form details; may be empty
+ * @param measurements measured values, in the declaration order of {@link Measurement}
  */
 public record Event(
         EventTime at,

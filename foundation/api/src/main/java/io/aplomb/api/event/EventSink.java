@@ -15,14 +15,17 @@ public interface EventSink {
     EventSink NONE = (_, _, _, _) -> {};
 
     /**
-     * Emits an event that is happening now. @param subject the server, address, node or resource
-     * concerned @param text free-form details; may be empty
+     * Emits an event that is happening now.
+     *
+     * @param subject the server, address, node or resource concerned
+     * @param text free-form details; may be empty
      */
     void emit(EventKind kind, String subject, String text, Map<Measurement, Long> measurements);
 
     /**
-     * Emits an event that happened earlier. @param ago the age of the event; the default
-     * implementation ignores it
+     * Emits an event that happened earlier.
+     *
+     * @param ago the age of the event; the default implementation ignores it
      */
     default void emitPast(
             Duration ago,

@@ -17,8 +17,9 @@ public sealed interface Action {
             implements Action {}
 
     /**
-     * An action on a load balancer's server. @param machine the load balancer's machine; empty for
-     * all machines that have this server
+     * An action on a load balancer's server.
+     *
+     * @param machine the load balancer's machine; empty for all machines that have this server
      */
     record OfServer(Optional<String> machine, String backend, String server, ServerVerb verb)
             implements Action {}

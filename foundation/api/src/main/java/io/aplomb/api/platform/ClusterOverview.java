@@ -3,10 +3,12 @@ package io.aplomb.api.platform;
 import java.util.List;
 
 /**
- * Immutable status of the cluster's nodes and resources. @param quorum whether a majority of nodes
- * is present @param trouble why there is no quorum, or what else blocks the cluster; empty if
- * nothing does @param leader the current leader; empty if there is none @param fencing whether lost
- * nodes can be fenced
+ * Immutable status of the cluster's nodes and resources.
+ *
+ * @param quorum whether a majority of nodes is present
+ * @param trouble why there is no quorum, or what else blocks the cluster; empty if nothing does
+ * @param leader the current leader; empty if there is none
+ * @param fencing whether lost nodes can be fenced
  */
 public record ClusterOverview(
         boolean quorum,
@@ -21,7 +23,11 @@ public record ClusterOverview(
         resources = List.copyOf(resources);
     }
 
-    /** Status of one node. @param witness whether the node only votes and runs no resources */
+    /**
+     * Status of one node.
+     *
+     * @param witness whether the node only votes and runs no resources
+     */
     public record NodeStatus(
             String name, NodeState state, boolean witness, List<LinkStatus> links) {
         public NodeStatus {
@@ -46,19 +52,23 @@ public record ClusterOverview(
     }
 
     /**
-     * Status of the link to another node, as seen from this node. @param network the network
-     * number, from 0 @param roundTripUs the round-trip time in microseconds; -1 before the first
-     * measurement
+     * Status of the link to another node, as seen from this node.
+     *
+     * @param network the network number, from 0
+     * @param roundTripUs the round-trip time in microseconds; -1 before the first measurement
      */
     public record LinkStatus(String to, int network, boolean up, long roundTripUs) {}
 
     /**
-     * Status of a resource or of one clone instance. @param agent for example {@code
-     * ocf:heartbeat:IPaddr2} @param group the enclosing group or clone; empty if there is
-     * none @param role as {@code pcs status} prints it: {@code Started}, {@code Stopped}, {@code
-     * Promoted}, {@code Unpromoted}, {@code Starting} and so on @param nodes the nodes it runs
-     * on @param managed whether the cluster starts and stops it @param trouble the last failure, or
-     * why it is not running; empty if neither applies
+     * Status of a resource or of one clone instance.
+     *
+     * @param agent for example {@code ocf:heartbeat:IPaddr2}
+     * @param group the enclosing group or clone; empty if there is none
+     * @param role as {@code pcs status} prints it: {@code Started}, {@code Stopped}, {@code
+     *     Promoted}, {@code Unpromoted}, {@code Starting} and so on
+     * @param nodes the nodes it runs on
+     * @param managed whether the cluster starts and stops it
+     * @param trouble the last failure, or why it is not running; empty if neither applies
      */
     public record ResourceStatus(
             String id,

@@ -3,11 +3,15 @@ package io.aplomb.api.platform;
 import java.util.List;
 
 /**
- * Immutable status of a machine and of the Aplomb processes on it. @param reachable whether the
- * machine responded; if not, the other values are the last known ones @param version the Aplomb
- * version on the machine @param load the one-minute load average @param memoryBytes total
- * memory @param memoryFreeBytes memory available without swapping @param dead components ({@code
- * proxy}, {@code vrrp}, {@code mon}) whose process died and has not been replaced
+ * Immutable status of a machine and of the Aplomb processes on it.
+ *
+ * @param reachable whether the machine responded; if not, the other values are the last known ones
+ * @param version the Aplomb version on the machine
+ * @param load the one-minute load average
+ * @param memoryBytes total memory
+ * @param memoryFreeBytes memory available without swapping
+ * @param dead components ({@code proxy}, {@code vrrp}, {@code mon}) whose process died and has not
+ *     been replaced
  */
 public record MachineStatus(
         String name,
@@ -46,10 +50,12 @@ public record MachineStatus(
     }
 
     /**
-     * Status of a virtual router on one machine. @param name the router's name, such as {@code
-     * VI_1} @param state {@code MASTER}, {@code BACKUP}, {@code FAULT} or {@code INIT} @param
-     * addresses the virtual IPs, with prefix lengths @param sinceMs when the router entered the
-     * state, in epoch milliseconds
+     * Status of a virtual router on one machine.
+     *
+     * @param name the router's name, such as {@code VI_1}
+     * @param state {@code MASTER}, {@code BACKUP}, {@code FAULT} or {@code INIT}
+     * @param addresses the virtual IPs, with prefix lengths
+     * @param sinceMs when the router entered the state, in epoch milliseconds
      */
     public record VirtualIpStatus(
             String name,
@@ -64,11 +70,14 @@ public record MachineStatus(
     }
 
     /**
-     * Status of a monitored service, as seen from one machine. @param group the monitored host
-     * group @param state {@code up}, {@code degraded} (some hosts fail, but enough remain), {@code
-     * down}, {@code unknown} or {@code disabled} @param summary the monitor's latest summary @param
-     * sinceMs when the service entered the state, in epoch milliseconds @param acknowledged the
-     * user who acknowledged the failure; empty if none has
+     * Status of a monitored service, as seen from one machine.
+     *
+     * @param group the monitored host group
+     * @param state {@code up}, {@code degraded} (some hosts fail, but enough remain), {@code down},
+     *     {@code unknown} or {@code disabled}
+     * @param summary the monitor's latest summary
+     * @param sinceMs when the service entered the state, in epoch milliseconds
+     * @param acknowledged the user who acknowledged the failure; empty if none has
      */
     public record MonitorStatus(
             String group,

@@ -4,10 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable snapshot of the platform, as seen from one of its machines. @param atMs the time of the
- * snapshot, in epoch milliseconds @param name the cluster's name, or the machine's name if there is
- * no cluster @param self the machine that took the snapshot @param cluster null if this machine is
- * not a cluster member @param machines this machine first, then the others by name
+ * Immutable snapshot of the platform, as seen from one of its machines.
+ *
+ * @param atMs the time of the snapshot, in epoch milliseconds
+ * @param name the cluster's name, or the machine's name if there is no cluster
+ * @param self the machine that took the snapshot
+ * @param cluster null if this machine is not a cluster member
+ * @param machines this machine first, then the others by name
  */
 public record PlatformSnapshot(
         long atMs,

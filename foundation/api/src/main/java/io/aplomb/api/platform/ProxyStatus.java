@@ -3,9 +3,12 @@ package io.aplomb.api.platform;
 import java.util.List;
 
 /**
- * Immutable status of a load balancer process. @param configuration the files it was started
- * with @param uptimeS the uptime in seconds @param connections the number of open
- * connections @param connectionLimit the process-wide connection limit
+ * Immutable status of a load balancer process.
+ *
+ * @param configuration the files it was started with
+ * @param uptimeS the uptime in seconds
+ * @param connections the number of open connections
+ * @param connectionLimit the process-wide connection limit
  */
 public record ProxyStatus(
         long processId,
@@ -24,9 +27,13 @@ public record ProxyStatus(
 
     /**
      * Traffic statistics of a frontend, backend or server. Rates cover the last second; totals
-     * count from process start. @param sessions currently open sessions @param requests completed
-     * requests; 0 in TCP mode @param errors failed connections and responses @param denied requests
-     * denied by rules @param serverErrors responses with status 500 or above
+     * count from process start.
+     *
+     * @param sessions currently open sessions
+     * @param requests completed requests; 0 in TCP mode
+     * @param errors failed connections and responses
+     * @param denied requests denied by rules
+     * @param serverErrors responses with status 500 or above
      */
     public record Traffic(
             long sessions,
@@ -40,12 +47,19 @@ public record ProxyStatus(
             long clientErrors,
             long serverErrors) {}
 
-    /** Status of a frontend. @param status {@code OPEN}, {@code STOP} or {@code FULL} */
+    /**
+     * Status of a frontend.
+     *
+     * @param status {@code OPEN}, {@code STOP} or {@code FULL}
+     */
     public record FrontendStatus(String name, String mode, String status, Traffic traffic) {}
 
     /**
-     * Status of a backend. @param status {@code UP} or {@code DOWN} @param queued requests waiting
-     * for a server @param downtimeS total downtime since process start, in seconds
+     * Status of a backend.
+     *
+     * @param status {@code UP} or {@code DOWN}
+     * @param queued requests waiting for a server
+     * @param downtimeS total downtime since process start, in seconds
      */
     public record BackendStatus(
             String name,
@@ -61,10 +75,13 @@ public record ProxyStatus(
     }
 
     /**
-     * Status of a server. @param status as on the statistics page: {@code UP}, {@code DOWN}, {@code
-     * UP 1/3}, {@code MAINT}, {@code DRAIN}, {@code no check} @param check the last check result,
-     * such as {@code L7OK/200 in 1ms} @param sinceS seconds since the last status change @param
-     * responseMs the mean response time of the last 1024 requests
+     * Status of a server.
+     *
+     * @param status as on the statistics page: {@code UP}, {@code DOWN}, {@code UP 1/3}, {@code
+     *     MAINT}, {@code DRAIN}, {@code no check}
+     * @param check the last check result, such as {@code L7OK/200 in 1ms}
+     * @param sinceS seconds since the last status change
+     * @param responseMs the mean response time of the last 1024 requests
      */
     public record ServerStatus(
             String name,

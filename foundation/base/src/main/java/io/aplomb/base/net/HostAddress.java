@@ -3,8 +3,9 @@ package io.aplomb.base.net;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Interface address: an IP address with a prefix length, with the host bits preserved. @param
- * prefixBits 0 to 32 for IPv4, 0 to 128 for IPv6
+ * Interface address: an IP address with a prefix length, with the host bits preserved.
+ *
+ * @param prefixBits 0 to 32 for IPv4, 0 to 128 for IPv6
  */
 public record HostAddress(IpAddress ip, int prefixBits) {
 

@@ -40,8 +40,9 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
     }
 
     /**
-     * Returns the address for 4 or 16 bytes in network order. @throws IllegalArgumentException for
-     * any other length
+     * Returns the address for 4 or 16 bytes in network order.
+     *
+     * @throws IllegalArgumentException for any other length
      */
     public static IpAddress ofBytes(byte[] bytes) {
         return switch (bytes.length) {

@@ -3,8 +3,10 @@ package io.aplomb.base.net;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable IP network: an address with its host bits cleared, and a prefix length. @param address
- * the first address of the network @param prefixBits 0 to 32 for IPv4, 0 to 128 for IPv6
+ * Immutable IP network: an address with its host bits cleared, and a prefix length.
+ *
+ * @param address the first address of the network
+ * @param prefixBits 0 to 32 for IPv4, 0 to 128 for IPv6
  */
 public record IpNetwork(IpAddress address, int prefixBits) {
 

@@ -59,16 +59,19 @@ public final class IsoTimes {
     private IsoTimes() {}
 
     /**
-     * Parses a time; empty if the text is invalid. @param today supplies the date if the text has
-     * none; its offset is the local zone
+     * Parses a time; empty if the text is invalid.
+     *
+     * @param today supplies the date if the text has none; its offset is the local zone
      */
     public static Optional<OffsetDateTime> parse(String text, OffsetDateTime today) {
         return parse(text, today, today.getOffset());
     }
 
     /**
-     * Parses a time; empty if the text is invalid. @param today supplies the date if the text has
-     * none @param localZone the zone if the text has none
+     * Parses a time; empty if the text is invalid.
+     *
+     * @param today supplies the date if the text has none
+     * @param localZone the zone if the text has none
      */
     public static Optional<OffsetDateTime> parse(
             String text, OffsetDateTime today, ZoneOffset localZone) {

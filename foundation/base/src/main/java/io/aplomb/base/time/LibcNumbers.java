@@ -23,9 +23,11 @@ public final class LibcNumbers {
     private static final Pattern ZERO = Pattern.compile("[0.eE]*");
 
     /**
-     * The integer at the start of a text. @param value clamped to 64 bits; 0 if there is no
-     * number @param end the index after the last digit; 0 if there is no number @param clamped
-     * whether the value was clamped
+     * The integer at the start of a text.
+     *
+     * @param value clamped to 64 bits; 0 if there is no number
+     * @param end the index after the last digit; 0 if there is no number
+     * @param clamped whether the value was clamped
      */
     public record ParsedLong(long value, int end, boolean clamped) {
 

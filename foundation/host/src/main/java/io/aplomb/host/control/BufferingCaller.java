@@ -28,13 +28,18 @@ public final class BufferingCaller implements Caller {
         this.request = request;
     }
 
-    /** The result of a command. @param code the exit code */
+    /**
+     * The result of a command.
+     *
+     * @param code the exit code
+     */
     public record CommandResult(int code, String output, String errors) {}
 
     /**
-     * Runs a command in the process behind a socket. @param environment the variables to pass to
-     * the command @throws IOException if the process does not respond, or the response is
-     * incomplete
+     * Runs a command in the process behind a socket.
+     *
+     * @param environment the variables to pass to the command
+     * @throws IOException if the process does not respond, or the response is incomplete
      */
     public static CommandResult ask(
             Path socket, List<String> arguments, Map<String, String> environment)

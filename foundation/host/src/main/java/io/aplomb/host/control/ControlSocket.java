@@ -63,7 +63,9 @@ public final class ControlSocket implements AutoCloseable {
 
     /**
      * Opens the control socket. If that fails, the process keeps running but is invisible to the
-     * console. @param component {@code proxy}, {@code vrrp}, {@code cluster} or {@code mon}
+     * console.
+     *
+     * @param component {@code proxy}, {@code vrrp}, {@code cluster} or {@code mon}
      */
     public static ControlSocket open(
             Map<String, String> environment, String component, ManagedService service) {

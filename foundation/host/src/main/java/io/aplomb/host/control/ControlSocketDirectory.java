@@ -75,8 +75,10 @@ public final class ControlSocketDirectory {
     }
 
     /**
-     * Sends an action to every process and combines the results of those it applies to. @param
-     * author the user who requested it @return empty if it applies to nothing on this machine
+     * Sends an action to every process and combines the results of those it applies to.
+     *
+     * @param author the user who requested it
+     * @return empty if it applies to nothing on this machine
      */
     public Optional<ActionOutcome> act(Action action, String author) {
         List<String> arguments = List.of(ControlSocket.ACT, PlatformJson.write(action), author);
@@ -105,16 +107,18 @@ public final class ControlSocketDirectory {
     }
 
     /**
-     * Makes a process reload its configuration. @throws IOException if no process with that PID
-     * responds
+     * Makes a process reload its configuration.
+     *
+     * @throws IOException if no process with that PID responds
      */
     public ActionOutcome reload(long processId) throws IOException {
         return ask(socket(processId), List.of(ControlSocket.RELOAD), ActionOutcome.class);
     }
 
     /**
-     * Asks a process to validate new content for one of its configuration files. @throws
-     * IOException if no process with that PID responds
+     * Asks a process to validate new content for one of its configuration files.
+     *
+     * @throws IOException if no process with that PID responds
      */
     public ActionOutcome check(long processId, Path file, byte[] content) throws IOException {
         String text = new String(content, StandardCharsets.ISO_8859_1);

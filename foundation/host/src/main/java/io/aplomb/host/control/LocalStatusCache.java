@@ -23,7 +23,8 @@ public final class LocalStatusCache {
     private long lastNs;
 
     /**
-     * @param name the machine's name @param environment locates its processes
+     * @param name the machine's name
+     * @param environment locates its processes
      */
     public LocalStatusCache(String name, Map<String, String> environment) {
         this.name = name;

@@ -11,8 +11,10 @@ import java.util.List;
 public interface MachineService {
 
     /**
-     * Handles a request. @param arguments the request without the service name @throws IOException
-     * with a message for the operator
+     * Handles a request.
+     *
+     * @param arguments the request without the service name
+     * @throws IOException with a message for the operator
      */
     String handle(List<String> arguments) throws IOException;
 }

@@ -28,8 +28,9 @@ public final class MachineServices {
     }
 
     /**
-     * Returns the services that need only the control sockets. @param environment locates the
-     * control sockets
+     * Returns the services that need only the control sockets.
+     *
+     * @param environment locates the control sockets
      */
     public static MachineServices of(Map<String, String> environment) {
         ControlSocketDirectory sockets = new ControlSocketDirectory(environment);
@@ -51,8 +52,10 @@ public final class MachineServices {
     }
 
     /**
-     * Dispatches a request. @param request the service name, followed by its arguments @throws
-     * IOException with a message for the operator
+     * Dispatches a request.
+     *
+     * @param request the service name, followed by its arguments
+     * @throws IOException with a message for the operator
      */
     public String handle(List<String> request) throws IOException {
         MachineService service = request.isEmpty() ? null : byName.get(request.getFirst());

@@ -19,8 +19,10 @@ public interface ManagedService {
     ProcessStatusReport status() throws IOException;
 
     /**
-     * Executes an operator action. @param author the user who requested it @return empty if this
-     * process does not have the action's target
+     * Executes an operator action.
+     *
+     * @param author the user who requested it
+     * @return empty if this process does not have the action's target
      */
     Optional<ActionOutcome> act(Action action, String author) throws IOException;
 
@@ -32,7 +34,9 @@ public interface ManagedService {
 
     /**
      * Validates the configuration with new content for one of its files, using the same parser as a
-     * reload. Changes nothing. @param file one of {@link ProcessStatusReport#configuration}
+     * reload. Changes nothing.
+     *
+     * @param file one of {@link ProcessStatusReport#configuration}
      */
     ActionOutcome check(Path file, byte[] content) throws IOException;
 

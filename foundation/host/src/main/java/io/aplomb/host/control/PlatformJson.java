@@ -46,8 +46,9 @@ public final class PlatformJson {
     }
 
     /**
-     * Parses the output of {@link #write}. @throws IOException if the text is invalid, for example
-     * because it comes from another version
+     * Parses the output of {@link #write}.
+     *
+     * @throws IOException if the text is invalid, for example because it comes from another version
      */
     public static <T> T read(String text, Class<T> type) throws IOException {
         try {

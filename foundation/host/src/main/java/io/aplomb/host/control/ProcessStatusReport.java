@@ -6,9 +6,10 @@ import io.aplomb.api.platform.ProxyStatus;
 import java.util.List;
 
 /**
- * Immutable status of one Aplomb process: its contribution to the platform snapshot. @param
- * component {@code proxy}, {@code vrrp}, {@code cluster} or {@code mon} @param configuration the
- * absolute paths of the files it was started with, in reading order
+ * Immutable status of one Aplomb process: its contribution to the platform snapshot.
+ *
+ * @param component {@code proxy}, {@code vrrp}, {@code cluster} or {@code mon}
+ * @param configuration the absolute paths of the files it was started with, in reading order
  */
 public record ProcessStatusReport(
         String component,

@@ -40,7 +40,9 @@ public final class RuntimeDirectory {
     /**
      * Returns the runtime directory for an environment: the value of {@value #VARIABLE}, else
      * {@code desks} in the node's state directory, else the system-wide directory for root and a
-     * per-user one for others. @return empty if control sockets are disabled
+     * per-user one for others.
+     *
+     * @return empty if control sockets are disabled
      */
     public static Optional<Path> of(Map<String, String> environment) {
         Optional<Optional<Path>> named = named(environment);
@@ -106,8 +108,10 @@ public final class RuntimeDirectory {
     }
 
     /**
-     * Creates the directory if it is missing. @throws IOException if that fails, or if other users
-     * could place sockets in it; in /tmp another user may have created it first
+     * Creates the directory if it is missing.
+     *
+     * @throws IOException if that fails, or if other users could place sockets in it; in /tmp
+     *     another user may have created it first
      */
     static void create(Path directory) throws IOException {
         if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {

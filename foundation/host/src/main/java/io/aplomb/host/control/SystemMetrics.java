@@ -6,8 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A machine's load and memory. @param load the one-minute load average @param memoryFreeBytes
- * memory available without swapping
+ * A machine's load and memory.
+ *
+ * @param load the one-minute load average
+ * @param memoryFreeBytes memory available without swapping
  */
 record SystemMetrics(double load, long memoryBytes, long memoryFreeBytes) {
 

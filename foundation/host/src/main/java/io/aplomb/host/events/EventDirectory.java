@@ -17,8 +17,9 @@ public final class EventDirectory {
 
     /**
      * Returns the value of {@value #VARIABLE}, or else {@code events} in the state directory of the
-     * node, the machine (for root) or the user. @return empty if recording is disabled or there is
-     * no home directory
+     * node, the machine (for root) or the user.
+     *
+     * @return empty if recording is disabled or there is no home directory
      */
     public static Optional<Path> of(Map<String, String> environment) {
         String named = environment.getOrDefault(VARIABLE, "");

@@ -50,8 +50,9 @@ final class EventFile implements Closeable {
     }
 
     /**
-     * Opens the first free pair of files for a component. @throws IOException if the directory
-     * cannot be created or written, or all pairs are taken
+     * Opens the first free pair of files for a component.
+     *
+     * @throws IOException if the directory cannot be created or written, or all pairs are taken
      */
     static EventFile open(Path directory, String component) throws IOException {
         Path _ = Files.createDirectories(directory);

@@ -18,8 +18,9 @@ public final class EventHistory {
 
     /**
      * Returns all events in the given files and directories, unordered. Skips invalid lines, such
-     * as the last line of a killed process or those of newer versions. @throws IOException if a
-     * file cannot be read
+     * as the last line of a killed process or those of newer versions.
+     *
+     * @throws IOException if a file cannot be read
      */
     public static List<Event> read(List<Path> paths) throws IOException {
         List<Event> events = new ArrayList<>();
@@ -49,8 +50,9 @@ public final class EventHistory {
     }
 
     /**
-     * Returns the events recorded for an environment as JSON lines; empty if there are
-     * none. @throws IOException if a file cannot be read
+     * Returns the events recorded for an environment as JSON lines; empty if there are none.
+     *
+     * @throws IOException if a file cannot be read
      */
     public static String lines(Map<String, String> environment) throws IOException {
         Optional<Path> directory = EventDirectory.of(environment).filter(Files::isDirectory);
@@ -58,8 +60,9 @@ public final class EventHistory {
     }
 
     /**
-     * Returns the events in the given files and directories as JSON lines. @throws IOException if a
-     * file cannot be read
+     * Returns the events in the given files and directories as JSON lines.
+     *
+     * @throws IOException if a file cannot be read
      */
     public static String lines(List<Path> paths) throws IOException {
         StringBuilder lines = new StringBuilder();

@@ -63,8 +63,9 @@ public final class EventJournal implements EventSink, AutoCloseable {
 
     /**
      * Starts recording in the directory given by the environment. If that fails, the process keeps
-     * running without a timeline. @param component the kind of process, such as {@code proxy} or
-     * {@code vrrp}
+     * running without a timeline.
+     *
+     * @param component the kind of process, such as {@code proxy} or {@code vrrp}
      */
     public static EventJournal open(Map<String, String> environment, String component) {
         EventFile file = null;
@@ -109,8 +110,9 @@ public final class EventJournal implements EventSink, AutoCloseable {
     }
 
     /**
-     * Emits an event that happened earlier. @param atNs its time according to {@link
-     * System#nanoTime}
+     * Emits an event that happened earlier.
+     *
+     * @param atNs its time according to {@link System#nanoTime}
      */
     public void emit(
             long atNs,

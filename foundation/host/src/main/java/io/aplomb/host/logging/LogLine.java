@@ -6,8 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A line logged by a process. @param atMs the time, in epoch milliseconds @param text the line
- * without its timestamp
+ * A line logged by a process.
+ *
+ * @param atMs the time, in epoch milliseconds
+ * @param text the line without its timestamp
  */
 public record LogLine(long atMs, String text) {
 

@@ -30,8 +30,11 @@ public final class Logging extends ContextAwareBase implements Configurator {
             new Setup(LogFormat.HUMAN, Optional.empty(), true, false);
 
     /**
-     * The logging settings. @param syslog empty to disable syslog @param console whether to log to
-     * standard error @param details whether to log debug messages
+     * The logging settings.
+     *
+     * @param syslog empty to disable syslog
+     * @param console whether to log to standard error
+     * @param details whether to log debug messages
      */
     private record Setup(
             LogFormat format, Optional<Syslog> syslog, boolean console, boolean details) {}
@@ -46,9 +49,11 @@ public final class Logging extends ContextAwareBase implements Configurator {
     }
 
     /**
-     * Sets the destinations and verbosity. May be called at any time. @param syslog empty to
-     * disable syslog @param console whether to log to standard error @param details whether to log
-     * debug messages
+     * Sets the destinations and verbosity. May be called at any time.
+     *
+     * @param syslog empty to disable syslog
+     * @param console whether to log to standard error
+     * @param details whether to log debug messages
      */
     public static void use(Optional<Syslog> syslog, boolean console, boolean details) {
         apply(new Setup(current.format(), syslog, console, details));

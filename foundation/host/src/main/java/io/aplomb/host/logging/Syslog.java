@@ -7,8 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A syslog destination. @param socket the unix datagram socket of the local syslog daemon @param
- * facility the facility number of syslog(3), 0 to 23 @param tag the program name in each line
+ * A syslog destination.
+ *
+ * @param socket the unix datagram socket of the local syslog daemon
+ * @param facility the facility number of syslog(3), 0 to 23
+ * @param tag the program name in each line
  */
 public record Syslog(Path socket, int facility, String tag) {
 

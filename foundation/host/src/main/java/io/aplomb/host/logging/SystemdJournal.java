@@ -46,8 +46,9 @@ public final class SystemdJournal {
     private SystemdJournal() {}
 
     /**
-     * Returns the latest lines, oldest first. @param excludedPids the PIDs to exclude, of processes
-     * that return their own log lines
+     * Returns the latest lines, oldest first.
+     *
+     * @param excludedPids the PIDs to exclude, of processes that return their own log lines
      */
     public static List<LogLine> lines(int maxLines, Set<Long> excludedPids) {
         List<LogLine> lines = new ArrayList<>();

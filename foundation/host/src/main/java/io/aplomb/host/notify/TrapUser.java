@@ -31,8 +31,10 @@ import org.snmp4j.transport.DefaultUdpTransportMapping;
 
 /**
  * SNMPv3 user (RFC 3414) as which this node sends traps. The sender of a trap is the authoritative
- * engine for its time, so each node has its own engine ID, derived from its name. @param engine the
- * engine ID: {@code 80007fd304} followed by the bytes of the node name (RFC 3411, format 4)
+ * engine for its time, so each node has its own engine ID, derived from its name.
+ *
+ * @param engine the engine ID: {@code 80007fd304} followed by the bytes of the node name (RFC 3411,
+ *     format 4)
  */
 record TrapUser(
         OctetString engine,

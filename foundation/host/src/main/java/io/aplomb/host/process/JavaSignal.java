@@ -12,8 +12,9 @@ final class JavaSignal {
     private JavaSignal() {}
 
     /**
-     * Runs {@code action} on a new thread each time the signal arrives. @param name the name
-     * without SIG, such as {@code "TERM"}
+     * Runs {@code action} on a new thread each time the signal arrives.
+     *
+     * @param name the name without SIG, such as {@code "TERM"}
      */
     static void handle(String name, Runnable action) {
         try {

@@ -25,15 +25,18 @@ public final class Privileges {
     private Privileges() {}
 
     /**
-     * The user and group to run as. @param uid -1 if given by name or not at all @param gid -1 if
-     * given by name or not at all
+     * The user and group to run as.
+     *
+     * @param uid -1 if given by name or not at all
+     * @param gid -1 if given by name or not at all
      */
     public record Identity(@Nullable String user, @Nullable String group, int uid, int gid) {}
 
     /**
-     * Switches to the group, then to the user. Does nothing if the process is not root. @return a
-     * warning if the identity could not be applied @throws IOException if a name is unknown or the
-     * switch fails
+     * Switches to the group, then to the user. Does nothing if the process is not root.
+     *
+     * @return a warning if the identity could not be applied
+     * @throws IOException if a name is unknown or the switch fails
      */
     public static Optional<String> drop(Identity identity) throws IOException {
         OptionalInt gid = id(identity.gid(), identity.group(), GROUPS, "group");
@@ -64,7 +67,9 @@ public final class Privileges {
 
     /**
      * Returns the UID that {@link #drop} would switch to; empty if it would not drop root. Has no
-     * side effects. @throws IOException if a name is unknown
+     * side effects.
+     *
+     * @throws IOException if a name is unknown
      */
     public static OptionalInt targetUid(Identity identity) throws IOException {
         OptionalInt gid = id(identity.gid(), identity.group(), GROUPS, "group");

@@ -10,8 +10,9 @@ public final class SelfCommand {
     private SelfCommand() {}
 
     /**
-     * Returns this process's command up to and including the jar; a subcommand can be
-     * appended. @throws IOException if the process does not run from a jar
+     * Returns this process's command up to and including the jar; a subcommand can be appended.
+     *
+     * @throws IOException if the process does not run from a jar
      */
     public static List<String> command() throws IOException {
         ProcessHandle.Info self = ProcessHandle.current().info();

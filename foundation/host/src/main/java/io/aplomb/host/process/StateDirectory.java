@@ -4,8 +4,9 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * The directory of a node's persistent state. Each node on a machine has its own. @param path an
- * absolute path
+ * The directory of a node's persistent state. Each node on a machine has its own.
+ *
+ * @param path an absolute path
  */
 public record StateDirectory(Path path) {
     /** The default location. */

@@ -24,8 +24,9 @@ public final class StateLocation {
     private StateLocation() {}
 
     /**
-     * Returns the state directory of a node that shares its machine with other nodes. @return an
-     * absolute path; empty if the environment names no such directory
+     * Returns the state directory of a node that shares its machine with other nodes.
+     *
+     * @return an absolute path; empty if the environment names no such directory
      */
     public static Optional<Path> ofNode(Map<String, String> environment) {
         return Optional.of(environment.getOrDefault(STATE, ""))
@@ -36,8 +37,9 @@ public final class StateLocation {
 
     /**
      * Returns the node's state directory if the environment names one, otherwise the system-wide
-     * directory for root and a directory under the home for other users. @return an absolute path;
-     * empty if there is no home directory
+     * directory for root and a directory under the home for other users.
+     *
+     * @return an absolute path; empty if there is no home directory
      */
     public static Optional<Path> of(Map<String, String> environment) {
         Optional<Path> ofNode = ofNode(environment);

@@ -26,9 +26,11 @@ public final class AdminClient {
     }
 
     /**
-     * Runs a command line in the daemon, relaying its output and its requests for files and
-     * input. @return the exit code @throws NotListeningException if no daemon is running @throws
-     * IOException if the connection is lost
+     * Runs a command line in the daemon, relaying its output and its requests for files and input.
+     *
+     * @return the exit code
+     * @throws NotListeningException if no daemon is running
+     * @throws IOException if the connection is lost
      */
     public static int execute(Path socket, Caller caller) throws IOException {
         try (SocketChannel channel = connect(socket)) {

@@ -5,7 +5,10 @@ package io.aplomb.host.rpc;
 public interface AdminHandler {
     /**
      * Executes one command line on a dedicated thread, which is interrupted if the client
-     * disconnects. @return the exit code @throws InterruptedException if the client disconnects
+     * disconnects.
+     *
+     * @return the exit code
+     * @throws InterruptedException if the client disconnects
      */
     int execute(Caller caller) throws InterruptedException;
 }

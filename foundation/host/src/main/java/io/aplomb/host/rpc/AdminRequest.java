@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Immutable command line together with the client's environment and terminal size. @param arguments
- * the arguments, starting with the program name, such as {@code pcs} or {@code crm_mon} @param
- * environment the environment variables that those programs use @param columns the terminal width,
- * or 0 if the output is not a terminal @param rows the terminal height, or 0 if the output is not a
- * terminal
+ * Immutable command line together with the client's environment and terminal size.
+ *
+ * @param arguments the arguments, starting with the program name, such as {@code pcs} or {@code
+ *     crm_mon}
+ * @param environment the environment variables that those programs use
+ * @param columns the terminal width, or 0 if the output is not a terminal
+ * @param rows the terminal height, or 0 if the output is not a terminal
  */
 public record AdminRequest(
         List<String> arguments, Map<String, String> environment, int columns, int rows) {

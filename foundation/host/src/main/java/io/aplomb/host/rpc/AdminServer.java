@@ -71,8 +71,10 @@ public final class AdminServer implements AutoCloseable {
     }
 
     /**
-     * Binds the socket and starts accepting connections. @throws IOException if binding fails or
-     * another process is listening on the path; the message is suitable for the operator
+     * Binds the socket and starts accepting connections.
+     *
+     * @throws IOException if binding fails or another process is listening on the path; the message
+     *     is suitable for the operator
      */
     public static AdminServer open(Path path, AdminHandler handler) throws IOException {
         if (path.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8).length

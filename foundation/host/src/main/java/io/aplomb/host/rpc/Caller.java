@@ -20,27 +20,34 @@ public interface Caller {
     PrintStream err();
 
     /**
-     * Reads a file with the client's permissions. @param path a path, resolved against the client's
-     * working directory, or {@code -} for standard input @throws IOException if the file cannot be
-     * read; the message gives the reason without the path
+     * Reads a file with the client's permissions.
+     *
+     * @param path a path, resolved against the client's working directory, or {@code -} for
+     *     standard input
+     * @throws IOException if the file cannot be read; the message gives the reason without the path
      */
     byte[] readFile(String path) throws IOException;
 
     /**
-     * Writes a file atomically with the client's permissions. @throws IOException if the file
-     * cannot be written; the message gives the reason without the path
+     * Writes a file atomically with the client's permissions.
+     *
+     * @throws IOException if the file cannot be written; the message gives the reason without the
+     *     path
      */
     void writeFile(String path, byte[] content) throws IOException;
 
     /**
-     * Prompts the user for one line of input. @param secret whether to hide the typed
-     * characters @return the line, or empty if the user cannot be prompted
+     * Prompts the user for one line of input.
+     *
+     * @param secret whether to hide the typed characters
+     * @return the line, or empty if the user cannot be prompted
      */
     Optional<String> ask(String prompt, boolean secret) throws IOException;
 
     /**
-     * Waits up to {@code waitMs} for a key press, for use by live views. @return the key, or empty
-     * on timeout
+     * Waits up to {@code waitMs} for a key press, for use by live views.
+     *
+     * @return the key, or empty on timeout
      */
     Optional<Character> key(long waitMs) throws IOException;
 }

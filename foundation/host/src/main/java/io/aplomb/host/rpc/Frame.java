@@ -76,8 +76,9 @@ record Frame(Kind kind, byte[] content) {
     }
 
     /**
-     * Reads the next frame, or returns null at the end of the stream. @throws IOException if the
-     * frame is malformed or truncated
+     * Reads the next frame, or returns null at the end of the stream.
+     *
+     * @throws IOException if the frame is malformed or truncated
      */
     static @Nullable Frame read(InputStream in) throws IOException {
         int kind = in.read();

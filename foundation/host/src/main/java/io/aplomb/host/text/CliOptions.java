@@ -20,7 +20,11 @@ public final class CliOptions {
         return flag(name, description).toBuilder().names(letter, name).build();
     }
 
-    /** Returns an option that takes one string. @param label the argument's name in the help */
+    /**
+     * Returns an option that takes one string.
+     *
+     * @param label the argument's name in the help
+     */
     public static OptionSpec text(String name, String label, String description) {
         return OptionSpec.builder(name)
                 .type(String.class)

@@ -30,7 +30,9 @@ public final class MessageLanguage {
 
     /**
      * Returns whether to use French, according to {@code --lang} or else the first locale variable
-     * that is set (locale(7)). @param requested the value of {@code --lang}
+     * that is set (locale(7)).
+     *
+     * @param requested the value of {@code --lang}
      */
     public static boolean isFrench(Optional<String> requested, Map<String, String> environment) {
         return isFrench(

@@ -9,15 +9,18 @@ import java.util.OptionalLong;
 
 /**
  * Period for which a shared cache may reuse a response (RFC 9111 section 4.2). The Date field is
- * ignored, so a server with a slow clock still gets its full {@code max-age}. @param
- * lifetimeSeconds the age at which the response becomes stale @param initialAgeSeconds its age when
- * it was received
+ * ignored, so a server with a slow clock still gets its full {@code max-age}.
+ *
+ * @param lifetimeSeconds the age at which the response becomes stale
+ * @param initialAgeSeconds its age when it was received
  */
 public record Freshness(long lifetimeSeconds, long initialAgeSeconds) {
 
     /**
-     * Computes the freshness of a response received now. @param heuristicSeconds the lifetime of a
-     * response that has a validator but no explicit lifetime (section 4.2.2)
+     * Computes the freshness of a response received now.
+     *
+     * @param heuristicSeconds the lifetime of a response that has a validator but no explicit
+     *     lifetime (section 4.2.2)
      */
     public static Freshness of(HttpHead response, long nowEpochSecond, long heuristicSeconds) {
         List<String> ages = ListValue.of(response, FieldName.AGE);

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Immutable copy of the request fields on which responses may vary (RFC 9111 section 4.1). @param
- * acceptedCodings Accept-Encoding, normalized to a bit set @param values the lines of each other
- * field on which the cache can vary
+ * Immutable copy of the request fields on which responses may vary (RFC 9111 section 4.1).
+ *
+ * @param acceptedCodings Accept-Encoding, normalized to a bit set
+ * @param values the lines of each other field on which the cache can vary
  */
 public record SelectingFields(int acceptedCodings, Map<FieldName, List<String>> values) {
 

@@ -7,9 +7,10 @@ import io.aplomb.http.ListValue;
 import java.util.OptionalLong;
 
 /**
- * Validators of a stored response, for evaluating conditional requests (RFC 9111 section
- * 4.3.2). @param opaqueTag the quoted entity tag without its weakness prefix, or empty @param
- * modifiedEpochSecond Last-Modified, or else Date, or else the time of receipt
+ * Validators of a stored response, for evaluating conditional requests (RFC 9111 section 4.3.2).
+ *
+ * @param opaqueTag the quoted entity tag without its weakness prefix, or empty
+ * @param modifiedEpochSecond Last-Modified, or else Date, or else the time of receipt
  */
 public record Validators(String opaqueTag, long modifiedEpochSecond) {
 

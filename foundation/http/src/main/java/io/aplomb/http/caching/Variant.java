@@ -10,9 +10,11 @@ import java.util.Optional;
 
 /**
  * Secondary cache key, which selects the requests for a URI that a stored response satisfies (RFC
- * 9111 section 4.1). @param codings the codings that a request must accept; empty unless the
- * response varies on Accept-Encoding @param values the values that a request must have in the other
- * fields named by Vary
+ * 9111 section 4.1).
+ *
+ * @param codings the codings that a request must accept; empty unless the response varies on
+ *     Accept-Encoding
+ * @param values the values that a request must have in the other fields named by Vary
  */
 public record Variant(int codings, Map<FieldName, List<String>> values) {
 

@@ -27,8 +27,9 @@ final class GenericFamily {
     }
 
     /**
-     * Returns the family ID. The kernel loads the corresponding module if it can. @throws
-     * SystemCallException with ENOENT if the family does not exist
+     * Returns the family ID. The kernel loads the corresponding module if it can.
+     *
+     * @throws SystemCallException with ENOENT if the family does not exist
      */
     static int resolve(NetlinkSocket socket, String name) throws SystemCallException {
         for (NetlinkReply reply : socket.request(request(name))) {

@@ -65,7 +65,11 @@ final class IpvsCodec {
 
     private final int family;
 
-    /** Creates a codec. @param family the generic netlink family ID of IPVS */
+    /**
+     * Creates a codec.
+     *
+     * @param family the generic netlink family ID of IPVS
+     */
     IpvsCodec(int family) {
         this.family = family;
     }
@@ -187,8 +191,9 @@ final class IpvsCodec {
     }
 
     /**
-     * Decodes a destination from a kernel reply. @param v6 the service's family, used because old
-     * kernels omit the destination's
+     * Decodes a destination from a kernel reply.
+     *
+     * @param v6 the service's family, used because old kernels omit the destination's
      */
     static Optional<IpvsDestination> readDestination(Attributes message, boolean v6) {
         return message.nested(DESTINATION).map(attributes -> destination(attributes, v6));

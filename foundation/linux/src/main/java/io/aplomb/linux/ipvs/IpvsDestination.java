@@ -3,10 +3,12 @@ package io.aplomb.linux.ipvs;
 import io.aplomb.base.net.IpAddress;
 
 /**
- * Real server in the IPVS table, identified within its service by address and port. @param weight 0
- * to receive no new connections @param upperThreshold connection count at which it stops receiving
- * new ones, or 0 for no limit @param lowerThreshold connection count below which it receives new
- * ones again, or 0 for the kernel's default
+ * Real server in the IPVS table, identified within its service by address and port.
+ *
+ * @param weight 0 to receive no new connections
+ * @param upperThreshold connection count at which it stops receiving new ones, or 0 for no limit
+ * @param lowerThreshold connection count below which it receives new ones again, or 0 for the
+ *     kernel's default
  */
 public record IpvsDestination(
         IpAddress address,

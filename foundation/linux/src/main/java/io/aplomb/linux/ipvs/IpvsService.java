@@ -3,10 +3,13 @@ package io.aplomb.linux.ipvs;
 import io.aplomb.base.net.IpAddress;
 
 /**
- * Virtual service in the IPVS table. @param scheduler the kernel's scheduler name, such as {@code
- * wlc} @param flags a combination of the {@code IP_VS_SVC_F_*} constants of this class @param
- * timeoutS persistence timeout in seconds, or 0 for no persistence @param maskBits prefix length by
- * which clients are grouped for persistence; the full address width by default
+ * Virtual service in the IPVS table.
+ *
+ * @param scheduler the kernel's scheduler name, such as {@code wlc}
+ * @param flags a combination of the {@code IP_VS_SVC_F_*} constants of this class
+ * @param timeoutS persistence timeout in seconds, or 0 for no persistence
+ * @param maskBits prefix length by which clients are grouped for persistence; the full address
+ *     width by default
  */
 public record IpvsService(Key key, String scheduler, int flags, int timeoutS, int maskBits) {
 
@@ -28,8 +31,10 @@ public record IpvsService(Key key, String scheduler, int flags, int timeoutS, in
         boolean v6();
 
         /**
-         * Match by protocol, address and port. @param protocol 6 for TCP, 17 for UDP, 132 for
-         * SCTP @param port 0 for all ports, which requires persistence
+         * Match by protocol, address and port.
+         *
+         * @param protocol 6 for TCP, 17 for UDP, 132 for SCTP
+         * @param port 0 for all ports, which requires persistence
          */
         record Address(int protocol, IpAddress address, int port) implements Key {
             @Override

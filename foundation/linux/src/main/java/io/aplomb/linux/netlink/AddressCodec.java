@@ -14,8 +14,9 @@ final class AddressCodec {
     private AddressCodec() {}
 
     /**
-     * Encodes a request to add an address or renew an existing one. @param validS seconds after
-     * which the kernel removes the address, or 0 for never
+     * Encodes a request to add an address or renew an existing one.
+     *
+     * @param validS seconds after which the kernel removes the address, or 0 for never
      */
     static NetlinkMessage set(InterfaceAddress address, AddressOptions options, long validS) {
         IpAddress ip = address.address().ip();

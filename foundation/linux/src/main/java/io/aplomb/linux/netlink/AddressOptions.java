@@ -6,12 +6,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options for adding an interface address (ip-address(8)). @param scope 0 for global, 253 for link,
- * 254 for host; the kernel derives it for IPv6 @param label interface alias such as {@code eth0:1},
- * or empty; IPv4 only @param broadcast the broadcast address, or null; IPv4 only @param peer the
- * remote end of a point-to-point link, to which the prefix length then applies, or null @param
- * preferredS seconds for which the address may be selected as a source address: 0 for never, or
- * {@link #FOREVER}; IPv6 only
+ * Options for adding an interface address (ip-address(8)).
+ *
+ * @param scope 0 for global, 253 for link, 254 for host; the kernel derives it for IPv6
+ * @param label interface alias such as {@code eth0:1}, or empty; IPv4 only
+ * @param broadcast the broadcast address, or null; IPv4 only
+ * @param peer the remote end of a point-to-point link, to which the prefix length then applies, or
+ *     null
+ * @param preferredS seconds for which the address may be selected as a source address: 0 for never,
+ *     or {@link #FOREVER}; IPv6 only
  */
 public record AddressOptions(
         int scope,

@@ -19,17 +19,19 @@ public final class ConntrackTable implements Closeable {
     }
 
     /**
-     * Opens a ctnetlink socket. @throws SystemCallException with EPROTONOSUPPORT if the kernel
-     * lacks netfilter
+     * Opens a ctnetlink socket.
+     *
+     * @throws SystemCallException with EPROTONOSUPPORT if the kernel lacks netfilter
      */
     public static ConntrackTable open() throws SystemCallException {
         return new ConntrackTable(NetlinkSocket.open(NETLINK_NETFILTER));
     }
 
     /**
-     * Deletes the matching entries, so that their next packets count as new connections. @return
-     * the number of entries deleted @throws SystemCallException with EOPNOTSUPP or EINVAL if the
-     * kernel cannot list entries
+     * Deletes the matching entries, so that their next packets count as new connections.
+     *
+     * @return the number of entries deleted
+     * @throws SystemCallException with EOPNOTSUPP or EINVAL if the kernel cannot list entries
      */
     public int delete(boolean v6, Predicate<Flow> filter) throws SystemCallException {
         int deleted = 0;

@@ -4,7 +4,9 @@ import io.aplomb.base.net.IpAddress;
 
 /**
  * Connection tracking entry: the original destination and the reply source, which differ if the
- * destination was translated. @param protocol the IP protocol number
+ * destination was translated.
+ *
+ * @param protocol the IP protocol number
  */
 public record Flow(
         int protocol,

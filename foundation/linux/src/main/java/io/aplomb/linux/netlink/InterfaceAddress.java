@@ -7,9 +7,12 @@ import io.aplomb.linux.netlink.NetlinkReply.Body;
 import java.util.Optional;
 
 /**
- * Address assigned to a network interface. @param linkIndex the interface index @param address the
- * address with its prefix length @param protocol the originator (IFA_PROTO, Linux 5.18): 0 if
- * unknown, 1 for the kernel's loopback address
+ * Address assigned to a network interface.
+ *
+ * @param linkIndex the interface index
+ * @param address the address with its prefix length
+ * @param protocol the originator (IFA_PROTO, Linux 5.18): 0 if unknown, 1 for the kernel's loopback
+ *     address
  */
 public record InterfaceAddress(int linkIndex, HostAddress address, int protocol) {
 

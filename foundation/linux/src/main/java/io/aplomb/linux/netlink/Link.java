@@ -5,9 +5,13 @@ import io.aplomb.linux.netlink.NetlinkReply.Body;
 import java.util.HexFormat;
 
 /**
- * Network interface as reported by the kernel. @param index the interface index @param mac the
- * hardware address, such as {@code "02:00:00:00:00:01"}, or empty if it has none @param up whether
- * it is administratively up @param running whether it also has a carrier @param mtu in bytes
+ * Network interface as reported by the kernel.
+ *
+ * @param index the interface index
+ * @param mac the hardware address, such as {@code "02:00:00:00:00:01"}, or empty if it has none
+ * @param up whether it is administratively up
+ * @param running whether it also has a carrier
+ * @param mtu in bytes
  */
 public record Link(int index, String name, String mac, boolean up, boolean running, int mtu) {
 

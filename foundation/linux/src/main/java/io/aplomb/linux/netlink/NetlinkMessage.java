@@ -25,8 +25,11 @@ public final class NetlinkMessage {
     private ByteBuffer out = ByteBuffer.allocate(INITIAL_BYTES).order(ByteOrder.nativeOrder());
 
     /**
-     * Starts a message. @param type a message type such as RTM_NEWADDR @param flags NLM_F_* flags;
-     * NLM_F_REQUEST is always added @param fixed the struct that precedes the attributes
+     * Starts a message.
+     *
+     * @param type a message type such as RTM_NEWADDR
+     * @param flags NLM_F_* flags; NLM_F_REQUEST is always added
+     * @param fixed the struct that precedes the attributes
      */
     public NetlinkMessage(int type, int flags, byte[] fixed) {
         reserve(HEADER_BYTES + fixed.length);

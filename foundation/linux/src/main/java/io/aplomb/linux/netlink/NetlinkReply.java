@@ -13,7 +13,9 @@ import java.util.TreeMap;
 /**
  * Netlink message from the kernel, with its type, sequence number and payload.
  *
- * <p>Internal to this module. @param body the payload, which must not be modified
+ * <p>Internal to this module.
+ *
+ * @param body the payload, which must not be modified
  */
 public record NetlinkReply(int type, int sequence, Body body) {
 

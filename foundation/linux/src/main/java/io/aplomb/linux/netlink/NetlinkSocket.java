@@ -29,7 +29,11 @@ public final class NetlinkSocket implements Closeable {
         this.poller = poller;
     }
 
-    /** Opens a socket for a netlink family. @param protocol a family such as NETLINK_ROUTE */
+    /**
+     * Opens a socket for a netlink family.
+     *
+     * @param protocol a family such as NETLINK_ROUTE
+     */
     public static NetlinkSocket open(int protocol) throws SystemCallException {
         RawSocket socket = RawSocket.open(SocketAddresses.AF_NETLINK, RawSocket.SOCK_RAW, protocol);
         try {
@@ -42,8 +46,10 @@ public final class NetlinkSocket implements Closeable {
     }
 
     /**
-     * Sends a request and returns all its replies. @param message a message that requests a dump or
-     * an acknowledgement @throws SystemCallException with the errno from the kernel's reply
+     * Sends a request and returns all its replies.
+     *
+     * @param message a message that requests a dump or an acknowledgement
+     * @throws SystemCallException with the errno from the kernel's reply
      */
     public List<NetlinkReply> request(NetlinkMessage message) throws SystemCallException {
         sequence++;

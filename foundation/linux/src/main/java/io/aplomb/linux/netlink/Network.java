@@ -63,9 +63,10 @@ public final class Network implements Closeable {
     }
 
     /**
-     * Adds an address or renews an existing one. @param lifetimeS seconds after which the kernel
-     * removes the address, or 0 for never @throws SystemCallException with ENODEV, EPERM or
-     * EADDRNOTAVAIL, among others
+     * Adds an address or renews an existing one.
+     *
+     * @param lifetimeS seconds after which the kernel removes the address, or 0 for never
+     * @throws SystemCallException with ENODEV, EPERM or EADDRNOTAVAIL, among others
      */
     public void setAddress(InterfaceAddress address, AddressOptions options, long lifetimeS)
             throws SystemCallException {

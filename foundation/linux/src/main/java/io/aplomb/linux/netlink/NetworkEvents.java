@@ -24,8 +24,10 @@ public final class NetworkEvents implements Closeable {
     }
 
     /**
-     * Subscribes to events. Requires no capability. @param routeProtocol the protocol whose route
-     * deletions are reported; the kernel filters out all other route events
+     * Subscribes to events. Requires no capability.
+     *
+     * @param routeProtocol the protocol whose route deletions are reported; the kernel filters out
+     *     all other route events
      */
     public static NetworkEvents open(int routeProtocol) throws SystemCallException {
         int groups =

@@ -65,9 +65,11 @@ public final class ProcessEvents implements Closeable {
     }
 
     /**
-     * Subscribes to events. @throws SystemCallException with EPERM if CAP_NET_ADMIN is missing;
-     * with ECONNREFUSED, EPROTONOSUPPORT or EAGAIN outside the initial namespaces or if the kernel
-     * lacks the connector
+     * Subscribes to events.
+     *
+     * @throws SystemCallException with EPERM if CAP_NET_ADMIN is missing; with ECONNREFUSED,
+     *     EPROTONOSUPPORT or EAGAIN outside the initial namespaces or if the kernel lacks the
+     *     connector
      */
     public static ProcessEvents open() throws SystemCallException {
         RawSocket socket =

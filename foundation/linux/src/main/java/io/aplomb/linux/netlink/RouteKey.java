@@ -4,11 +4,15 @@ import io.aplomb.base.net.IpNetwork;
 import java.util.Map;
 
 /**
- * Identity of a route. @param kind {@code rtm_type}: 1 unicast, 6 blackhole, 7 unreachable, 8
- * prohibit, 9 throw @param destination the zero address with prefix length 0 for the default
- * route @param table 254 is {@code main} @param tos type of service, or 0 for any @param metric 0
- * means none for IPv4; for IPv6 it means the kernel's default, and any metric when removing @param
- * protocol the originator ({@code rtm_protocol})
+ * Identity of a route.
+ *
+ * @param kind {@code rtm_type}: 1 unicast, 6 blackhole, 7 unreachable, 8 prohibit, 9 throw
+ * @param destination the zero address with prefix length 0 for the default route
+ * @param table 254 is {@code main}
+ * @param tos type of service, or 0 for any
+ * @param metric 0 means none for IPv4; for IPv6 it means the kernel's default, and any metric when
+ *     removing
+ * @param protocol the originator ({@code rtm_protocol})
  */
 public record RouteKey(
         int kind, IpNetwork destination, long table, int tos, long metric, int protocol) {

@@ -26,9 +26,11 @@ public final class Routes implements Closeable {
     }
 
     /**
-     * Adds a route ahead of existing routes to the same destination. @param append whether to add
-     * it after them instead @return false if an identical route exists @throws SystemCallException
-     * with ENETUNREACH, ENETDOWN, ENODEV or EINVAL, among others
+     * Adds a route ahead of existing routes to the same destination.
+     *
+     * @param append whether to add it after them instead
+     * @return false if an identical route exists
+     * @throws SystemCallException with ENETUNREACH, ENETDOWN, ENODEV or EINVAL, among others
      */
     public boolean add(Route route, boolean append) throws SystemCallException {
         int flags =

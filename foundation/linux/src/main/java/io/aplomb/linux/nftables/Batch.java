@@ -98,8 +98,9 @@ public final class Batch {
     }
 
     /**
-     * Adds a chain. @param hook the hook of a base chain, or null for a chain that is only a jump
-     * target
+     * Adds a chain.
+     *
+     * @param hook the hook of a base chain, or null for a chain that is only a jump target
      */
     public Batch addChain(Family family, String table, String chain, @Nullable Hook hook) {
         NetlinkMessage message =

@@ -97,9 +97,10 @@ public sealed interface Expression {
     record Decide(Verdict verdict) implements Expression {}
 
     /**
-     * Looks up an element and ends the rule if it is absent or, when inverted, present. @param to
-     * destination of a map's value; null for sets and verdict maps @param verdicts whether the set
-     * is a verdict map, whose verdict is then issued
+     * Looks up an element and ends the rule if it is absent or, when inverted, present.
+     *
+     * @param to destination of a map's value; null for sets and verdict maps
+     * @param verdicts whether the set is a verdict map, whose verdict is then issued
      */
     record Lookup(
             String set, Register key, @Nullable Register to, boolean verdicts, boolean inverted)
@@ -122,8 +123,10 @@ public sealed interface Expression {
     }
 
     /**
-     * Modifies a dynamic set. @param value the value for a map, or null for a set @param timeoutMs
-     * the element's timeout, or 0 for the set's default
+     * Modifies a dynamic set.
+     *
+     * @param value the value for a map, or null for a set
+     * @param timeoutMs the element's timeout, or 0 for the set's default
      */
     record DynamicSet(
             DynamicSetOperation kind,
@@ -168,8 +171,9 @@ public sealed interface Expression {
     record ToNetworkOrder(Register from, Register to) implements Expression {}
 
     /**
-     * Applies destination NAT to the connection and ends the chain. @param port null to keep the
-     * port
+     * Applies destination NAT to the connection and ends the chain.
+     *
+     * @param port null to keep the port
      */
     record DestinationNat(Family family, Register address, @Nullable Register port)
             implements Expression {}

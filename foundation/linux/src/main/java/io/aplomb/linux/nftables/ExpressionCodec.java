@@ -34,7 +34,11 @@ final class ExpressionCodec {
     private final NetlinkMessage out;
     private final Map<String, Integer> setIds;
 
-    /** Creates an encoder. @param setIds IDs of the sets created in the same batch */
+    /**
+     * Creates an encoder.
+     *
+     * @param setIds IDs of the sets created in the same batch
+     */
     ExpressionCodec(NetlinkMessage out, Map<String, Integer> setIds) {
         this.out = out;
         this.setIds = setIds;

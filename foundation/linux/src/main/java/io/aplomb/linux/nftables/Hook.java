@@ -1,9 +1,11 @@
 package io.aplomb.linux.nftables;
 
 /**
- * Netfilter hook to which a base chain is attached. @param priority order among the chains of a
- * hook, lowest first: -100 for destination NAT, 0 for filters, 100 for source NAT (nft(8),
- * CHAINS) @param accept the chain's policy: true to accept, false to drop
+ * Netfilter hook to which a base chain is attached.
+ *
+ * @param priority order among the chains of a hook, lowest first: -100 for destination NAT, 0 for
+ *     filters, 100 for source NAT (nft(8), CHAINS)
+ * @param accept the chain's policy: true to accept, false to drop
  */
 public record Hook(Type type, Point point, int priority, boolean accept) {
 

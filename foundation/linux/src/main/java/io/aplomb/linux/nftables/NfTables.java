@@ -35,8 +35,9 @@ public final class NfTables implements Closeable {
     }
 
     /**
-     * Opens a netfilter netlink socket. @throws SystemCallException with EPROTONOSUPPORT if the
-     * kernel lacks netfilter
+     * Opens a netfilter netlink socket.
+     *
+     * @throws SystemCallException with EPROTONOSUPPORT if the kernel lacks netfilter
      */
     public static NfTables open() throws SystemCallException {
         RawSocket socket =
@@ -53,9 +54,10 @@ public final class NfTables implements Closeable {
     }
 
     /**
-     * Applies a batch atomically. @throws SystemCallException naming the first rejected change:
-     * ENOENT for a missing object, EOPNOTSUPP for an unsupported expression, EPERM if CAP_NET_ADMIN
-     * is missing
+     * Applies a batch atomically.
+     *
+     * @throws SystemCallException naming the first rejected change: ENOENT for a missing object,
+     *     EOPNOTSUPP for an unsupported expression, EPERM if CAP_NET_ADMIN is missing
      */
     public void apply(Batch batch) throws SystemCallException {
         if (batch.isEmpty()) {

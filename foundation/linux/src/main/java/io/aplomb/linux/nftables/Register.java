@@ -4,8 +4,9 @@ import io.aplomb.base.Check;
 
 /**
  * Register that passes data between expressions. The kernel has sixteen four-byte slots, and a
- * value occupies as many consecutive slots as it needs. @param slot index of the first slot, 0 to
- * 15
+ * value occupies as many consecutive slots as it needs.
+ *
+ * @param slot index of the first slot, 0 to 15
  */
 public record Register(int slot) {
 

@@ -4,11 +4,15 @@ import io.aplomb.base.Check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Definition of an nftables set or map. @param key the key type @param value the value type of a
- * map, or null for a set @param interval whether the elements are starts and ends of ranges @param
- * dynamic whether rules add elements from the packet path; requires {@code sizeLimit} @param
- * timeoutMs default lifetime of an element, or 0 for no timeouts; if set, a rule may override
- * it @param sizeLimit maximum number of elements, or 0 for no limit
+ * Definition of an nftables set or map.
+ *
+ * @param key the key type
+ * @param value the value type of a map, or null for a set
+ * @param interval whether the elements are starts and ends of ranges
+ * @param dynamic whether rules add elements from the packet path; requires {@code sizeLimit}
+ * @param timeoutMs default lifetime of an element, or 0 for no timeouts; if set, a rule may
+ *     override it
+ * @param sizeLimit maximum number of elements, or 0 for no limit
  */
 public record SetSpec(
         String name,
@@ -35,8 +39,10 @@ public record SetSpec(
 
     /**
      * Data type of a key or value. The kernel uses only the length; nft(8) uses the type number for
-     * printing. @param number nft's type number; in a concatenation each part takes six bits @param
-     * bytes the length; in a concatenation each part is padded to a multiple of four
+     * printing.
+     *
+     * @param number nft's type number; in a concatenation each part takes six bits
+     * @param bytes the length; in a concatenation each part is padded to a multiple of four
      */
     public record Type(int number, int bytes) {
 

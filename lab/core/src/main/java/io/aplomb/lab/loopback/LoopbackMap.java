@@ -8,9 +8,10 @@ import java.util.Map;
 
 /**
  * Maps a topology's addresses and ports to loopback equivalents. An address keeps its last two
- * bytes: 10.5.1.11 becomes 127.20.1.11. Immutable. @param blocks the second byte of the loopback
- * addresses for each network @param lowestPort the lowest port that may be bound; lower ports are
- * raised by {@value #SHIFT}
+ * bytes: 10.5.1.11 becomes 127.20.1.11. Immutable.
+ *
+ * @param blocks the second byte of the loopback addresses for each network
+ * @param lowestPort the lowest port that may be bound; lower ports are raised by {@value #SHIFT}
  */
 public record LoopbackMap(Map<IpNetwork, Integer> blocks, int lowestPort) {
     /** Keeps 80 distinct from 8080, and 443 from 8443. */

@@ -57,8 +57,8 @@ public final class LoopbackRewriter {
     private final Pattern endpointPattern;
 
     /**
-     * @param topology the original topology @param root the directory that serves as the machine's
-     *     {@code /}
+     * @param topology the original topology
+     * @param root the directory that serves as the machine's {@code /}
      */
     public LoopbackRewriter(LoopbackMap map, Topology topology, MachinePlan machine, Path root) {
         this.map = map;

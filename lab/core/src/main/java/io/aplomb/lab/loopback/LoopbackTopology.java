@@ -26,8 +26,9 @@ public final class LoopbackTopology {
     }
 
     /**
-     * Returns the topology with loopback addresses and without the unsupported services. @param
-     * reason a message explaining why there are no networks
+     * Returns the topology with loopback addresses and without the unsupported services.
+     *
+     * @param reason a message explaining why there are no networks
      */
     public Topology adapted(String reason) {
         Map<String, IpAddress> hosts = new LinkedHashMap<>();
@@ -97,8 +98,9 @@ public final class LoopbackTopology {
     }
 
     /**
-     * A virtual IP that the lab emulates in place of the omitted services that would manage
-     * it. @param machines the addresses of the candidate machines by name, in order of preference
+     * A virtual IP that the lab emulates in place of the omitted services that would manage it.
+     *
+     * @param machines the addresses of the candidate machines by name, in order of preference
      */
     public record Shared(IpAddress address, Set<Integer> ports, Map<String, IpAddress> machines) {
 

@@ -38,8 +38,9 @@ public final class SharedAddress implements Closeable {
     }
 
     /**
-     * Listens on all ports of the virtual IP. @param alive whether the named machine would be able
-     * to send VRRP adverts
+     * Listens on all ports of the virtual IP.
+     *
+     * @param alive whether the named machine would be able to send VRRP adverts
      */
     public static SharedAddress open(Shared plan, Predicate<String> alive) throws IOException {
         SharedAddress shared = new SharedAddress(plan, alive);

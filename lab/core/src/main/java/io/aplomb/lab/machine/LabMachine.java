@@ -54,10 +54,13 @@ public final class LabMachine {
     private volatile boolean frozen;
 
     /**
-     * Creates a powered-off machine. @param number unique among the machines on these cables @param
-     * directory its disk: written files go to {@code root}, with logs beside it @param layers
-     * directories whose {@code etc}, {@code usr} and so on are overlaid on the host's @param
-     * addresses one per network, with prefix length; an empty string if it is not on that network
+     * Creates a powered-off machine.
+     *
+     * @param number unique among the machines on these cables
+     * @param directory its disk: written files go to {@code root}, with logs beside it
+     * @param layers directories whose {@code etc}, {@code usr} and so on are overlaid on the host's
+     * @param addresses one per network, with prefix length; an empty string if it is not on that
+     *     network
      */
     public LabMachine(
             String name,
@@ -94,8 +97,10 @@ public final class LabMachine {
     }
 
     /**
-     * Creates a powered-off machine that uses loopback addresses. @param text rewrites its files
-     * and commands @param addresses as for the constructor, but loopback addresses
+     * Creates a powered-off machine that uses loopback addresses.
+     *
+     * @param text rewrites its files and commands
+     * @param addresses as for the constructor, but loopback addresses
      */
     public static LabMachine onLoopback(
             String name,
@@ -176,8 +181,9 @@ public final class LabMachine {
     }
 
     /**
-     * Boots the machine and returns once its addresses are configured and its services
-     * started. @throws IOException with the boot output, if booting fails
+     * Boots the machine and returns once its addresses are configured and its services started.
+     *
+     * @throws IOException with the boot output, if booting fails
      */
     public synchronized void boot() throws IOException {
         Files.createDirectories(directory);
@@ -260,8 +266,10 @@ public final class LabMachine {
     }
 
     /**
-     * Runs a program that must succeed. @return its output @throws IOException with its output, if
-     * it fails
+     * Runs a program that must succeed.
+     *
+     * @return its output
+     * @throws IOException with its output, if it fails
      */
     public String runChecked(String... arguments) throws IOException {
         ProgramResult outcome = run(arguments);
@@ -301,7 +309,9 @@ public final class LabMachine {
 
     /**
      * Returns the command prefix that enters the machine, to be followed by a program's adapted
-     * arguments. @param options additional nsenter(1) options
+     * arguments.
+     *
+     * @param options additional nsenter(1) options
      */
     public List<String> enterCommand(List<String> options) {
         List<String> command = new ArrayList<>(sandbox.enterCommand(options));
@@ -323,8 +333,9 @@ public final class LabMachine {
     }
 
     /**
-     * Returns the addresses of all its interfaces, including those that are down. @throws
-     * IOException if the machine is off
+     * Returns the addresses of all its interfaces, including those that are down.
+     *
+     * @throws IOException if the machine is off
      */
     public Set<IpAddress> addresses() throws IOException {
         return call(

@@ -56,8 +56,9 @@ public final class LabService {
     }
 
     /**
-     * Starts the service. Waits for a one-shot service to finish. @throws IOException if it is
-     * already running, or a one-shot service fails
+     * Starts the service. Waits for a one-shot service to finish.
+     *
+     * @throws IOException if it is already running, or a one-shot service fails
      */
     public synchronized void start() throws IOException {
         if (isAlive()) {
@@ -79,8 +80,9 @@ public final class LabService {
     }
 
     /**
-     * Waits until the service accepts connections on its readiness endpoint. @throws IOException
-     * with the end of its log, if it exits or takes longer than two minutes
+     * Waits until the service accepts connections on its readiness endpoint.
+     *
+     * @throws IOException with the end of its log, if it exits or takes longer than two minutes
      */
     public void awaitReady() throws IOException {
         if (plan.once()) {

@@ -27,8 +27,9 @@ public final class LabServices {
     }
 
     /**
-     * Returns the named service. @throws IllegalArgumentException with a suggestion, if there is
-     * none
+     * Returns the named service.
+     *
+     * @throws IllegalArgumentException with a suggestion, if there is none
      */
     public LabService named(String name) {
         List<String> names = all.stream().map(each -> each.plan().name()).toList();

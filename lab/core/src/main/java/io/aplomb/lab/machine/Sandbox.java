@@ -12,8 +12,10 @@ import java.util.concurrent.Callable;
 sealed interface Sandbox permits NamespaceSandbox, LoopbackSandbox {
 
     /**
-     * Creates the sandbox with its addresses. @return the host PID of its init process @throws
-     * IOException if creation fails; nothing is left behind
+     * Creates the sandbox with its addresses.
+     *
+     * @return the host PID of its init process
+     * @throws IOException if creation fails; nothing is left behind
      */
     long open() throws IOException;
 
@@ -27,8 +29,9 @@ sealed interface Sandbox permits NamespaceSandbox, LoopbackSandbox {
     <T> T call(Callable<T> work) throws IOException;
 
     /**
-     * Returns the command prefix that enters the sandbox, to be followed by env(1)
-     * arguments. @param options additional nsenter(1) options
+     * Returns the command prefix that enters the sandbox, to be followed by env(1) arguments.
+     *
+     * @param options additional nsenter(1) options
      */
     List<String> enterCommand(List<String> options);
 

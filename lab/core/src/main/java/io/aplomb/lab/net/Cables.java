@@ -38,8 +38,9 @@ public final class Cables implements AutoCloseable {
     }
 
     /**
-     * Creates the given number of networks. @throws IOException if privileges or the {@code ip}
-     * program are missing
+     * Creates the given number of networks.
+     *
+     * @throws IOException if privileges or the {@code ip} program are missing
      */
     public static Cables create(int networks) throws IOException {
         Cables cables = new Cables(NetworkNamespace.start("cables"));

@@ -49,8 +49,9 @@ final class DelayLine implements AutoCloseable {
     }
 
     /**
-     * Starts forwarding. The calling thread must be in the namespace of both interfaces. @throws
-     * SystemCallException EPERM without CAP_NET_RAW
+     * Starts forwarding. The calling thread must be in the namespace of both interfaces.
+     *
+     * @throws SystemCallException EPERM without CAP_NET_RAW
      */
     static DelayLine between(String left, String right, Duration delay) throws IOException {
         End one = open(left);

@@ -30,8 +30,9 @@ public final class NetworkNamespace implements AutoCloseable {
     }
 
     /**
-     * Creates a namespace with only a loopback interface. @throws SystemCallException EPERM if
-     * privileges are missing
+     * Creates a namespace with only a loopback interface.
+     *
+     * @throws SystemCallException EPERM if privileges are missing
      */
     public static NetworkNamespace start(String name) throws IOException {
         NetworkThread inside =
@@ -68,8 +69,10 @@ public final class NetworkNamespace implements AutoCloseable {
     }
 
     /**
-     * Runs {@code ip} in the namespace. @param arguments separated by single spaces @throws
-     * IOException with its output, if it fails
+     * Runs {@code ip} in the namespace.
+     *
+     * @param arguments separated by single spaces
+     * @throws IOException with its output, if it fails
      */
     public void ip(String arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("ip"));
@@ -78,16 +81,18 @@ public final class NetworkNamespace implements AutoCloseable {
     }
 
     /**
-     * Runs a batch of {@code ip} commands in the namespace. @throws IOException with the output of
-     * the first that fails
+     * Runs a batch of {@code ip} commands in the namespace.
+     *
+     * @throws IOException with the output of the first that fails
      */
     void ip(List<String> lines) throws IOException {
         run(List.of("ip", "-batch", "-"), String.join("\n", lines) + "\n");
     }
 
     /**
-     * Runs a program in the namespace to completion. @throws IOException with its output, if it
-     * fails
+     * Runs a program in the namespace to completion.
+     *
+     * @throws IOException with its output, if it fails
      */
     void run(List<String> command, String input) throws IOException {
         Process process = start(new ProcessBuilder(command).redirectErrorStream(true));

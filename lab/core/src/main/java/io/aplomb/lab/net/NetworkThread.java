@@ -15,7 +15,11 @@ import java.util.concurrent.Executors;
 public final class NetworkThread implements AutoCloseable {
     private final ExecutorService executor;
 
-    /** Starts the thread. @param enter moves the calling thread into the namespace */
+    /**
+     * Starts the thread.
+     *
+     * @param enter moves the calling thread into the namespace
+     */
     public NetworkThread(String name, Callable<?> enter) throws IOException {
         executor =
                 Executors.newSingleThreadExecutor(

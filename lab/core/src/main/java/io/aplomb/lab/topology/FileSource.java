@@ -23,8 +23,9 @@ public sealed interface FileSource {
 
     /**
      * Copies the source to the target, creating parent directories. A file that starts with {@code
-     * #!} is made executable. @throws IOException if the source is missing or the target cannot be
-     * written
+     * #!} is made executable.
+     *
+     * @throws IOException if the source is missing or the target cannot be written
      */
     default void copyTo(Path target) throws IOException {
         Files.createDirectories(target.toAbsolutePath().getParent());

@@ -8,9 +8,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The definition of a lab machine. @param about a description of its role; may be empty @param
- * addresses its addresses by network name @param aplombAs additional command names under which
- * Aplomb is installed, such as {@code haproxy} @param services its services in start order
+ * The definition of a lab machine.
+ *
+ * @param about a description of its role; may be empty
+ * @param addresses its addresses by network name
+ * @param aplombAs additional command names under which Aplomb is installed, such as {@code haproxy}
+ * @param services its services in start order
  */
 public record MachinePlan(
         String name,
@@ -48,7 +51,11 @@ public record MachinePlan(
                 published);
     }
 
-    /** A listening address and port. @param address empty for the machine's first address */
+    /**
+     * A listening address and port.
+     *
+     * @param address empty for the machine's first address
+     */
     public record Endpoint(Optional<IpAddress> address, int port) {
 
         @Override
@@ -58,10 +65,13 @@ public record MachinePlan(
     }
 
     /**
-     * The definition of a service. @param command the command for {@code sh -c} @param once whether
-     * it runs to completion before the next service starts @param ready the endpoint that accepts
-     * connections once it is ready; empty if it is ready as soon as it runs @param runs the kinds
-     * of lab in which it runs
+     * The definition of a service.
+     *
+     * @param command the command for {@code sh -c}
+     * @param once whether it runs to completion before the next service starts
+     * @param ready the endpoint that accepts connections once it is ready; empty if it is ready as
+     *     soon as it runs
+     * @param runs the kinds of lab in which it runs
      */
     public record ServicePlan(
             String name, String command, boolean once, Optional<Endpoint> ready, Runs runs) {
@@ -83,11 +93,17 @@ public record MachinePlan(
     }
 
     /**
-     * A port on the host's 127.0.0.1 that is forwarded into the lab. @param target the destination,
-     * as seen from this machine @param tls whether browsers must use HTTPS
+     * A port on the host's 127.0.0.1 that is forwarded into the lab.
+     *
+     * @param target the destination, as seen from this machine
+     * @param tls whether browsers must use HTTPS
      */
     public record PublishedPort(int port, Endpoint target, boolean tls) {}
 
-    /** A file to install on the machine. @param path its path on the machine */
+    /**
+     * A file to install on the machine.
+     *
+     * @param path its path on the machine
+     */
     public record PlacedFile(String path, FileSource source) {}
 }

@@ -33,8 +33,10 @@ public final class Topologies {
     }
 
     /**
-     * Loads a topology. @param nameOrPath the name of a bundled topology, or a file path @throws
-     * InvalidTopology with all errors found
+     * Loads a topology.
+     *
+     * @param nameOrPath the name of a bundled topology, or a file path
+     * @throws InvalidTopology with all errors found
      */
     public static Topology load(String nameOrPath) throws IOException {
         if (SHIPPED.contains(nameOrPath)) {
@@ -84,7 +86,11 @@ public final class Topologies {
         }
     }
 
-    /** Parses a topology. @param resolver resolves the files that it refers to */
+    /**
+     * Parses a topology.
+     *
+     * @param resolver resolves the files that it refers to
+     */
     static Topology read(
             String file, String name, String text, Function<String, Optional<FileSource>> resolver)
             throws InvalidTopology {

@@ -9,12 +9,14 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The definition of a lab; docs/getting-started/lab.md describes the file format. @param name the
- * default name of the lab @param about a one-line description; may be empty @param domain the
- * suffix of the machine names in {@code /etc/hosts}; may be empty @param networks the networks by
- * name, in interface order: eth0, eth1 and so on @param hosts additional host names known to all
- * machines, such as those of virtual IPs @param leftOut the parts of the real platform that this
- * lab omits
+ * The definition of a lab; docs/getting-started/lab.md describes the file format.
+ *
+ * @param name the default name of the lab
+ * @param about a one-line description; may be empty
+ * @param domain the suffix of the machine names in {@code /etc/hosts}; may be empty
+ * @param networks the networks by name, in interface order: eth0, eth1 and so on
+ * @param hosts additional host names known to all machines, such as those of virtual IPs
+ * @param leftOut the parts of the real platform that this lab omits
  */
 public record Topology(
         String name,

@@ -37,8 +37,8 @@ final class TopologyReader {
     private final Map<IpAddress, String> owners = new HashMap<>();
 
     /**
-     * @param file the file name to use in diagnostics @param resolver resolves the files that the
-     *     topology refers to
+     * @param file the file name to use in diagnostics
+     * @param resolver resolves the files that the topology refers to
      */
     TopologyReader(
             String file, Function<String, Optional<FileSource>> resolver, Diagnostics findings) {

@@ -33,8 +33,9 @@ public final class LabConsole implements Closeable {
     }
 
     /**
-     * Starts the console if any machine runs a daemon. @param directory the lab's directory, which
-     * also holds the console's files
+     * Starts the console if any machine runs a daemon.
+     *
+     * @param directory the lab's directory, which also holds the console's files
      */
     public static LabConsole open(Lab lab, Path directory) throws IOException {
         if (!lab.hasNetworks() || running(lab).stream().noneMatch(LabNodeView::hasDaemon)) {

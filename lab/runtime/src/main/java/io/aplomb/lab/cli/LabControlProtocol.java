@@ -20,7 +20,11 @@ final class LabControlProtocol {
 
     private LabControlProtocol() {}
 
-    /** The reply to a request. @param text the message, without a trailing newline */
+    /**
+     * The reply to a request.
+     *
+     * @param text the message, without a trailing newline
+     */
     record LabReply(int exitCode, String text) {}
 
     /** Sends a request and waits for the reply. */

@@ -26,8 +26,9 @@ final class LabDirectories {
     }
 
     /**
-     * Returns this user's labs. The directory need not exist yet. @throws IOException if it belongs
-     * to another user
+     * Returns this user's labs. The directory need not exist yet.
+     *
+     * @throws IOException if it belongs to another user
      */
     static LabDirectories of(Map<String, String> environment) throws IOException {
         int user = Processes.getuid();

@@ -29,8 +29,8 @@ final class LabRequestHandler {
     private final CountDownLatch end;
 
     /**
-     * @param journal records the injected faults @param end counted down when the lab is asked to
-     *     stop
+     * @param journal records the injected faults
+     * @param end counted down when the lab is asked to stop
      */
     LabRequestHandler(
             Lab lab,

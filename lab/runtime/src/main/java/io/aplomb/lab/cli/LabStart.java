@@ -35,9 +35,11 @@ final class LabStart {
     }
 
     /**
-     * Starts a lab and waits until it is ready, or has failed and been removed. @param name the
-     * lab's name; empty to use the topology's @param loopback whether to use loopback addresses
-     * even if networks are available @return the exit code
+     * Starts a lab and waits until it is ready, or has failed and been removed.
+     *
+     * @param name the lab's name; empty to use the topology's
+     * @param loopback whether to use loopback addresses even if networks are available
+     * @return the exit code
      */
     int start(String topologyName, String name, boolean loopback) throws IOException {
         Topology topology = Topologies.load(topologyName);

@@ -26,8 +26,9 @@ final class LogReader {
     }
 
     /**
-     * Prints the files. @param follow whether to keep printing until the files are removed with
-     * their lab
+     * Prints the files.
+     *
+     * @param follow whether to keep printing until the files are removed with their lab
      */
     void read(boolean follow) throws IOException {
         boolean exists = printNew();

@@ -30,8 +30,9 @@ public final class ScopedDirectory {
     private ScopedDirectory() {}
 
     /**
-     * Returns the command that creates the empty directory and runs the program. @param directory
-     * any existing content is removed first
+     * Returns the command that creates the empty directory and runs the program.
+     *
+     * @param directory any existing content is removed first
      */
     public static List<String> command(Path directory, List<String> program) {
         List<String> command =

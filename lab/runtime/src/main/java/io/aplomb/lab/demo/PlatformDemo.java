@@ -68,8 +68,9 @@ final class PlatformDemo {
     }
 
     /**
-     * Runs the demo in a child process and returns its exit code. @param once whether to exit after
-     * the last scenario
+     * Runs the demo in a child process and returns its exit code.
+     *
+     * @param once whether to exit after the last scenario
      */
     static int start(boolean once) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("aplomb-demo-");

@@ -3,8 +3,10 @@ package io.aplomb.lab.progres;
 import java.io.IOException;
 
 /**
- * One scenario of the demo: a fault or a repair, and the expected reaction. @param title describes
- * the action @param outcome describes the expected result
+ * One scenario of the demo: a fault or a repair, and the expected reaction.
+ *
+ * @param title describes the action
+ * @param outcome describes the expected result
  */
 record DemoScenario(String title, String outcome, Trigger trigger) {
 

@@ -29,9 +29,9 @@ public final class ProgresDemo {
     private final Consumer<String> faultListener;
 
     /**
-     * @param lab a running lab with the {@code progres} topology @param example the directory of
-     *     the built example application @param faultListener notified of each fault immediately
-     *     before it is injected
+     * @param lab a running lab with the {@code progres} topology
+     * @param example the directory of the built example application
+     * @param faultListener notified of each fault immediately before it is injected
      */
     public ProgresDemo(Lab lab, Path example, Story story, Consumer<String> faultListener) {
         this.stage = new ProgresLab(lab);
@@ -40,7 +40,11 @@ public final class ProgresDemo {
         this.faultListener = faultListener;
     }
 
-    /** Waits until all servers are in service. @throws IOException on timeout */
+    /**
+     * Waits until all servers are in service.
+     *
+     * @throws IOException on timeout
+     */
     public void awaitHealthy() throws IOException, InterruptedException {
         if (!await(stage::isHealthy)) {
             throw new IOException("the Tomcats do not serve; see `aplomb lab logs`");
@@ -48,8 +52,9 @@ public final class ProgresDemo {
     }
 
     /**
-     * Runs all scenarios. @return whether the platform recovered from each, with no registration
-     * lost or duplicated
+     * Runs all scenarios.
+     *
+     * @return whether the platform recovered from each, with no registration lost or duplicated
      */
     public boolean run() throws IOException, InterruptedException {
         try (StudentLoad students = StudentLoad.start(stage.machine("student"), example)) {

@@ -34,15 +34,21 @@ final class StudentLoad implements AutoCloseable {
     }
 
     /**
-     * Statistics since the last {@link #resetStatistics}. @param failures requests that had to be
-     * retried @param longestWaitMs the longest time from a student's first attempt to a successful
-     * response @param waiting students who are waiting noticeably, or whose last attempt
-     * failed @param registered acknowledged registrations
+     * Statistics since the last {@link #resetStatistics}.
+     *
+     * @param failures requests that had to be retried
+     * @param longestWaitMs the longest time from a student's first attempt to a successful response
+     * @param waiting students who are waiting noticeably, or whose last attempt failed
+     * @param registered acknowledged registrations
      */
     record LoadStatistics(
             long requests, long failures, long longestWaitMs, long waiting, long registered) {}
 
-    /** The result of the final database check. @param text the load generator's output */
+    /**
+     * The result of the final database check.
+     *
+     * @param text the load generator's output
+     */
     record Verification(boolean isGood, String text) {}
 
     static StudentLoad start(LabMachine machine, Path example) throws IOException {

@@ -8,8 +8,10 @@ import java.util.OptionalLong;
  * Availability metrics of a service over a time range.
  *
  * <p>MTBF is the mean uptime per outage and MTTR the mean downtime per outage, so MTBF / (MTBF +
- * MTTR) equals the availability. @param fromMs start of the range in epoch milliseconds @param
- * outages number of outages that start in the range or are in progress at its start
+ * MTTR) equals the availability.
+ *
+ * @param fromMs start of the range in epoch milliseconds
+ * @param outages number of outages that start in the range or are in progress at its start
  */
 public record AvailabilityMetrics(
         long fromMs, long toMs, long upMs, long downMs, long plannedMs, int outages) {
@@ -60,8 +62,9 @@ public record AvailabilityMetrics(
     }
 
     /**
-     * Returns the remaining error budget, which is negative if the target is missed. @param target
-     * required fraction of uptime, below 1
+     * Returns the remaining error budget, which is negative if the target is missed.
+     *
+     * @param target required fraction of uptime, below 1
      */
     public long budgetLeftMs(double target) {
         return Math.round((1 - target) * (toMs - fromMs - plannedMs)) - downMs;

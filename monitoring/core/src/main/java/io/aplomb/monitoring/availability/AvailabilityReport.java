@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Immutable availability report for a time range, given in epoch milliseconds. @param services
- * sorted by name @param layers sorted by name
+ * Immutable availability report for a time range, given in epoch milliseconds.
+ *
+ * @param services sorted by name
+ * @param layers sorted by name
  */
 public record AvailabilityReport(long fromMs, long toMs, List<Row> services, List<Row> layers) {
 
@@ -16,8 +18,9 @@ public record AvailabilityReport(long fromMs, long toMs, List<Row> services, Lis
     }
 
     /**
-     * Availability of one service or layer. @param group the service's host group, or empty for a
-     * layer
+     * Availability of one service or layer.
+     *
+     * @param group the service's host group, or empty for a layer
      */
     public record Row(
             String name,

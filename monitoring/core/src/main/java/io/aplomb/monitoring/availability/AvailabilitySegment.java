@@ -5,7 +5,9 @@ import io.aplomb.monitoring.watch.AvailabilityState;
 
 /**
  * Time range with the durations measured in it; any remainder is unmeasured. Times are in epoch
- * milliseconds. @param outages number of outages that start in the range
+ * milliseconds.
+ *
+ * @param outages number of outages that start in the range
  */
 record AvailabilitySegment(
         long fromMs, long toMs, long upMs, long downMs, long plannedMs, int outages) {
@@ -21,8 +23,9 @@ record AvailabilitySegment(
     }
 
     /**
-     * Returns a segment with a single state. @param startsOutage whether an outage starts with this
-     * segment
+     * Returns a segment with a single state.
+     *
+     * @param startsOutage whether an outage starts with this segment
      */
     static AvailabilitySegment of(
             long fromMs, long toMs, AvailabilityState presence, boolean startsOutage) {

@@ -76,7 +76,11 @@ public final class Ledger {
 
     private Ledger() {}
 
-    /** Parses a ledger. @param untilMs the time of the last measurement */
+    /**
+     * Parses a ledger.
+     *
+     * @param untilMs the time of the last measurement
+     */
     public static Ledger read(String text, long untilMs) {
         Ledger ledger = new Ledger();
         long latestMs = untilMs;

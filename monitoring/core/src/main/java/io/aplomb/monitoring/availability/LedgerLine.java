@@ -17,8 +17,9 @@ public sealed interface LedgerLine {
     long atMs();
 
     /**
-     * The state of a service changed. @param continued whether the state continues from before this
-     * line
+     * The state of a service changed.
+     *
+     * @param continued whether the state continues from before this line
      */
     record Changed(long atMs, ServiceName service, AvailabilityState presence, boolean continued)
             implements LedgerLine {}

@@ -2,5 +2,9 @@ package io.aplomb.monitoring.incident;
 
 import io.aplomb.api.event.Event;
 
-/** An event with its time on the axis shared by all machines. @param ns epoch nanoseconds */
+/**
+ * An event with its time on the axis shared by all machines.
+ *
+ * @param ns epoch nanoseconds
+ */
 record AlignedEvent(long ns, Event event) {}

@@ -49,8 +49,9 @@ final class IncidentDetector {
                     .collect(Collectors.toUnmodifiableSet());
 
     /**
-     * An ongoing condition. @param node the node that will report its end; empty if any cluster
-     * node can
+     * An ongoing condition.
+     *
+     * @param node the node that will report its end; empty if any cluster node can
      */
     private record Condition(EventKind kind, String subject, String node, String component) {
         static Condition of(EventKind kind, Event event) {

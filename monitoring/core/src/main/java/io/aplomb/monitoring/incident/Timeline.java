@@ -15,13 +15,18 @@ import java.util.Set;
 
 /**
  * Immutable record of one failover or planned change across all layers. Times are nanoseconds since
- * its start unless the name says otherwise. @param beginMs the time of the cause if known,
- * otherwise the last sign of life of the lost component, in epoch milliseconds @param orderly
- * whether the change was intentional @param goesOn whether clients were still without service at
- * the end of the history @param steps the phases reached, in chronological order @param outages the
- * outages, measured ones first, then longest first @param untroubled the probe targets that
- * responded throughout @param requests request counts, as far as a proxy reported them @param
- * absences the lost servers and nodes, with their recovery times @param entries all events
+ * its start unless the name says otherwise.
+ *
+ * @param beginMs the time of the cause if known, otherwise the last sign of life of the lost
+ *     component, in epoch milliseconds
+ * @param orderly whether the change was intentional
+ * @param goesOn whether clients were still without service at the end of the history
+ * @param steps the phases reached, in chronological order
+ * @param outages the outages, measured ones first, then longest first
+ * @param untroubled the probe targets that responded throughout
+ * @param requests request counts, as far as a proxy reported them
+ * @param absences the lost servers and nodes, with their recovery times
+ * @param entries all events
  */
 public record Timeline(
         long beginMs,
@@ -47,14 +52,19 @@ public record Timeline(
     public record Entry(long atNs, Event event) {}
 
     /**
-     * A phase that the failover reached. @param atNs when the phase was reached @param costNs the
-     * time since the previous phase @param event the event that marks the phase
+     * A phase that the failover reached.
+     *
+     * @param atNs when the phase was reached
+     * @param costNs the time since the previous phase
+     * @param event the event that marks the phase
      */
     public record Step(Phase phase, long atNs, long costNs, Event event) {}
 
     /**
-     * A period without successful responses. @param kind the kind of event that started it @param
-     * ms the duration; empty if the end is unknown
+     * A period without successful responses.
+     *
+     * @param kind the kind of event that started it
+     * @param ms the duration; empty if the end is unknown
      */
     public record Outage(EventKind kind, String subject, OptionalLong ms) {
 
@@ -68,8 +78,10 @@ public record Timeline(
     }
 
     /**
-     * The loss of a server or node. @param event the event that reported the loss @param backMs
-     * milliseconds until it recovered; empty if it did not
+     * The loss of a server or node.
+     *
+     * @param event the event that reported the loss
+     * @param backMs milliseconds until it recovered; empty if it did not
      */
     public record Absence(Event event, OptionalLong backMs) {}
 
@@ -90,8 +102,9 @@ public record Timeline(
     }
 
     /**
-     * Returns all incidents in a history, oldest first. @param events events of any number of
-     * machines, in any order; duplicates count once
+     * Returns all incidents in a history, oldest first.
+     *
+     * @param events events of any number of machines, in any order; duplicates count once
      */
     public static List<Timeline> of(Collection<Event> events) {
         List<AlignedEvent> history = new ArrayList<>();

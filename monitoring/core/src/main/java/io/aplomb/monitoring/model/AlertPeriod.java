@@ -5,14 +5,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A {@code period} block of mon.cf: the alerts to send during a time period, and their rate
- * limits. @param label unique name within the service @param when the times at which the period
- * applies @param alerts all alerts, in file order @param every minimum interval before an alert is
- * repeated @param after failure threshold for the first alert @param upAfterMs minimum outage
- * duration for an upalert @param limit maximum alerts per outage, or 0 for no limit @param
- * uncoupled {@code no_comp_alerts}: send an upalert even if no alert preceded it @param uncounted
- * {@code alerts_dont_count}: exclude these alerts from the displayed count @param exits the exit
- * statuses to which the period applies
+ * A {@code period} block of mon.cf: the alerts to send during a time period, and their rate limits.
+ *
+ * @param label unique name within the service
+ * @param when the times at which the period applies
+ * @param alerts all alerts, in file order
+ * @param every minimum interval before an alert is repeated
+ * @param after failure threshold for the first alert
+ * @param upAfterMs minimum outage duration for an upalert
+ * @param limit maximum alerts per outage, or 0 for no limit
+ * @param uncoupled {@code no_comp_alerts}: send an upalert even if no alert preceded it
+ * @param uncounted {@code alerts_dont_count}: exclude these alerts from the displayed count
+ * @param exits the exit statuses to which the period applies
  */
 public record AlertPeriod(
         String label,
@@ -56,8 +60,9 @@ public record AlertPeriod(
     }
 
     /**
-     * Alert program with its trigger. @param exits the monitor exit statuses for which it runs, or
-     * empty for all
+     * Alert program with its trigger.
+     *
+     * @param exits the monitor exit statuses for which it runs, or empty for all
      */
     public record Alert(Trigger trigger, Optional<ExitRange> exits, Invocation invocation) {}
 
@@ -85,14 +90,18 @@ public record AlertPeriod(
     }
 
     /**
-     * The {@code alertevery} setting. @param ms minimum interval between alerts, or 0 to alert on
-     * every failure
+     * The {@code alertevery} setting.
+     *
+     * @param ms minimum interval between alerts, or 0 to alert on every failure
      */
     public record Every(long ms, RepeatCondition unless) {}
 
     /**
      * The {@code alertafter} setting: a number of failures, a failure duration, or a number of
-     * failures within a time window. @param failures 0 for any number @param ms 0 for any duration
+     * failures within a time window.
+     *
+     * @param failures 0 for any number
+     * @param ms 0 for any duration
      */
     public record After(int failures, long ms) {}
 }

@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Immutable model of a complete mon.cf. @param groups hosts by group name, in file order @param
- * services in file order
+ * Immutable model of a complete mon.cf.
+ *
+ * @param groups hosts by group name, in file order
+ * @param services in file order
  */
 public record MonitorConfig(
         MonitorSettings settings, Map<String, List<String>> groups, List<Service> services) {

@@ -9,15 +9,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Monitored service of a host group: a {@code service} block of mon.cf. @param position the
- * position of its line @param description free text; may be empty @param environment variables for
- * its monitor and alert programs @param monitor the monitor program, or empty if the service only
- * receives traps @param schedule check intervals and trap timeouts @param excludedHosts hosts that
- * are not checked @param allowEmptyGroup whether the monitor runs even if no host remains @param
- * excluded the period in which it is not checked @param dependencies its dependencies @param
- * unackSummary whether a changed summary clears an acknowledgement @param redistribute program that
- * receives every result @param periods the alert periods @param objective its availability
- * objective
+ * Monitored service of a host group: a {@code service} block of mon.cf.
+ *
+ * @param position the position of its line
+ * @param description free text; may be empty
+ * @param environment variables for its monitor and alert programs
+ * @param monitor the monitor program, or empty if the service only receives traps
+ * @param schedule check intervals and trap timeouts
+ * @param excludedHosts hosts that are not checked
+ * @param allowEmptyGroup whether the monitor runs even if no host remains
+ * @param excluded the period in which it is not checked
+ * @param dependencies its dependencies
+ * @param unackSummary whether a changed summary clears an acknowledgement
+ * @param redistribute program that receives every result
+ * @param periods the alert periods
+ * @param objective its availability objective
  */
 public record Service(
         ServiceName name,
@@ -42,8 +48,9 @@ public record Service(
     }
 
     /**
-     * Program with its arguments. @param withHosts whether the group's hosts are appended as
-     * further arguments
+     * Program with its arguments.
+     *
+     * @param withHosts whether the group's hosts are appended as further arguments
      */
     public record Invocation(
             String program, List<String> arguments, boolean withHosts, SourcePosition position) {
@@ -58,11 +65,13 @@ public record Service(
     }
 
     /**
-     * Check intervals and trap timeouts of a service. A value of 0 means not set. @param intervalMs
-     * time between checks @param failureIntervalMs time between checks while the service is
-     * failing @param skewMs maximum random deviation from the interval @param trapTimeoutMs time
-     * without a trap after which the service fails @param trapDurationMs time after which a failure
-     * reported by a trap is cleared
+     * Check intervals and trap timeouts of a service. A value of 0 means not set.
+     *
+     * @param intervalMs time between checks
+     * @param failureIntervalMs time between checks while the service is failing
+     * @param skewMs maximum random deviation from the interval
+     * @param trapTimeoutMs time without a trap after which the service fails
+     * @param trapDurationMs time after which a failure reported by a trap is cleared
      */
     public record Schedule(
             long intervalMs,
@@ -72,9 +81,12 @@ public record Service(
             long trapDurationMs) {}
 
     /**
-     * Dependencies of a service. @param alerts must be true for alerts to be sent @param monitor
-     * must be true for the monitor to run @param hosts services whose failing hosts are excluded
-     * from checks @param memoryMs how long this service still counts as failing after it recovers
+     * Dependencies of a service.
+     *
+     * @param alerts must be true for alerts to be sent
+     * @param monitor must be true for the monitor to run
+     * @param hosts services whose failing hosts are excluded from checks
+     * @param memoryMs how long this service still counts as failing after it recovers
      */
     public record Dependencies(
             Optional<Dependency> alerts,
@@ -87,9 +99,11 @@ public record Service(
     }
 
     /**
-     * Availability objective of a service. @param layer the platform layer to which it
-     * belongs @param target required fraction of uptime, below 1, or 0 for none @param hosts number
-     * of hosts that must be up for the service to be available, or 0 for all
+     * Availability objective of a service.
+     *
+     * @param layer the platform layer to which it belongs
+     * @param target required fraction of uptime, below 1, or 0 for none
+     * @param hosts number of hosts that must be up for the service to be available, or 0 for all
      */
     public record Objective(String layer, double target, int hosts) {}
 }

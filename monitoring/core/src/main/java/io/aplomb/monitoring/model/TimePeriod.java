@@ -8,8 +8,10 @@ import java.util.Map;
 
 /**
  * Recurring time period in the notation of Perl's Time::Period, such as {@code wd {Mon-Fri} hr
- * {9am-4pm}}. @param text the source text @param parts alternative sub-periods; without any, the
- * period never matches
+ * {9am-4pm}}.
+ *
+ * @param text the source text
+ * @param parts alternative sub-periods; without any, the period never matches
  */
 public record TimePeriod(String text, List<Part> parts) {
 
@@ -96,8 +98,9 @@ public record TimePeriod(String text, List<Part> parts) {
     }
 
     /**
-     * Inclusive range of values. @param from the start; if it is greater than {@code to}, the range
-     * wraps around
+     * Inclusive range of values.
+     *
+     * @param from the start; if it is greater than {@code to}, the range wraps around
      */
     public record Range(int from, int to) {
         boolean includes(int number) {

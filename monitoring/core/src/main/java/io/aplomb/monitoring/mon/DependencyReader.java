@@ -42,8 +42,10 @@ final class DependencyReader {
     }
 
     /**
-     * Parses the rest of a line. @param group the group that {@code SELF} denotes @throws
-     * InvalidLineException if the expression is invalid
+     * Parses the rest of a line.
+     *
+     * @param group the group that {@code SELF} denotes
+     * @throws InvalidLineException if the expression is invalid
      */
     static Dependency read(LogicalLine line, int from, String group) throws InvalidLineException {
         DependencyReader reader = new DependencyReader(line, from, group);

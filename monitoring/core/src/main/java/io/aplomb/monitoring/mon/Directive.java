@@ -4,8 +4,9 @@ import io.aplomb.base.config.Status;
 import java.util.Locale;
 
 /**
- * Directive of mon.cf, with Aplomb's support for it. @param note the reason for the status or an
- * alternative to use; may be empty
+ * Directive of mon.cf, with Aplomb's support for it.
+ *
+ * @param note the reason for the status or an alternative to use; may be empty
  */
 public record Directive(Scope scope, String name, Status status, String note) {
 

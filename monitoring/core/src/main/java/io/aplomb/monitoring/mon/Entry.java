@@ -13,7 +13,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Directive with its value. @param valueAt offset of the value in the line */
+/**
+ * Directive with its value.
+ *
+ * @param valueAt offset of the value in the line
+ */
 record Entry(LogicalLine line, String name, int valueAt) {
 
     private static final Pattern FORM = Pattern.compile("(\\w+)\\s*");

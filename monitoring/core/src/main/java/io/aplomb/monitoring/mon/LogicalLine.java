@@ -6,14 +6,17 @@ import java.util.List;
 
 /**
  * Logical line of mon.cf: continuation lines are joined, and comments and surrounding whitespace
- * are removed. @param text empty for a blank line, which ends a record @param pieces the source
- * positions of its parts, in order
+ * are removed.
+ *
+ * @param text empty for a blank line, which ends a record
+ * @param pieces the source positions of its parts, in order
  */
 record LogicalLine(String text, List<Piece> pieces) {
 
     /**
-     * Part of a logical line that comes from one physical line. @param offset index of its first
-     * character in the logical line
+     * Part of a logical line that comes from one physical line.
+     *
+     * @param offset index of its first character in the logical line
      */
     record Piece(int offset, SourcePosition position) {}
 

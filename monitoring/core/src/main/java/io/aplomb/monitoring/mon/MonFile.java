@@ -48,14 +48,22 @@ public final class MonFile {
 
     private MonFile() {}
 
-    /** Result of parsing. @param config empty if there are errors */
+    /**
+     * Result of parsing.
+     *
+     * @param config empty if there are errors
+     */
     public record Result(Optional<MonitorConfig> config, List<Diagnostic> diagnostics) {
         public Result {
             diagnostics = List.copyOf(diagnostics);
         }
     }
 
-    /** Parses a configuration. @param file the file name to use in messages */
+    /**
+     * Parses a configuration.
+     *
+     * @param file the file name to use in messages
+     */
     public static Result read(String file, String text) {
         MonFile reader = new MonFile();
         List<String> lines = text.lines().toList();

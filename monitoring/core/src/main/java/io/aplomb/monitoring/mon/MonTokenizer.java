@@ -20,7 +20,11 @@ final class MonTokenizer {
         this.at = from;
     }
 
-    /** Returns the tokens from an offset. @throws InvalidLineException for an unterminated quote */
+    /**
+     * Returns the tokens from an offset.
+     *
+     * @throws InvalidLineException for an unterminated quote
+     */
     static List<ConfigToken> of(LogicalLine line, int from) throws InvalidLineException {
         MonTokenizer tokenizer = new MonTokenizer(line, from);
         List<ConfigToken> all = new ArrayList<>();

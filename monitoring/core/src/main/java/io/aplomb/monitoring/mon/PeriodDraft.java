@@ -40,7 +40,9 @@ final class PeriodDraft {
     }
 
     /**
-     * Applies a directive of the period. @param intervalMs the service's interval, as parsed so far
+     * Applies a directive of the period.
+     *
+     * @param intervalMs the service's interval, as parsed so far
      */
     void apply(Entry entry, long intervalMs) throws InvalidLineException {
         switch (entry.name()) {

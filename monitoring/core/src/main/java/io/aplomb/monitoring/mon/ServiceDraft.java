@@ -47,7 +47,11 @@ final class ServiceDraft {
     private @Nullable Dependency monitorDepend;
     private @Nullable Dependency hostDepend;
 
-    /** Creates a draft. @param defaults the defaults set by global variables */
+    /**
+     * Creates a draft.
+     *
+     * @param defaults the defaults set by global variables
+     */
     ServiceDraft(ServiceName name, SourcePosition position, Defaults defaults) {
         this.name = name;
         this.position = position;

@@ -41,7 +41,9 @@ final class TimePeriodReader {
     }
 
     /**
-     * Parses the rest of a line. @throws InvalidLineException if Mon would consider it malformed
+     * Parses the rest of a line.
+     *
+     * @throws InvalidLineException if Mon would consider it malformed
      */
     static TimePeriod read(LogicalLine line, int from) throws InvalidLineException {
         return new TimePeriodReader(line, from).read();

@@ -24,8 +24,9 @@ final class AlertRules {
     private final long nowMs;
 
     /**
-     * Creates the rules for one service at one instant. @param hosts the group's hosts, excluding
-     * disabled ones
+     * Creates the rules for one service at one instant.
+     *
+     * @param hosts the group's hosts, excluding disabled ones
      */
     AlertRules(ServiceState state, List<String> hosts, Now now) {
         this.state = state;
@@ -35,10 +36,12 @@ final class AlertRules {
     }
 
     /**
-     * Event that may trigger alerts. @param kind the alert type, such as {@code failure}, {@code
-     * trap} or {@code up} @param flag the command-line flag that passes the type to the alert
-     * program @param exit the monitor's exit status, or null if there is none @param text the
-     * standard input for the alert program
+     * Event that may trigger alerts.
+     *
+     * @param kind the alert type, such as {@code failure}, {@code trap} or {@code up}
+     * @param flag the command-line flag that passes the type to the alert program
+     * @param exit the monitor's exit status, or null if there is none
+     * @param text the standard input for the alert program
      */
     record MonitorEvent(
             Trigger trigger, String kind, String flag, @Nullable Integer exit, String text) {

@@ -12,8 +12,10 @@ import java.util.Map;
 public sealed interface Effect {
 
     /**
-     * Runs a monitor, whose result the caller must report back. @param hosts additional
-     * arguments @param environment variables to add to the process's environment
+     * Runs a monitor, whose result the caller must report back.
+     *
+     * @param hosts additional arguments
+     * @param environment variables to add to the process's environment
      */
     record RunMonitor(
             Service service,
@@ -28,10 +30,13 @@ public sealed interface Effect {
     }
 
     /**
-     * Runs an alert program. @param kind the value of {@code MON_ALERTTYPE} @param flag the
-     * command-line flag for that type, or empty @param hosts the group's hosts @param atMs the time
-     * in epoch milliseconds @param input the program's standard input, whose first line is the
-     * summary
+     * Runs an alert program.
+     *
+     * @param kind the value of {@code MON_ALERTTYPE}
+     * @param flag the command-line flag for that type, or empty
+     * @param hosts the group's hosts
+     * @param atMs the time in epoch milliseconds
+     * @param input the program's standard input, whose first line is the summary
      */
     record RunAlert(
             ServiceName service,
@@ -54,8 +59,9 @@ public sealed interface Effect {
             implements Effect {}
 
     /**
-     * Records a failed check, which may repeat an earlier failure. @param text group, service,
-     * epoch second and summary, in Mon's format
+     * Records a failed check, which may repeat an earlier failure.
+     *
+     * @param text group, service, epoch second and summary, in Mon's format
      */
     record Failed(String text) implements Effect {}
 

@@ -10,8 +10,10 @@ public sealed interface Input {
     record Tick() implements Input {}
 
     /**
-     * A monitor finished. @param exit its exit status, 0 for success @param output its output,
-     * whose first line is the summary
+     * A monitor finished.
+     *
+     * @param exit its exit status, 0 for success
+     * @param output its output, whose first line is the summary
      */
     record MonitorFinished(ServiceName service, int exit, String output) implements Input {}
 
@@ -19,7 +21,9 @@ public sealed interface Input {
     record TrapReceived(ServiceName service, int status, String output) implements Input {}
 
     /**
-     * An operator acknowledges a failure. @param comment the comment, including the operator's name
+     * An operator acknowledges a failure.
+     *
+     * @param comment the comment, including the operator's name
      */
     record Acknowledge(ServiceName service, String comment) implements Input {}
 

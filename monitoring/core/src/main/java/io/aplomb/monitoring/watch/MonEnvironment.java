@@ -22,8 +22,10 @@ final class MonEnvironment {
     }
 
     /**
-     * Returns the variables for an alert. @param kind the alert type, such as {@code failure} or
-     * {@code up} @param exit the monitor's exit status, or null if there is none
+     * Returns the variables for an alert.
+     *
+     * @param kind the alert type, such as {@code failure} or {@code up}
+     * @param exit the monitor's exit status, or null if there is none
      */
     static Map<String, String> ofAlert(ServiceState state, String kind, @Nullable Integer exit) {
         Map<String, String> all = common(state);

@@ -5,8 +5,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Immutable monitoring state that survives reloads and restarts. @param disabledHosts hosts that
- * are excluded from checks and alerts @param disabledWatches groups whose services send no alerts
+ * Immutable monitoring state that survives reloads and restarts.
+ *
+ * @param disabledHosts hosts that are excluded from checks and alerts
+ * @param disabledWatches groups whose services send no alerts
  */
 public record MonitorState(
         Map<ServiceName, PersistentServiceState> services,

@@ -35,8 +35,10 @@ public final class Monitoring {
     private final Random random;
 
     /**
-     * Starts monitoring, or resumes it after a reload or restart. @param saved the previously saved
-     * state @param seed the seed for all random choices
+     * Starts monitoring, or resumes it after a reload or restart.
+     *
+     * @param saved the previously saved state
+     * @param seed the seed for all random choices
      */
     public Monitoring(MonitorConfig config, MonitorState saved, Now now, long seed) {
         this.table = new ServiceTable(config, saved);

@@ -3,8 +3,10 @@ package io.aplomb.monitoring.watch;
 import java.time.ZonedDateTime;
 
 /**
- * Current time on both clocks. @param tickMs monotonic time, for scheduling @param wall wall-clock
- * time, for display and time periods
+ * Current time on both clocks.
+ *
+ * @param tickMs monotonic time, for scheduling
+ * @param wall wall-clock time, for display and time periods
  */
 public record Now(long tickMs, ZonedDateTime wall) {
 

@@ -4,13 +4,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State of a service that survives restarts. Times are epoch milliseconds, 0 for never. @param
- * failures number of consecutive failures @param exit exit status of the last check @param summary
- * summary of the last check, or null if it printed nothing @param output output of the last check,
- * or null if there is none @param failureOutput output of the last failed check, or empty while the
- * service is up @param acknowledged the acknowledgement comment, or empty if not
- * acknowledged @param sinceMs time of the last status change @param periods alert history by period
- * label
+ * State of a service that survives restarts. Times are epoch milliseconds, 0 for never.
+ *
+ * @param failures number of consecutive failures
+ * @param exit exit status of the last check
+ * @param summary summary of the last check, or null if it printed nothing
+ * @param output output of the last check, or null if there is none
+ * @param failureOutput output of the last failed check, or empty while the service is up
+ * @param acknowledged the acknowledgement comment, or empty if not acknowledged
+ * @param sinceMs time of the last status change
+ * @param periods alert history by period label
  */
 record PersistentServiceState(
         Status status,
@@ -58,9 +61,12 @@ record PersistentServiceState(
     }
 
     /**
-     * Alert history of one period. @param lastMs time of the last alert @param count number of
-     * alerts sent for the current outage @param windowMs start of the current {@code alertafter}
-     * window @param failures number of failures in that window
+     * Alert history of one period.
+     *
+     * @param lastMs time of the last alert
+     * @param count number of alerts sent for the current outage
+     * @param windowMs start of the current {@code alertafter} window
+     * @param failures number of failures in that window
      */
     record AlertHistory(long lastMs, int count, long windowMs, int failures) {
         static final AlertHistory EMPTY = new AlertHistory(0, 0, 0, 0);

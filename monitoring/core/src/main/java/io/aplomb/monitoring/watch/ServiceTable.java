@@ -41,8 +41,9 @@ final class ServiceTable {
     }
 
     /**
-     * Returns whether a dependency of the service is satisfied, or true if it has none. @param kind
-     * selects the kind of dependency, which is evaluated transitively
+     * Returns whether a dependency of the service is satisfied, or true if it has none.
+     *
+     * @param kind selects the kind of dependency, which is evaluated transitively
      */
     boolean dependenciesHold(
             ServiceState state, Function<Dependencies, Optional<Dependency>> kind, Now now) {

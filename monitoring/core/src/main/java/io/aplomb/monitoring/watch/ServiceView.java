@@ -4,12 +4,14 @@ import io.aplomb.monitoring.model.ServiceName;
 import io.aplomb.monitoring.watch.PersistentServiceState.Status;
 
 /**
- * Status of a service for display. Times are epoch milliseconds, 0 for never. @param state {@code
- * up}, {@code down}, {@code unknown} or {@code disabled} @param degraded whether some hosts are
- * down but enough others are up @param sinceMs time of the last status change @param nextMs time
- * until the next check, or -1 if none is scheduled or one is running @param acknowledged the
- * acknowledgement comment, or empty if not acknowledged @param failures number of consecutive
- * failures
+ * Status of a service for display. Times are epoch milliseconds, 0 for never.
+ *
+ * @param state {@code up}, {@code down}, {@code unknown} or {@code disabled}
+ * @param degraded whether some hosts are down but enough others are up
+ * @param sinceMs time of the last status change
+ * @param nextMs time until the next check, or -1 if none is scheduled or one is running
+ * @param acknowledged the acknowledgement comment, or empty if not acknowledged
+ * @param failures number of consecutive failures
  */
 public record ServiceView(
         ServiceName name,

@@ -48,7 +48,11 @@ final class MonCommandRunner {
         this.reload = reload;
     }
 
-    /** Executes a command. @param author the user who issued it */
+    /**
+     * Executes a command.
+     *
+     * @param author the user who issued it
+     */
     ActionOutcome execute(List<String> arguments, String author) {
         String[] padded =
                 Arrays.copyOf(arguments.toArray(String[]::new), Math.max(5, arguments.size()));
@@ -129,7 +133,11 @@ final class MonCommandRunner {
         };
     }
 
-    /** Lists services. @param state the state to filter by, or empty for all */
+    /**
+     * Lists services.
+     *
+     * @param state the state to filter by, or empty for all
+     */
     private ActionOutcome services(String state) {
         return new ActionOutcome(
                 true,

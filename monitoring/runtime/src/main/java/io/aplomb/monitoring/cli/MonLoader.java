@@ -26,7 +26,11 @@ final class MonLoader {
         this.overrides = overrides;
     }
 
-    /** Result of loading. @param config empty if there are errors */
+    /**
+     * Result of loading.
+     *
+     * @param config empty if there are errors
+     */
     record Loaded(Optional<MonitorConfig> config, List<Diagnostic> findings) {
         Loaded {
             findings = List.copyOf(findings);
@@ -39,8 +43,9 @@ final class MonLoader {
     }
 
     /**
-     * Loads the file and checks that all referenced programs exist. @throws IOException if the file
-     * cannot be read
+     * Loads the file and checks that all referenced programs exist.
+     *
+     * @throws IOException if the file cannot be read
      */
     Loaded load() throws IOException, UsageException {
         return load(Files.readAllBytes(file));

@@ -21,8 +21,9 @@ final class MonOverrides {
     }
 
     /**
-     * Returns the configuration with the overrides applied. @throws UsageException if a number or
-     * duration is invalid
+     * Returns the configuration with the overrides applied.
+     *
+     * @throws UsageException if a number or duration is invalid
      */
     MonitorConfig applyTo(MonitorConfig config) throws UsageException {
         MonitorSettings file = config.settings();

@@ -43,8 +43,9 @@ public final class MonRun {
     private final PrintStream err;
 
     /**
-     * Creates the command. @param signals installs the process's signal handlers; called once,
-     * before anything is opened
+     * Creates the command.
+     *
+     * @param signals installs the process's signal handlers; called once, before anything is opened
      */
     public MonRun(
             Map<String, String> environment,

@@ -30,7 +30,9 @@ public final class MoncmdRun {
     private final PrintStream err;
 
     /**
-     * Creates the command. @param environment determines the state directory and the user's name
+     * Creates the command.
+     *
+     * @param environment determines the state directory and the user's name
      */
     public MoncmdRun(Map<String, String> environment, PrintStream out, PrintStream err) {
         this.environment = Map.copyOf(environment);

@@ -56,7 +56,11 @@ final class BuiltInAlerts implements AutoCloseable {
         return TRANSPORTS.containsKey(program);
     }
 
-    /** Parsed arguments of an alert. @param subject replacement for the summary, or empty */
+    /**
+     * Parsed arguments of an alert.
+     *
+     * @param subject replacement for the summary, or empty
+     */
     private record AlertArguments(List<String> to, Map<String, String> options, String subject) {
 
         /**
@@ -106,7 +110,11 @@ final class BuiltInAlerts implements AutoCloseable {
         return "";
     }
 
-    /** Sends an alert. @throws IOException if it cannot be delivered */
+    /**
+     * Sends an alert.
+     *
+     * @throws IOException if it cannot be delivered
+     */
     void send(Effect.RunAlert alert) throws IOException, InterruptedException {
         AlertArguments arguments = AlertArguments.of(alert.alert().arguments());
         Effect.RunAlert effective =

@@ -11,8 +11,10 @@ import java.util.Optional;
 
 /**
  * Search paths for Mon's scripts, and the directories that are passed to them. Relative paths are
- * resolved against the base directory. @param monitors monitor directories in search order @param
- * alerts alert directories in search order
+ * resolved against the base directory.
+ *
+ * @param monitors monitor directories in search order
+ * @param alerts alert directories in search order
  */
 record MonPaths(List<Path> monitors, List<Path> alerts, Path state, Path logs, Path configuration) {
 

@@ -38,7 +38,11 @@ final class MonProgramRunner implements AutoCloseable {
     private final ExecutorService monitors = Executors.newVirtualThreadPerTaskExecutor();
     private final ExecutorService alerts = Executors.newVirtualThreadPerTaskExecutor();
 
-    /** Creates the runner. @param results receives monitor results, on any thread */
+    /**
+     * Creates the runner.
+     *
+     * @param results receives monitor results, on any thread
+     */
     MonProgramRunner(
             MonPaths paths, BuiltInAlerts builtInAlerts, Consumer<Input.MonitorFinished> results) {
         this.paths = paths;

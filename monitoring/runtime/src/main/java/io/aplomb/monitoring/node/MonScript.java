@@ -30,13 +30,18 @@ final class MonScript {
     private MonScript() {}
 
     /**
-     * Result of a run. @param timedOut whether the process was killed for exceeding the time limit
+     * Result of a run.
+     *
+     * @param timedOut whether the process was killed for exceeding the time limit
      */
     record Result(int exit, String output, boolean timedOut) {}
 
     /**
-     * Runs a program. @param environment variables to add to this process's environment @param
-     * input the program's standard input @throws IOException if it cannot be started
+     * Runs a program.
+     *
+     * @param environment variables to add to this process's environment
+     * @param input the program's standard input
+     * @throws IOException if it cannot be started
      */
     static Result run(
             List<String> command, Map<String, String> environment, String input, long limitMs)

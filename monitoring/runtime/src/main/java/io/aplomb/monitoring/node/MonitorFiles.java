@@ -52,8 +52,9 @@ public final class MonitorFiles implements Closeable {
 
     /**
      * Opens the files for writing. The measurements of a killed predecessor end at its last
-     * recorded time. @throws IOException if the files are not writable or another process has
-     * locked them
+     * recorded time.
+     *
+     * @throws IOException if the files are not writable or another process has locked them
      */
     public static MonitorFiles open(Path directory) throws IOException {
         Files.createDirectories(directory);
@@ -156,8 +157,9 @@ public final class MonitorFiles implements Closeable {
     }
 
     /**
-     * Returns the ledger's text for {@link Ledger#read}, even while another process is
-     * writing. @return an empty string if there is no ledger
+     * Returns the ledger's text for {@link Ledger#read}, even while another process is writing.
+     *
+     * @return an empty string if there is no ledger
      */
     public static String ledger(Path directory) throws IOException {
         Path file = directory.resolve(LEDGER);

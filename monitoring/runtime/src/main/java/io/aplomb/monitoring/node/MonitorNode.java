@@ -83,8 +83,11 @@ public final class MonitorNode implements AutoCloseable {
     }
 
     /**
-     * Starts monitoring. @param files the state directory; the node takes ownership @param events
-     * receives service failures and recoveries @param machine this machine's name
+     * Starts monitoring.
+     *
+     * @param files the state directory; the node takes ownership
+     * @param events receives service failures and recoveries
+     * @param machine this machine's name
      */
     public static MonitorNode start(
             MonitorConfig config, MonitorFiles files, EventSink events, String machine)

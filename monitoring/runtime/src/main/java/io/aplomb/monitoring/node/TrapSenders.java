@@ -28,8 +28,9 @@ record TrapSenders(List<Sender> senders) {
     }
 
     /**
-     * Reads the file. If it does not exist, no sender is authorized. @throws IOException if a line
-     * is invalid or a host cannot be resolved
+     * Reads the file. If it does not exist, no sender is authorized.
+     *
+     * @throws IOException if a line is invalid or a host cannot be resolved
      */
     static TrapSenders read(Path file) throws IOException {
         List<Sender> senders = new ArrayList<>();

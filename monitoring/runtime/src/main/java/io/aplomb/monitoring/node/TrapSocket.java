@@ -44,7 +44,11 @@ final class TrapSocket implements AutoCloseable {
         this.listener = listener;
     }
 
-    /** Starts listening. @param listener receives the traps on the socket's thread */
+    /**
+     * Starts listening.
+     *
+     * @param listener receives the traps on the socket's thread
+     */
     static TrapSocket open(
             Traps settings, TrapSenders senders, Consumer<Input.TrapReceived> listener)
             throws IOException {

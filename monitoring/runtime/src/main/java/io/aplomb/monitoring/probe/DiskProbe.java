@@ -17,8 +17,10 @@ import java.util.regex.Pattern;
 /**
  * Free disk space monitor: {@code freespace.monitor path:minimum[:inodes] ... ;;}. The minimum is
  * in kilobytes, in larger units with {@code M}, {@code G} or {@code T}, or a percentage with {@code
- * %}. A path that is not a mount point fails. @param path the mount point @param share whether the
- * minimum is a percentage
+ * %}. A path that is not a mount point fails.
+ *
+ * @param path the mount point
+ * @param share whether the minimum is a percentage
  */
 record DiskProbe(String path, double minFree, boolean share, double inodes, boolean inodeShare) {
 

@@ -19,8 +19,10 @@ import java.util.Properties;
 import java.util.ServiceLoader;
 
 /**
- * JDBC query that uses the driver installed by the distribution. @param kind the JDBC
- * subprotocol @param query the query that must succeed
+ * JDBC query that uses the driver installed by the distribution.
+ *
+ * @param kind the JDBC subprotocol
+ * @param query the query that must succeed
  */
 record JdbcQuery(
         Driver driver, String kind, int port, String database, Properties login, String query) {

@@ -84,8 +84,10 @@ final class NetworkProbes {
 
     /**
      * Creates a monitor such as {@code smtp.monitor [-p port] [-t seconds]}, which checks the
-     * server's greeting. @param defaultPort the default port @param ready the expected prefix of
-     * the greeting
+     * server's greeting.
+     *
+     * @param defaultPort the default port
+     * @param ready the expected prefix of the greeting
      */
     static Probe greeting(List<String> arguments, int defaultPort, String ready)
             throws InvalidArgumentsException {

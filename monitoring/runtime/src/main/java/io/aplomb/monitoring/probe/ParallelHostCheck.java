@@ -24,8 +24,10 @@ final class ParallelHostCheck {
     @FunctionalInterface
     interface HostCheck {
         /**
-         * Checks the host. @return details about the healthy host @throws IOException if the check
-         * fails; the message gives the reason
+         * Checks the host.
+         *
+         * @return details about the healthy host
+         * @throws IOException if the check fails; the message gives the reason
          */
         String check(String host) throws IOException, InterruptedException;
     }

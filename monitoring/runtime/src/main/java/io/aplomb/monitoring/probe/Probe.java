@@ -10,8 +10,10 @@ public interface Probe {
     Result check(List<String> hosts) throws InterruptedException;
 
     /**
-     * Result of a monitor. @param exit 0 for success @param output the output, whose first line is
-     * the summary
+     * Result of a monitor.
+     *
+     * @param exit 0 for success
+     * @param output the output, whose first line is the summary
      */
     record Result(int exit, String output) {
 

@@ -22,8 +22,10 @@ final class ProbeArguments {
     private ProbeArguments() {}
 
     /**
-     * Parses the arguments. @param valued options that take a value @param flags options that take
-     * none
+     * Parses the arguments.
+     *
+     * @param valued options that take a value
+     * @param flags options that take none
      */
     static ProbeArguments of(List<String> arguments, Set<String> valued, Set<String> flags)
             throws InvalidArgumentsException {

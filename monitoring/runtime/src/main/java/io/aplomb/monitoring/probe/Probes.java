@@ -51,8 +51,9 @@ public final class Probes {
     }
 
     /**
-     * Creates the named monitor, or returns empty if there is none. @throws
-     * InvalidArgumentsException if the arguments are invalid
+     * Creates the named monitor, or returns empty if there is none.
+     *
+     * @throws InvalidArgumentsException if the arguments are invalid
      */
     public static Optional<Probe> of(String name, List<String> arguments)
             throws InvalidArgumentsException {

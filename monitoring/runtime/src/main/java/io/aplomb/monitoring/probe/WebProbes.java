@@ -38,8 +38,10 @@ final class WebProbes {
     private WebProbes() {}
 
     /**
-     * Settings of an HTTP check. @param status the expected status code @param content pattern
-     * expected in the head or body, or null
+     * Settings of an HTTP check.
+     *
+     * @param status the expected status code
+     * @param content pattern expected in the head or body, or null
      */
     private record Pages(
             int port,

@@ -42,7 +42,11 @@ public final class AvailabilityCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /** Creates the command. @param environment determines the output language */
+    /**
+     * Creates the command.
+     *
+     * @param environment determines the output language
+     */
     public AvailabilityCommand(
             Map<String, String> environment, Platform platform, PrintStream out, PrintStream err) {
         this.environment = environment;

@@ -11,8 +11,9 @@ public final class AvailabilityReports {
     private AvailabilityReports() {}
 
     /**
-     * Returns the JSON report for a period that ends at {@code nowMs}. @param ledgers texts
-     * returned by {@link io.aplomb.monitoring.node.MonitorFiles#ledger}
+     * Returns the JSON report for a period that ends at {@code nowMs}.
+     *
+     * @param ledgers texts returned by {@link io.aplomb.monitoring.node.MonitorFiles#ledger}
      */
     public static String json(List<String> ledgers, Duration since, long nowMs) {
         return AvailabilityJson.of(report(ledgers, since, nowMs));

@@ -43,7 +43,11 @@ final class ProbeSeries {
         /** An outage started. */
         record Stopped(long atNs, String reason) implements Transition {}
 
-        /** An outage ended. @param failed the number of failed attempts */
+        /**
+         * An outage ended.
+         *
+         * @param failed the number of failed attempts
+         */
         record Recovered(long atNs, long outageNs, long failed) implements Transition {}
     }
 
@@ -59,8 +63,10 @@ final class ProbeSeries {
     }
 
     /**
-     * Records the result of an attempt. @param failure the reason, if it failed @return the
-     * resulting changes, in order
+     * Records the result of an attempt.
+     *
+     * @param failure the reason, if it failed
+     * @return the resulting changes, in order
      */
     synchronized List<Transition> end(Attempt attempt, long nowNs, Optional<String> failure) {
         attempt.endedNs = nowNs;

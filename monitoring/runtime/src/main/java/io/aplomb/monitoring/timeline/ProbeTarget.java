@@ -15,7 +15,10 @@ import javax.net.ssl.SSLSocketFactory;
 
 /**
  * The target of a probe. Success is an HTTP status below 500 or, without a path, an established
- * connection. @param name the target as typed @param path empty to test only the connection
+ * connection.
+ *
+ * @param name the target as typed
+ * @param path empty to test only the connection
  */
 record ProbeTarget(String name, String host, int port, boolean tls, Optional<String> path) {
 
@@ -29,8 +32,9 @@ record ProbeTarget(String name, String host, int port, boolean tls, Optional<Str
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b");
 
     /**
-     * Parses {@code http://...}, {@code https://...} or {@code HOST:PORT}. @throws
-     * IllegalArgumentException with a message for the user, for anything else
+     * Parses {@code http://...}, {@code https://...} or {@code HOST:PORT}.
+     *
+     * @throws IllegalArgumentException with a message for the user, for anything else
      */
     static ProbeTarget parse(String typed) {
         boolean page = typed.startsWith("http://") || typed.startsWith("https://");
@@ -58,8 +62,10 @@ record ProbeTarget(String name, String host, int port, boolean tls, Optional<Str
     }
 
     /**
-     * Probes once, on a new connection. @param timeoutMs the timeout for connecting and for each
-     * read @return the reason for failure; empty on success
+     * Probes once, on a new connection.
+     *
+     * @param timeoutMs the timeout for connecting and for each read
+     * @return the reason for failure; empty on success
      */
     Optional<String> probe(int timeoutMs) {
         try (Socket socket = Endpoint.of(host, port, timeoutMs).connect()) {

@@ -12,8 +12,9 @@ final class TimelineText {
     private TimelineText() {}
 
     /**
-     * Returns the text, with a line terminator. @param events whether to list all events in
-     * addition to the phases
+     * Returns the text, with a line terminator.
+     *
+     * @param events whether to list all events in addition to the phases
      */
     static String of(Timeline timeline, TimelineMessages messages, boolean events) {
         StringBuilder text = new StringBuilder(messages.title(timeline)).append("\n\n");

@@ -15,9 +15,11 @@ public final class Timelines {
     private Timelines() {}
 
     /**
-     * Returns the text of the incident with the longest outage, or a notice that there is
-     * none. @param paths the event files and directories @param sinceMs the earliest start to
-     * include, in epoch milliseconds @throws IOException if a file cannot be read
+     * Returns the text of the incident with the longest outage, or a notice that there is none.
+     *
+     * @param paths the event files and directories
+     * @param sinceMs the earliest start to include, in epoch milliseconds
+     * @throws IOException if a file cannot be read
      */
     public static String worstIncident(List<Path> paths, long sinceMs, boolean french)
             throws IOException {
@@ -31,9 +33,10 @@ public final class Timelines {
     }
 
     /**
-     * Returns incidents in the format of {@code aplomb timeline --json}, newest first. @param lines
-     * recorded events, one per line @param sinceMs the earliest start to include, in epoch
-     * milliseconds
+     * Returns incidents in the format of {@code aplomb timeline --json}, newest first.
+     *
+     * @param lines recorded events, one per line
+     * @param sinceMs the earliest start to include, in epoch milliseconds
      */
     public static String json(String lines, long sinceMs) {
         return TimelineJson.of(

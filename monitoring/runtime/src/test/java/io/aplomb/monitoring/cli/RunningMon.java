@@ -17,7 +17,11 @@ final class RunningMon implements AutoCloseable {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final CompletableFuture<Integer> end;
 
-    /** Starts the command. @param run the runtime directory that holds its control socket */
+    /**
+     * Starts the command.
+     *
+     * @param run the runtime directory that holds its control socket
+     */
     RunningMon(Path run, List<String> arguments) {
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         MonRun mon =

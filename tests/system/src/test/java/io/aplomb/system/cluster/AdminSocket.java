@@ -42,9 +42,11 @@ public final class AdminSocket {
     }
 
     /**
-     * Runs a command. @param input the content returned for any file that the command reads @throws
-     * AdminClient.NotListeningException if no daemon is running @throws IOException if the daemon
-     * exits before responding
+     * Runs a command.
+     *
+     * @param input the content returned for any file that the command reads
+     * @throws AdminClient.NotListeningException if no daemon is running
+     * @throws IOException if the daemon exits before responding
      */
     Result runWithInput(String input, String... arguments) throws IOException {
         TestCaller caller = new TestCaller(List.of(arguments), input);

@@ -64,9 +64,11 @@ public final class ClusterLab implements AutoCloseable {
     }
 
     /**
-     * Boots the machines without starting Aplomb. @param aplomb the launcher @param names the
-     * machines' host names, which they can all resolve @param networks the first three bytes of
-     * each network, such as {@code 192.168.1.}
+     * Boots the machines without starting Aplomb.
+     *
+     * @param aplomb the launcher
+     * @param names the machines' host names, which they can all resolve
+     * @param networks the first three bytes of each network, such as {@code 192.168.1.}
      */
     public static ClusterLab boot(
             Path directory, Path aplomb, List<String> names, List<String> networks)

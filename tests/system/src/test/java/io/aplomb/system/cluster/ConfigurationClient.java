@@ -233,8 +233,9 @@ public final class ConfigurationClient implements AutoCloseable {
     }
 
     /**
-     * Stops the client and waits for it. @throws CompletionException if it had already failed
-     * because of a test error
+     * Stops the client and waits for it.
+     *
+     * @throws CompletionException if it had already failed because of a test error
      */
     @Override
     public void close() {

@@ -18,7 +18,11 @@ public final class Browser {
 
     private final SSLContext tls;
 
-    /** Creates a client. @param tls the context that defines the trusted certificates */
+    /**
+     * Creates a client.
+     *
+     * @param tls the context that defines the trusted certificates
+     */
     public Browser(SSLContext tls) {
         this.tls = tls;
     }
@@ -33,8 +37,9 @@ public final class Browser {
     }
 
     /**
-     * Sends a GET to a URI whose host is an IP address. @param fields additional header lines, each
-     * terminated by CRLF
+     * Sends a GET to a URI whose host is an IP address.
+     *
+     * @param fields additional header lines, each terminated by CRLF
      */
     public Page get(String uri, String fields) throws IOException {
         URI target = URI.create(uri);

@@ -28,8 +28,11 @@ public final class Machine implements Closeable {
     }
 
     /**
-     * Starts a machine. @param directory the test's directory; the files in its {@code etc} appear
-     * in the machine's {@code /etc} @param addresses the machine's IPv4 addresses
+     * Starts a machine.
+     *
+     * @param directory the test's directory; the files in its {@code etc} appear in the machine's
+     *     {@code /etc}
+     * @param addresses the machine's IPv4 addresses
      */
     public static Machine start(Path directory, Collection<String> addresses) throws IOException {
         RequiredPrivileges.root();

@@ -32,7 +32,11 @@ public final class Origin implements Closeable {
         this.tls = tls;
     }
 
-    /** Starts a server in the calling thread's network namespace. @param tls null for cleartext */
+    /**
+     * Starts a server in the calling thread's network namespace.
+     *
+     * @param tls null for cleartext
+     */
     public static Origin listening(String name, String address, int port, @Nullable SSLContext tls)
             throws IOException {
         ServerSocket listener = new ServerSocket();

@@ -22,8 +22,9 @@ public interface KeepalivedFiles {
         record Data(Bytes bytes) implements Content {}
 
         /**
-         * The file is unreadable. @param reason text for an error message, such as {@code No such
-         * file or directory}
+         * The file is unreadable.
+         *
+         * @param reason text for an error message, such as {@code No such file or directory}
          */
         record Unreadable(String reason) implements Content {}
     }

@@ -38,9 +38,10 @@ public sealed interface Checker {
     record Tcp(Target target, Timing timing, SourcePosition position) implements Checker {}
 
     /**
-     * {@code HTTP_GET} and {@code SSL_GET}: requests each page in turn. @param serverName {@code
-     * enable_sni}: send the virtual host in the TLS handshake @param fastRecovery request the pages
-     * without delay while the server is down
+     * {@code HTTP_GET} and {@code SSL_GET}: requests each page in turn.
+     *
+     * @param serverName {@code enable_sni}: send the virtual host in the TLS handshake
+     * @param fastRecovery request the pages without delay while the server is down
      */
     record Http(
             Target target,
@@ -65,11 +66,15 @@ public sealed interface Checker {
     }
 
     /**
-     * URL to request, with the expected response. @param virtualHost null to use the address @param
-     * digest MD5 of the body in lower-case hexadecimal, or null for any @param statuses accepted
-     * status codes; 200-299 by default @param pattern regular expression to search for in the body,
-     * or null @param patternMustNotMatch {@code regex_no_match} @param fromOffset first byte of the
-     * body at which the pattern may match @param toOffset last such byte, or -1 for no limit
+     * URL to request, with the expected response.
+     *
+     * @param virtualHost null to use the address
+     * @param digest MD5 of the body in lower-case hexadecimal, or null for any
+     * @param statuses accepted status codes; 200-299 by default
+     * @param pattern regular expression to search for in the body, or null
+     * @param patternMustNotMatch {@code regex_no_match}
+     * @param fromOffset first byte of the body at which the pattern may match
+     * @param toOffset last such byte, or -1 for no limit
      */
     record Page(
             String path,
@@ -89,16 +94,20 @@ public sealed interface Checker {
     record StatusRange(int first, int last) {}
 
     /**
-     * {@code MISC_CHECK}: succeeds if a program exits with 0. @param dynamic {@code misc_dynamic}:
-     * an exit status of 2 or more sets the weight to the status minus 2
+     * {@code MISC_CHECK}: succeeds if a program exits with 0.
+     *
+     * @param dynamic {@code misc_dynamic}: an exit status of 2 or more sets the weight to the
+     *     status minus 2
      */
     record Misc(
             Script script, long timeoutNs, boolean dynamic, Timing timing, SourcePosition position)
             implements Checker {}
 
     /**
-     * {@code DNS_CHECK}: succeeds if a UDP query is answered. @param type {@code SOA} by
-     * default @param name {@code .} by default
+     * {@code DNS_CHECK}: succeeds if a UDP query is answered.
+     *
+     * @param type {@code SOA} by default
+     * @param name {@code .} by default
      */
     record Dns(Target target, DnsType type, String name, Timing timing, SourcePosition position)
             implements Checker {}
@@ -125,10 +134,14 @@ public sealed interface Checker {
     }
 
     /**
-     * Connection settings of a check. @param address the real server's address by default @param
-     * port the real server's port by default @param bindAddress null for any @param bindInterface
-     * null for any @param bindPort 0 for any @param mark firewall mark for the packets, or 0 for
-     * none
+     * Connection settings of a check.
+     *
+     * @param address the real server's address by default
+     * @param port the real server's port by default
+     * @param bindAddress null for any
+     * @param bindInterface null for any
+     * @param bindPort 0 for any
+     * @param mark firewall mark for the packets, or 0 for none
      */
     record Target(
             IpAddress address,
@@ -140,11 +153,15 @@ public sealed interface Checker {
             long connectTimeoutNs) {}
 
     /**
-     * Schedule and retry settings of a check. @param delayNs interval between checks @param retries
-     * number of retries before a server that is up is marked down @param retryDelayNs delay before
-     * a retry @param warmupNs upper bound of the random delay before the first check @param alpha
-     * whether the server counts as down until the first success @param logAllFailures whether to
-     * log every failure, not only the one that marks the server down
+     * Schedule and retry settings of a check.
+     *
+     * @param delayNs interval between checks
+     * @param retries number of retries before a server that is up is marked down
+     * @param retryDelayNs delay before a retry
+     * @param warmupNs upper bound of the random delay before the first check
+     * @param alpha whether the server counts as down until the first success
+     * @param logAllFailures whether to log every failure, not only the one that marks the server
+     *     down
      */
     record Timing(
             long delayNs,

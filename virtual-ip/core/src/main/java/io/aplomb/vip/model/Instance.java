@@ -6,19 +6,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configuration of one virtual router: a {@code vrrp_instance} block. @param interfaceName may be
- * null only with unicast @param virtualRouterId 1 to 255 @param priority 1 to 255, where 255
- * denotes the address owner @param advertIntervalNs 1 to 255 whole seconds in version 2; whole
- * centiseconds up to 40.95 s in version 3 @param version 2 (RFC 3768) or 3 (RFC 9568) @param v6 the
- * family of the adverts and of {@code addresses} @param authentication null for none; version 2
- * only @param addresses the addresses listed in adverts @param excludedAddresses addresses of any
- * family that are added and removed with the others but not advertised @param sourceAddress source
- * of the adverts, or null for the interface's address @param trackSource {@code track_src_ip}:
- * enter the fault state if the source address is lost @param trackInterface whether to enter the
- * fault state if the instance's interface goes down (false for {@code dont_track_primary}) @param
- * virtualMac null if the addresses are assigned to the interface itself @param accept whether a
- * master that is not the address owner accepts packets for the addresses @param promoteSecondaries
- * whether to configure the interface so that removing one address keeps the others
+ * Configuration of one virtual router: a {@code vrrp_instance} block.
+ *
+ * @param interfaceName may be null only with unicast
+ * @param virtualRouterId 1 to 255
+ * @param priority 1 to 255, where 255 denotes the address owner
+ * @param advertIntervalNs 1 to 255 whole seconds in version 2; whole centiseconds up to 40.95 s in
+ *     version 3
+ * @param version 2 (RFC 3768) or 3 (RFC 9568)
+ * @param v6 the family of the adverts and of {@code addresses}
+ * @param authentication null for none; version 2 only
+ * @param addresses the addresses listed in adverts
+ * @param excludedAddresses addresses of any family that are added and removed with the others but
+ *     not advertised
+ * @param sourceAddress source of the adverts, or null for the interface's address
+ * @param trackSource {@code track_src_ip}: enter the fault state if the source address is lost
+ * @param trackInterface whether to enter the fault state if the instance's interface goes down
+ *     (false for {@code dont_track_primary})
+ * @param virtualMac null if the addresses are assigned to the interface itself
+ * @param accept whether a master that is not the address owner accepts packets for the addresses
+ * @param promoteSecondaries whether to configure the interface so that removing one address keeps
+ *     the others
  */
 public record Instance(
         String name,
@@ -97,8 +105,9 @@ public record Instance(
     }
 
     /**
-     * Authentication by clear-text password (RFC 2338 section 5.3.6) or IPsec AH. @param password 1
-     * to 8 bytes, one character each
+     * Authentication by clear-text password (RFC 2338 section 5.3.6) or IPsec AH.
+     *
+     * @param password 1 to 8 bytes, one character each
      */
     public record Authentication(Type type, String password) {
 
@@ -113,14 +122,17 @@ public record Instance(
     public record Preemption(boolean enabled, long delayNs) {}
 
     /**
-     * Options that vary the protocol. @param downTimerAdverts number of missed adverts after which
-     * the master is considered down; 3 in the RFCs @param answerLowerPriority whether a master
-     * immediately answers a lower-priority advert with its own (false for {@code
-     * lower_prio_no_advert}, as the RFCs specify) @param answerHigherPriority {@code
-     * higher_prio_send_advert}: a master that receives a higher-priority advert sends one more
-     * advert before yielding @param checkAddressesOnce {@code skip_check_adv_addr}: check the
-     * advertised addresses only once per master @param strict {@code vrrp_strict}: forbid
-     * everything that the RFCs do not allow
+     * Options that vary the protocol.
+     *
+     * @param downTimerAdverts number of missed adverts after which the master is considered down; 3
+     *     in the RFCs
+     * @param answerLowerPriority whether a master immediately answers a lower-priority advert with
+     *     its own (false for {@code lower_prio_no_advert}, as the RFCs specify)
+     * @param answerHigherPriority {@code higher_prio_send_advert}: a master that receives a
+     *     higher-priority advert sends one more advert before yielding
+     * @param checkAddressesOnce {@code skip_check_adv_addr}: check the advertised addresses only
+     *     once per master
+     * @param strict {@code vrrp_strict}: forbid everything that the RFCs do not allow
      */
     public record Protocol(
             int downTimerAdverts,

@@ -6,9 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Command that is executed directly, without a shell. @param command the program followed by its
- * arguments; a program name without a slash is searched in PATH @param user null if no user is
- * configured for the script or globally
+ * Command that is executed directly, without a shell.
+ *
+ * @param command the program followed by its arguments; a program name without a slash is searched
+ *     in PATH
+ * @param user null if no user is configured for the script or globally
  */
 public record Script(List<String> command, @Nullable ScriptUser user, SourcePosition position) {
 

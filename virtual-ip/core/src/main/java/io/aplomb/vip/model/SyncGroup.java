@@ -4,9 +4,11 @@ import io.aplomb.base.SourcePosition;
 import java.util.List;
 
 /**
- * Instances that change state together: a {@code vrrp_sync_group} block. @param members instance
- * names in file order; at least one @param weightsCount {@code sync_group_tracking_weight}: the
- * members' tracking weights apply; otherwise they have already been set to 0
+ * Instances that change state together: a {@code vrrp_sync_group} block.
+ *
+ * @param members instance names in file order; at least one
+ * @param weightsCount {@code sync_group_tracking_weight}: the members' tracking weights apply;
+ *     otherwise they have already been set to 0
  */
 public record SyncGroup(
         String name,

@@ -7,9 +7,10 @@ import io.aplomb.base.SourcePosition;
  *
  * <p>For scripts, interfaces and processes, a positive weight is added while the item is up and a
  * negative weight while it is down. With weight 0, a failure causes the fault state. {@code
- * reverse} swaps up and down, and for a file inverts the sign. @param name name of the script,
- * file, process or interface @param weight the effective weight, with the item's default already
- * applied
+ * reverse} swaps up and down, and for a file inverts the sign.
+ *
+ * @param name name of the script, file, process or interface
+ * @param weight the effective weight, with the item's default already applied
  */
 public record Track(String name, int weight, boolean reverse, SourcePosition position) {
 

@@ -10,10 +10,13 @@ public sealed interface Transport {
     record Multicast(IpAddress group) implements Transport {}
 
     /**
-     * Unicast to each peer. @param peers may be empty only if {@code faultWithoutPeers} is
-     * set @param ttl TTL of outgoing adverts @param checkSource whether to drop adverts that do not
-     * come from a peer @param faultWithoutPeers {@code unicast_fault_no_peer}: enter the fault
-     * state if there are no peers
+     * Unicast to each peer.
+     *
+     * @param peers may be empty only if {@code faultWithoutPeers} is set
+     * @param ttl TTL of outgoing adverts
+     * @param checkSource whether to drop adverts that do not come from a peer
+     * @param faultWithoutPeers {@code unicast_fault_no_peer}: enter the fault state if there are no
+     *     peers
      */
     record Unicast(List<Peer> peers, int ttl, boolean checkSource, boolean faultWithoutPeers)
             implements Transport {

@@ -5,12 +5,17 @@ import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Virtual IP address that the master holds. @param prefixBits the full address width by
- * default @param interfaceName null for the instance's interface @param broadcast null for
- * none @param peer the remote end of a point-to-point link, or null @param label the {@code ip
- * address} label, or null @param preferredSeconds {@code preferred_lft}: 0 for a deprecated address
- * (the default for IPv6 with a full-width prefix), otherwise {@link #FOREVER} @param tracked
- * whether the instance stops being master if the address is lost (false for {@code no_track})
+ * Virtual IP address that the master holds.
+ *
+ * @param prefixBits the full address width by default
+ * @param interfaceName null for the instance's interface
+ * @param broadcast null for none
+ * @param peer the remote end of a point-to-point link, or null
+ * @param label the {@code ip address} label, or null
+ * @param preferredSeconds {@code preferred_lft}: 0 for a deprecated address (the default for IPv6
+ *     with a full-width prefix), otherwise {@link #FOREVER}
+ * @param tracked whether the instance stops being master if the address is lost (false for {@code
+ *     no_track})
  */
 public record VirtualAddress(
         IpAddress address,

@@ -7,12 +7,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Route that the master installs, with the options of {@code ip route add}. @param destination
- * 0.0.0.0/0 or ::/0 for the default route @param hops the next hops: none for route types that
- * discard packets, several for multipath @param source preferred source address, or null @param
- * table 254 ({@code main}) by default @param scope null to let the kernel choose @param metric 0
- * for none @param mtu 0 for none @param tos 0 for none @param tracked whether the instance stops
- * being master if the route is lost (false for {@code no_track})
+ * Route that the master installs, with the options of {@code ip route add}.
+ *
+ * @param destination 0.0.0.0/0 or ::/0 for the default route
+ * @param hops the next hops: none for route types that discard packets, several for multipath
+ * @param source preferred source address, or null
+ * @param table 254 ({@code main}) by default
+ * @param scope null to let the kernel choose
+ * @param metric 0 for none
+ * @param mtu 0 for none
+ * @param tos 0 for none
+ * @param tracked whether the instance stops being master if the route is lost (false for {@code
+ *     no_track})
  */
 public record VirtualRoute(
         Kind kind,
@@ -33,9 +39,12 @@ public record VirtualRoute(
     }
 
     /**
-     * Next hop of a route. @param gateway null if the destination is directly connected @param
-     * interfaceName null to let the kernel choose or, if there is no gateway either, to use the
-     * instance's interface @param weight 1 to 256
+     * Next hop of a route.
+     *
+     * @param gateway null if the destination is directly connected
+     * @param interfaceName null to let the kernel choose or, if there is no gateway either, to use
+     *     the instance's interface
+     * @param weight 1 to 256
      */
     public record Hop(
             @Nullable IpAddress gateway,

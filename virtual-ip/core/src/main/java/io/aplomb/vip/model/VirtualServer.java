@@ -7,14 +7,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Service that the kernel load-balances: a {@code virtual_server} block. @param name as in the
- * configuration: address and port, {@code fwmark N} or {@code group X} @param services its one
- * address or mark, or those of its group @param onePacket {@code ops}: schedule every UDP packet
- * separately @param persistence null for none @param sorryServer server that receives all
- * connections while there is no quorum, or null @param alpha whether real servers count as down
- * until their checks have succeeded @param omega whether shutdown runs the down scripts of the real
- * servers and the quorum @param suspendWithoutAddress {@code ha_suspend}: suspend checks while this
- * machine does not hold the address @param mail whether to send e-mail on quorum changes
+ * Service that the kernel load-balances: a {@code virtual_server} block.
+ *
+ * @param name as in the configuration: address and port, {@code fwmark N} or {@code group X}
+ * @param services its one address or mark, or those of its group
+ * @param onePacket {@code ops}: schedule every UDP packet separately
+ * @param persistence null for none
+ * @param sorryServer server that receives all connections while there is no quorum, or null
+ * @param alpha whether real servers count as down until their checks have succeeded
+ * @param omega whether shutdown runs the down scripts of the real servers and the quorum
+ * @param suspendWithoutAddress {@code ha_suspend}: suspend checks while this machine does not hold
+ *     the address
+ * @param mail whether to send e-mail on quorum changes
  */
 public record VirtualServer(
         String name,
@@ -107,14 +111,16 @@ public record VirtualServer(
     }
 
     /**
-     * Persistence, which sends a client's connections to the same real server. @param maskBits
-     * prefix length by which clients are grouped
+     * Persistence, which sends a client's connections to the same real server.
+     *
+     * @param maskBits prefix length by which clients are grouped
      */
     public record Persistence(long timeoutNs, int maskBits) {}
 
     /**
-     * The {@code sorry_server} setting. @param inhibit whether it stays in the tables with weight 0
-     * while unused
+     * The {@code sorry_server} setting.
+     *
+     * @param inhibit whether it stays in the tables with weight 0 while unused
      */
     public record SorryServer(
             IpAddress address,
@@ -125,8 +131,9 @@ public record VirtualServer(
 
     /**
      * Quorum of real servers. It is gained at a total weight of at least {@code weight +
-     * hysteresis} and lost below {@code weight - hysteresis}. @param weight required total weight
-     * of the live real servers
+     * hysteresis} and lost below {@code weight - hysteresis}.
+     *
+     * @param weight required total weight of the live real servers
      */
     public record Quorum(
             long weight, long hysteresis, @Nullable Script up, @Nullable Script down) {}

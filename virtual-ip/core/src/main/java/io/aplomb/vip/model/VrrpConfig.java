@@ -6,9 +6,12 @@ import java.util.Set;
 
 /**
  * Complete, validated keepalived configuration, which a reload replaces as a unit. All references
- * by name are valid. Immutable. @param scripts the {@code vrrp_script} blocks @param trackFiles the
- * {@code track_file} blocks @param trackProcesses the {@code vrrp_track_process} blocks @param
- * instances in file order
+ * by name are valid. Immutable.
+ *
+ * @param scripts the {@code vrrp_script} blocks
+ * @param trackFiles the {@code track_file} blocks
+ * @param trackProcesses the {@code vrrp_track_process} blocks
+ * @param instances in file order
  */
 public record VrrpConfig(
         GlobalDefinitions global,

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * File system access for the keepalived.conf parser. @param overrides content that replaces that of
- * a file, by file name
+ * File system access for the keepalived.conf parser.
+ *
+ * @param overrides content that replaces that of a file, by file name
  */
 public record KeepalivedDisk(Map<String, byte[]> overrides) implements KeepalivedFiles {
 

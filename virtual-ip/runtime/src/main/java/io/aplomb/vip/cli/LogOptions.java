@@ -8,10 +8,13 @@ import java.util.OptionalInt;
 
 /**
  * Logging options of {@code aplomb vrrp}. In the background it logs to syslog, as keepalived does.
- * In the foreground it logs to standard error, unless {@code -S} selects syslog. @param console
- * {@code -l}: also log to standard error @param details {@code -D}: log every step @param facility
- * {@code -S}, as a syslog(3) number; empty for {@code daemon} @param noSyslog {@code -G}: do not
- * log to syslog @param socket {@code --syslog-socket}: the path of the syslog socket
+ * In the foreground it logs to standard error, unless {@code -S} selects syslog.
+ *
+ * @param console {@code -l}: also log to standard error
+ * @param details {@code -D}: log every step
+ * @param facility {@code -S}, as a syslog(3) number; empty for {@code daemon}
+ * @param noSyslog {@code -G}: do not log to syslog
+ * @param socket {@code --syslog-socket}: the path of the syslog socket
  */
 record LogOptions(
         boolean console, boolean details, OptionalInt facility, boolean noSyslog, Path socket) {

@@ -47,8 +47,9 @@ final class ReportSocket implements Closeable {
     }
 
     /**
-     * Opens the socket and starts serving. @throws IOException if it cannot be bound or another
-     * process is listening on it
+     * Opens the socket and starts serving.
+     *
+     * @throws IOException if it cannot be bound or another process is listening on it
      */
     static ReportSocket open(Path path, VrrpReports reports) throws IOException {
         if (Files.exists(path)) {

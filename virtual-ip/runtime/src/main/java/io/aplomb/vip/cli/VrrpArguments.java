@@ -15,19 +15,26 @@ import java.util.Optional;
 
 /**
  * Parsed keepalived command line (keepalived(8)). Short options may be bundled ({@code -nlD}), and
- * a value may be attached to its option or follow it. @param file {@code -f} @param foreground
- * {@code -n}: do not daemonize @param log the logging options @param dump {@code -d}: print the
- * parsed configuration @param pidFiles {@code -p}, then {@code -r} (keepalived's VRRP child); both
- * receive the same PID @param check {@code -t}, or the legacy {@code -c}: validate the
- * configuration and exit @param configId {@code -i}: selects the {@code @id} lines @param show
- * {@code --show}: print the status of the running process and exit @param json {@code --json}: with
- * {@code show}, print JSON @param socket {@code --socket}: the status socket of the running
- * process @param metrics {@code --metrics ADDRESS:PORT}: the listen address for Prometheus @param
- * watchedProxy {@code --watch-proxy}: the runtime socket of the local proxy, which must be up for
- * this machine to hold addresses @param signal {@code --signum}: print the number of the signal for
- * this function and exit @param lvsFallback {@code --lvs-fallback}, an Aplomb extension: the policy
- * for virtual servers that the kernel cannot balance @param language {@code --lang}, an Aplomb
- * extension: the language of advice, {@code en} or {@code fr}
+ * a value may be attached to its option or follow it.
+ *
+ * @param file {@code -f}
+ * @param foreground {@code -n}: do not daemonize
+ * @param log the logging options
+ * @param dump {@code -d}: print the parsed configuration
+ * @param pidFiles {@code -p}, then {@code -r} (keepalived's VRRP child); both receive the same PID
+ * @param check {@code -t}, or the legacy {@code -c}: validate the configuration and exit
+ * @param configId {@code -i}: selects the {@code @id} lines
+ * @param show {@code --show}: print the status of the running process and exit
+ * @param json {@code --json}: with {@code show}, print JSON
+ * @param socket {@code --socket}: the status socket of the running process
+ * @param metrics {@code --metrics ADDRESS:PORT}: the listen address for Prometheus
+ * @param watchedProxy {@code --watch-proxy}: the runtime socket of the local proxy, which must be
+ *     up for this machine to hold addresses
+ * @param signal {@code --signum}: print the number of the signal for this function and exit
+ * @param lvsFallback {@code --lvs-fallback}, an Aplomb extension: the policy for virtual servers
+ *     that the kernel cannot balance
+ * @param language {@code --lang}, an Aplomb extension: the language of advice, {@code en} or {@code
+ *     fr}
  */
 record VrrpArguments(
         Path file,

@@ -88,7 +88,9 @@ final class VrrpController {
 
     /**
      * Requests a reload, as a signal does, and waits for the result. Must not be called on the
-     * controller's thread. @throws IOException if it times out
+     * controller's thread.
+     *
+     * @throws IOException if it times out
      */
     ActionOutcome requestReload() throws IOException {
         CompletableFuture<ActionOutcome> outcome = new CompletableFuture<>();

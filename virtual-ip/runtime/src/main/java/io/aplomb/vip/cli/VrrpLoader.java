@@ -28,16 +28,22 @@ final class VrrpLoader {
     private final VrrpArguments arguments;
     private final boolean french;
 
-    /** Creates a loader. @param french whether advice is in French; errors are always in English */
+    /**
+     * Creates a loader.
+     *
+     * @param french whether advice is in French; errors are always in English
+     */
     VrrpLoader(VrrpArguments arguments, boolean french) {
         this.arguments = arguments;
         this.french = french;
     }
 
     /**
-     * Result of loading. @param config empty if it has errors or requires something that the kernel
-     * cannot do @param layer4 the implementations of its virtual servers @param findings the
-     * formatted diagnostics, in order
+     * Result of loading.
+     *
+     * @param config empty if it has errors or requires something that the kernel cannot do
+     * @param layer4 the implementations of its virtual servers
+     * @param findings the formatted diagnostics, in order
      */
     record Loaded(Optional<VrrpConfig> config, Layer4Plan layer4, List<Finding> findings) {
         Loaded {

@@ -25,7 +25,11 @@ final class VrrpReports {
     private final Layer4Node layer4;
     private final Path directory;
 
-    /** Creates the reports. @param directory the directory for the files that signals request */
+    /**
+     * Creates the reports.
+     *
+     * @param directory the directory for the files that signals request
+     */
     VrrpReports(VrrpNode node, Layer4Node layer4, Path directory) {
         this.node = node;
         this.layer4 = layer4;

@@ -42,8 +42,9 @@ public final class VrrpRun {
     private final PrintStream err;
 
     /**
-     * Creates the command. @param signals installs the process's signal handlers; called once,
-     * before anything is opened
+     * Creates the command.
+     *
+     * @param signals installs the process's signal handlers; called once, before anything is opened
      */
     public VrrpRun(
             Map<String, String> environment,

@@ -78,8 +78,10 @@ public final class Mailer implements Closeable {
     }
 
     /**
-     * Starts the mailer with custom timing. @param retryDelays the delay before each retry @param
-     * closeTimeout how long {@link #close} waits for queued messages
+     * Starts the mailer with custom timing.
+     *
+     * @param retryDelays the delay before each retry
+     * @param closeTimeout how long {@link #close} waits for queued messages
      */
     Mailer(GlobalDefinitions global, List<Duration> retryDelays, Duration closeTimeout) {
         this.retryPolicy = RetryPolicy.of(retryDelays);

@@ -39,9 +39,10 @@ final class AcceptFilter implements Closeable {
     }
 
     /**
-     * Verifies kernel support and removes a predecessor's table. @throws SystemCallException with
-     * EPROTONOSUPPORT or EOPNOTSUPP if the kernel lacks nf_tables, or EPERM if another process owns
-     * the table
+     * Verifies kernel support and removes a predecessor's table.
+     *
+     * @throws SystemCallException with EPROTONOSUPPORT or EOPNOTSUPP if the kernel lacks nf_tables,
+     *     or EPERM if another process owns the table
      */
     void prepare() throws SystemCallException {
         open().apply(new Batch().removeTable(Family.INET, table));

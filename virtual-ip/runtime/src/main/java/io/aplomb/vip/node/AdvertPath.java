@@ -5,12 +5,15 @@ import io.aplomb.linux.SocketAddresses;
 import java.util.List;
 
 /**
- * Interface, source and destinations for the adverts of one virtual router. @param device the
- * interface name @param linkIndex the interface index @param source this machine's source
- * address @param borrowed whether the source belongs to another local interface, because a virtual
- * MAC interface has no address until its router is Master @param group the multicast destination if
- * there are no peers, such as 224.0.0.18 or ff02::12 @param peers the unicast peers, or empty for
- * multicast
+ * Interface, source and destinations for the adverts of one virtual router.
+ *
+ * @param device the interface name
+ * @param linkIndex the interface index
+ * @param source this machine's source address
+ * @param borrowed whether the source belongs to another local interface, because a virtual MAC
+ *     interface has no address until its router is Master
+ * @param group the multicast destination if there are no peers, such as 224.0.0.18 or ff02::12
+ * @param peers the unicast peers, or empty for multicast
  */
 record AdvertPath(
         String device,

@@ -55,9 +55,10 @@ public final class AdvertSniffer {
     }
 
     /**
-     * Advert observed from another machine, reported once per sender and VRID. @param discardReason
-     * the reason why the local instance with this VRID would discard it; empty if it would accept
-     * it or no such instance exists
+     * Advert observed from another machine, reported once per sender and VRID.
+     *
+     * @param discardReason the reason why the local instance with this VRID would discard it; empty
+     *     if it would accept it or no such instance exists
      */
     public record ObservedAdvert(
             String interfaceName,

@@ -73,14 +73,18 @@ final class AdvertSocket implements Closeable {
     }
 
     /**
-     * Received advert packet. @param payload the VRRP message @param ttl the TTL or hop limit on
-     * arrival, or -1 if the kernel did not report it
+     * Received advert packet.
+     *
+     * @param payload the VRRP message
+     * @param ttl the TTL or hop limit on arrival, or -1 if the kernel did not report it
      */
     record Packet(byte[] payload, IpAddress source, IpAddress destination, int ttl) {}
 
     /**
-     * Opens both sockets. @throws SystemCallException with EPERM if CAP_NET_RAW is missing, or
-     * EADDRNOTAVAIL if the source address is neither local nor borrowed
+     * Opens both sockets.
+     *
+     * @throws SystemCallException with EPERM if CAP_NET_RAW is missing, or EADDRNOTAVAIL if the
+     *     source address is neither local nor borrowed
      */
     static AdvertSocket open(AdvertPath path) throws SystemCallException {
         RawSocket receiver = RawSocket.open(path.family(), RawSocket.SOCK_RAW, PROTOCOL_VRRP);

@@ -23,9 +23,11 @@ final class CheckScript implements Runnable {
     private final Consumer<TrackStatus> listener;
 
     /**
-     * Creates the loop without starting it. @param known the script's status before a reload, which
-     * applies until results change it, or {@link TrackStatus#UNKNOWN} @param listener notified of
-     * each change on this check's thread
+     * Creates the loop without starting it.
+     *
+     * @param known the script's status before a reload, which applies until results change it, or
+     *     {@link TrackStatus#UNKNOWN}
+     * @param listener notified of each change on this check's thread
      */
     CheckScript(
             TrackScript script,

@@ -55,8 +55,9 @@ final class CrashAdvertProcess implements Closeable {
     }
 
     /**
-     * Starts the helper with nothing to send. @throws SystemCallException as for {@link
-     * AdvertSocket#open}
+     * Starts the helper with nothing to send.
+     *
+     * @throws SystemCallException as for {@link AdvertSocket#open}
      */
     static CrashAdvertProcess to(AdvertPath path, IpAddress destination)
             throws SystemCallException {

@@ -6,8 +6,10 @@ import io.aplomb.vip.vrrp.router.State;
 import java.util.Optional;
 
 /**
- * Result of a manual handover of a virtual IP. @param successor the new Master's address, or empty
- * if none is known @param tookNs time until the result was known
+ * Result of a manual handover of a virtual IP.
+ *
+ * @param successor the new Master's address, or empty if none is known
+ * @param tookNs time until the result was known
  */
 public record HandOver(Result result, String successor, long tookNs) {
 
@@ -24,8 +26,10 @@ public record HandOver(Result result, String successor, long tookNs) {
     }
 
     /**
-     * Returns the result, or empty if it is not known yet. @param before the router's status while
-     * it was still Master @param now its current status, or empty if it was removed
+     * Returns the result, or empty if it is not known yet.
+     *
+     * @param before the router's status while it was still Master
+     * @param now its current status, or empty if it was removed
      */
     static Optional<HandOver> of(RouterStatus before, Optional<RouterStatus> now, long tookNs) {
         State state = now.map(RouterStatus::state).orElse(State.INITIALIZE);

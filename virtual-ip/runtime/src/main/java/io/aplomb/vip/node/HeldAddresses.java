@@ -29,7 +29,11 @@ final class HeldAddresses implements Closeable {
     private final AddressCleanupProcess cleanup;
     private final Map<InterfaceAddress, Held> held = new LinkedHashMap<>();
 
-    /** Settings of a held address. @param setNs the time at which its preferred lifetime started */
+    /**
+     * Settings of a held address.
+     *
+     * @param setNs the time at which its preferred lifetime started
+     */
     private record Held(String device, AddressOptions options, long lifetimeS, long setNs) {
 
         /**
@@ -64,8 +68,9 @@ final class HeldAddresses implements Closeable {
 
     /**
      * Adds an address to an interface. An existing one is renewed, or replaced if its options
-     * changed, because the kernel cannot modify most options. @param lifetimeS seconds after which
-     * the kernel removes it unless {@link #renew} is called
+     * changed, because the kernel cannot modify most options.
+     *
+     * @param lifetimeS seconds after which the kernel removes it unless {@link #renew} is called
      */
     void add(
             int linkIndex,

@@ -36,8 +36,10 @@ final class HeldRoutes implements Closeable {
     private final Map<String, List<Held>> byOwner = new HashMap<>();
 
     /**
-     * Desired route. @param append whether to add it after other routes to the same
-     * destination @param tracked whether to restore it if it is removed externally
+     * Desired route.
+     *
+     * @param append whether to add it after other routes to the same destination
+     * @param tracked whether to restore it if it is removed externally
      */
     record DesiredRoute(Route route, boolean append, boolean tracked) {}
 

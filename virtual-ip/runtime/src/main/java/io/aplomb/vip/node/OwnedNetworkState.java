@@ -21,9 +21,10 @@ record OwnedNetworkState(HeldAddresses addresses, HeldRoutes routes, AcceptFilte
     private static final Logger LOG = LoggerFactory.getLogger(OwnedNetworkState.class);
 
     /**
-     * Creates an empty state, removing what a killed predecessor left. @throws SystemCallException
-     * with EPERM if CAP_NET_ADMIN is missing, or from {@link AcceptFilter#prepare} if {@code
-     * no_accept} is configured
+     * Creates an empty state, removing what a killed predecessor left.
+     *
+     * @throws SystemCallException with EPERM if CAP_NET_ADMIN is missing, or from {@link
+     *     AcceptFilter#prepare} if {@code no_accept} is configured
      */
     static OwnedNetworkState open(Network network, VrrpConfig config) throws SystemCallException {
         AddressCleanupProcess cleanup = AddressCleanupProcess.start();

@@ -37,8 +37,10 @@ public final class PreflightCheck {
     }
 
     /**
-     * Result of the check. @param config the configuration without the dropped scripts @param
-     * findings the warnings
+     * Result of the check.
+     *
+     * @param config the configuration without the dropped scripts
+     * @param findings the warnings
      */
     public record Result(VrrpConfig config, List<Diagnostic> findings) {
         public Result {

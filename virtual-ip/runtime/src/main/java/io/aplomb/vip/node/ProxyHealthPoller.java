@@ -30,8 +30,10 @@ final class ProxyHealthPoller implements Runnable {
     private final Consumer<TrackStatus> listener;
 
     /**
-     * Creates the loop. @param known the status before a reload, or {@link
-     * TrackStatus#UNKNOWN} @param listener notified of each change on this loop's thread
+     * Creates the loop.
+     *
+     * @param known the status before a reload, or {@link TrackStatus#UNKNOWN}
+     * @param listener notified of each change on this loop's thread
      */
     ProxyHealthPoller(ProxyHealthQuery query, TrackStatus known, Consumer<TrackStatus> listener) {
         this.query = query;

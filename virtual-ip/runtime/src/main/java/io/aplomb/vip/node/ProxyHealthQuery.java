@@ -25,7 +25,11 @@ record ProxyHealthQuery(Path socket) {
     /** Result of the query. */
     record Result(boolean isUp, String text) {}
 
-    /** Runs the query. @param limitNs total time limit, after which the proxy counts as down */
+    /**
+     * Runs the query.
+     *
+     * @param limitNs total time limit, after which the proxy counts as down
+     */
     Result run(long limitNs) {
         long deadlineNs = System.nanoTime() + limitNs;
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);

@@ -39,8 +39,9 @@ final class ResignOnCrash implements Closeable {
     }
 
     /**
-     * Starts one helper per destination. If that fails, the Backups fall back on their
-     * timeout. @param master whether the router is already Master
+     * Starts one helper per destination. If that fails, the Backups fall back on their timeout.
+     *
+     * @param master whether the router is already Master
      */
     static ResignOnCrash open(AdvertPath path, ChecksumStyle checksum, boolean master) {
         ResignOnCrash resign = new ResignOnCrash(path, checksum, master);

@@ -18,9 +18,10 @@ final class RoutePlan {
     private RoutePlan() {}
 
     /**
-     * Returns the routes whose interfaces exist. The others are added when their interfaces
-     * appear. @param own the instance's interface, or null if it does not exist @param links all
-     * interfaces by name
+     * Returns the routes whose interfaces exist. The others are added when their interfaces appear.
+     *
+     * @param own the instance's interface, or null if it does not exist
+     * @param links all interfaces by name
      */
     static List<DesiredRoute> of(
             List<VirtualRoute> configured, @Nullable Link own, Map<String, Link> links) {

@@ -37,8 +37,9 @@ final class RouterConfigs {
     private RouterConfigs() {}
 
     /**
-     * Returns the configuration for an instance. @param watchesProxy whether the router releases
-     * its addresses while the local proxy is down
+     * Returns the configuration for an instance.
+     *
+     * @param watchesProxy whether the router releases its addresses while the local proxy is down
      */
     static RouterConfig of(VrrpConfig config, Instance instance, boolean watchesProxy) {
         VrrpVersion version = instance.version() == 2 ? VrrpVersion.V2 : VrrpVersion.V3;

@@ -16,13 +16,19 @@ import org.jspecify.annotations.Nullable;
  */
 record RouterPlan(Map<String, Planned> routers, List<SyncGroup> groups) {
 
-    /** Planned router. @param linkName the name of its virtual MAC interface, or null */
+    /**
+     * Planned router.
+     *
+     * @param linkName the name of its virtual MAC interface, or null
+     */
     record Planned(Instance instance, RouterConfig config, @Nullable String linkName) {}
 
     /**
-     * Builds the plan for a configuration. @param watchesProxy whether all routers track the local
-     * proxy @throws IllegalArgumentException for errors that the configuration parser should have
-     * rejected
+     * Builds the plan for a configuration.
+     *
+     * @param watchesProxy whether all routers track the local proxy
+     * @throws IllegalArgumentException for errors that the configuration parser should have
+     *     rejected
      */
     static RouterPlan of(VrrpConfig config, boolean watchesProxy) {
         Map<String, Planned> routers = new LinkedHashMap<>();

@@ -219,8 +219,9 @@ final class Routers {
     }
 
     /**
-     * Makes a Master hand over, together with its sync group. @return its status before the
-     * handover, or empty if it does not exist or is not Master
+     * Makes a Master hand over, together with its sync group.
+     *
+     * @return its status before the handover, or empty if it does not exist or is not Master
      */
     Optional<RouterStatus> handOver(String name, long nowNs) {
         RunningRouter router = byName.get(name);

@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  * Policy that selects the user for a script and decides whether it may run, following keepalived
  * 2.2.7. A script is rejected if it or its user does not exist or, with {@code
  * enable_script_security}, if it would run as root while other users can modify it or a parent
- * directory. Thread-safe. @param defaultUser {@code script_user}; if null, {@code
- * keepalived_script} if that user exists, otherwise this process's user @param security {@code
- * enable_script_security}
+ * directory. Thread-safe.
+ *
+ * @param defaultUser {@code script_user}; if null, {@code keepalived_script} if that user exists,
+ *     otherwise this process's user
+ * @param security {@code enable_script_security}
  */
 record ScriptPolicy(@Nullable ScriptUser defaultUser, boolean security) {
 
@@ -39,8 +41,9 @@ record ScriptPolicy(@Nullable ScriptUser defaultUser, boolean security) {
     }
 
     /**
-     * Returns the identity for a script, or empty for this process's user. @throws IOException if
-     * no valid user or group can be determined
+     * Returns the identity for a script, or empty for this process's user.
+     *
+     * @throws IOException if no valid user or group can be determined
      */
     Optional<Identity> identity(Script script) throws IOException {
         ScriptUser named = script.user() == null ? defaultUser : script.user();

@@ -24,9 +24,11 @@ public final class ScriptRunner {
             new ConcurrentHashMap<>();
 
     /**
-     * Creates a runner. @param defaultUser the user for scripts that specify none; if null, {@code
-     * keepalived_script} if that user exists, otherwise this process's user @param security whether
-     * to refuse to run scripts as root that other users can modify
+     * Creates a runner.
+     *
+     * @param defaultUser the user for scripts that specify none; if null, {@code keepalived_script}
+     *     if that user exists, otherwise this process's user
+     * @param security whether to refuse to run scripts as root that other users can modify
      */
     public ScriptRunner(@Nullable ScriptUser defaultUser, boolean security) {
         this.rules = new ScriptPolicy(defaultUser, security);
@@ -81,8 +83,9 @@ public final class ScriptRunner {
     }
 
     /**
-     * Runs a script and waits for it to exit. @param limitNs time after which the script and its
-     * descendants are killed
+     * Runs a script and waits for it to exit.
+     *
+     * @param limitNs time after which the script and its descendants are killed
      */
     public Outcome run(Script script, long limitNs, String... moreArguments)
             throws InterruptedException {

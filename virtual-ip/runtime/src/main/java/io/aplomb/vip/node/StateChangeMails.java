@@ -16,8 +16,9 @@ final class StateChangeMails {
     private final Map<String, State> last = new HashMap<>();
 
     /**
-     * Returns the e-mail for a state change, if one is due. @param faults whether the fault state
-     * is reported
+     * Returns the e-mail for a state change, if one is due.
+     *
+     * @param faults whether the fault state is reported
      */
     Optional<MailMessage> on(Subject subject, String name, State state, boolean faults) {
         if (state == State.INITIALIZE || (state == State.FAULT && !faults)) {

@@ -69,8 +69,10 @@ final class TrackFileWatcher implements Closeable {
     }
 
     /**
-     * Creates the watcher without starting it. @param listener receives a file's name and value on
-     * each change: initially on the thread that calls {@link #start}, then on the watcher's thread
+     * Creates the watcher without starting it.
+     *
+     * @param listener receives a file's name and value on each change: initially on the thread that
+     *     calls {@link #start}, then on the watcher's thread
      */
     TrackFileWatcher(List<TrackFile> files, BiConsumer<String, TrackStatus> listener)
             throws SystemCallException {
@@ -82,8 +84,9 @@ final class TrackFileWatcher implements Closeable {
     }
 
     /**
-     * Initializes files that have {@code init_file}, reports all values and starts watching. @param
-     * first false after a reload, which never overwrites an existing file
+     * Initializes files that have {@code init_file}, reports all values and starts watching.
+     *
+     * @param first false after a reload, which never overwrites an existing file
      */
     void start(boolean first) {
         for (Tracked each : all) {

@@ -55,9 +55,10 @@ final class TrackProcessWatcher implements Closeable {
     }
 
     /**
-     * Creates a watcher with the best available source. @param listener receives an item's name and
-     * status on each change: initially on the thread that calls {@link #start}, then on the
-     * watcher's thread
+     * Creates a watcher with the best available source.
+     *
+     * @param listener receives an item's name and status on each change: initially on the thread
+     *     that calls {@link #start}, then on the watcher's thread
      */
     static TrackProcessWatcher open(
             List<TrackProcess> processes, BiConsumer<String, TrackStatus> listener)

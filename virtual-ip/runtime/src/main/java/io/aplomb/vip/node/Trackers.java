@@ -28,10 +28,12 @@ final class Trackers implements Closeable {
     private final @Nullable TrackProcessWatcher processes;
 
     /**
-     * Creates the trackers without starting them. @param proxy the runtime socket of the local
-     * proxy, if it is tracked @param known the statuses before a reload, keyed by {@link
-     * RouterConfigs#itemName} @param listener notified of each change, with the {@link
-     * RouterConfigs#itemName}, on any thread
+     * Creates the trackers without starting them.
+     *
+     * @param proxy the runtime socket of the local proxy, if it is tracked
+     * @param known the statuses before a reload, keyed by {@link RouterConfigs#itemName}
+     * @param listener notified of each change, with the {@link RouterConfigs#itemName}, on any
+     *     thread
      */
     Trackers(
             VrrpConfig config,
@@ -83,7 +85,9 @@ final class Trackers implements Closeable {
 
     /**
      * Reports the initial status of files and processes on the calling thread, and starts all
-     * trackers. @param first true at startup, false after a reload
+     * trackers.
+     *
+     * @param first true at startup, false after a reload
      */
     void start(boolean first) throws IOException {
         if (files != null) {

@@ -52,8 +52,9 @@ final class VirtualMacLink {
     }
 
     /**
-     * Creates the interface if it does not exist. @return whether it was created, in which case the
-     * caller must reload the list of interfaces
+     * Creates the interface if it does not exist.
+     *
+     * @return whether it was created, in which case the caller must reload the list of interfaces
      */
     boolean ensure(Network network, List<Link> links, Link base) {
         if (links.stream().anyMatch(link -> link.name().equals(name))) {

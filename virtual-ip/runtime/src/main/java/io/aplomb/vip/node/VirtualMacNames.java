@@ -25,8 +25,10 @@ final class VirtualMacNames {
     private final Set<String> taken = new HashSet<>();
 
     /**
-     * Creates an allocator. @param prefix {@code vrrp} by default @param configured the explicitly
-     * configured names
+     * Creates an allocator.
+     *
+     * @param prefix {@code vrrp} by default
+     * @param configured the explicitly configured names
      */
     VirtualMacNames(String prefix, Collection<String> configured) {
         this.prefix = prefix;

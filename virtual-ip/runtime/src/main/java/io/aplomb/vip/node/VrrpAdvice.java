@@ -20,8 +20,9 @@ public final class VrrpAdvice {
     }
 
     /**
-     * Returns the advice, taking the peers' priorities into account. @param peers priorities by
-     * VRID
+     * Returns the advice, taking the peers' priorities into account.
+     *
+     * @param peers priorities by VRID
      */
     public static List<Advice> analyze(VrrpConfig config, Map<Integer, PeerPriorities> peers) {
         List<Advice> all = new ArrayList<>();

@@ -123,12 +123,14 @@ public final class VrrpNode implements Closeable {
     }
 
     /**
-     * Removes what a killed predecessor left and starts all instances. @param proxy the runtime
-     * socket of the local {@code aplomb proxy}, if all instances should release their addresses
-     * while it is down @param timeline receives the takeover events @throws IOException a {@link
-     * SystemCallException} with EPERM if CAP_NET_ADMIN or CAP_NET_RAW is missing, or with
-     * EPROTONOSUPPORT or EOPNOTSUPP if {@code no_accept} is configured and the kernel lacks
-     * nf_tables; also if processes are tracked and /proc is unavailable
+     * Removes what a killed predecessor left and starts all instances.
+     *
+     * @param proxy the runtime socket of the local {@code aplomb proxy}, if all instances should
+     *     release their addresses while it is down
+     * @param timeline receives the takeover events
+     * @throws IOException a {@link SystemCallException} with EPERM if CAP_NET_ADMIN or CAP_NET_RAW
+     *     is missing, or with EPROTONOSUPPORT or EOPNOTSUPP if {@code no_accept} is configured and
+     *     the kernel lacks nf_tables; also if processes are tracked and /proc is unavailable
      */
     public static VrrpNode start(VrrpConfig config, Optional<Path> proxy, EventSink timeline)
             throws IOException {
@@ -152,9 +154,10 @@ public final class VrrpNode implements Closeable {
 
     /**
      * Applies a new configuration and waits for completion. Changed instances are updated in place,
-     * new ones start and deleted ones stop. Must be called on the thread that started the
-     * node. @throws IOException if tracking cannot be set up, in which case nothing changes, or if
-     * a kernel call fails partway, which stops the node
+     * new ones start and deleted ones stop. Must be called on the thread that started the node.
+     *
+     * @throws IOException if tracking cannot be set up, in which case nothing changes, or if a
+     *     kernel call fails partway, which stops the node
      */
     public void reload(VrrpConfig next) throws IOException {
         RouterPlan plan = RouterPlan.of(next, proxy.isPresent());
@@ -170,8 +173,9 @@ public final class VrrpNode implements Closeable {
     }
 
     /**
-     * Returns a status snapshot. Waits for the protocol thread and must not be called on
-     * it. @throws SystemCallException if the interfaces cannot be listed
+     * Returns a status snapshot. Waits for the protocol thread and must not be called on it.
+     *
+     * @throws SystemCallException if the interfaces cannot be listed
      */
     public NodeReport report() throws SystemCallException {
         return callOnProtocolThread(
@@ -196,7 +200,9 @@ public final class VrrpNode implements Closeable {
     /**
      * Hands a virtual IP over and waits for the result. The router resigns and stays Backup until
      * another machine takes over or any Backup would have done so. Must not be called on the
-     * protocol thread. @return empty if no router of that name is Master here
+     * protocol thread.
+     *
+     * @return empty if no router of that name is Master here
      */
     public Optional<HandOver> handOver(String name) throws SystemCallException {
         long startNs = now();

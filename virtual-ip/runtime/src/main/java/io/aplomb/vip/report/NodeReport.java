@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Immutable snapshot of all virtual routers of this machine. @param nowNs the time of the snapshot
- * on the clock of {@code RouterStatus.sinceNs} @param wallNs the same time in epoch
- * nanoseconds @param trackStatuses statuses of the tracked items, keyed by names such as {@code
- * script NAME} and {@code interface NAME}
+ * Immutable snapshot of all virtual routers of this machine.
+ *
+ * @param nowNs the time of the snapshot on the clock of {@code RouterStatus.sinceNs}
+ * @param wallNs the same time in epoch nanoseconds
+ * @param trackStatuses statuses of the tracked items, keyed by names such as {@code script NAME}
+ *     and {@code interface NAME}
  */
 public record NodeReport(
         VrrpConfig config,

@@ -12,8 +12,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Snapshot of a virtual router. @param source the source address of its adverts, or null @param
- * virtualLink the name of its virtual MAC interface, or null
+ * Snapshot of a virtual router.
+ *
+ * @param source the source address of its adverts, or null
+ * @param virtualLink the name of its virtual MAC interface, or null
  */
 public record RouterReport(
         Instance instance,

@@ -100,7 +100,11 @@ final class BalancerRules {
         batch.addChain(family, table, chain(), null);
     }
 
-    /** Replaces the rules. @param before the balancer whose rules are installed, or null */
+    /**
+     * Replaces the rules.
+     *
+     * @param before the balancer whose rules are installed, or null
+     */
     void fill(Batch batch, @Nullable Balancer before) {
         Map<String, Destination> removed = new HashMap<>();
         if (before != null) {

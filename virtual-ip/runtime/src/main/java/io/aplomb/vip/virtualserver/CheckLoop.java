@@ -32,9 +32,11 @@ final class CheckLoop implements Runnable {
     }
 
     /**
-     * Creates the loop. @param name the server and service, for messages @param suspended whether
-     * the check is currently suspended ({@code ha_suspend}) @param listener notified when the check
-     * goes up or down or changes the weight
+     * Creates the loop.
+     *
+     * @param name the server and service, for messages
+     * @param suspended whether the check is currently suspended ({@code ha_suspend})
+     * @param listener notified when the check goes up or down or changes the weight
      */
     CheckLoop(
             String name,

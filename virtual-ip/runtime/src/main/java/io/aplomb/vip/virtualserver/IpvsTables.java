@@ -41,8 +41,9 @@ final class IpvsTables implements ServerTables {
     }
 
     /**
-     * Creates the tables. @param global specifies whether to flush other programs' services at
-     * startup and shutdown
+     * Creates the tables.
+     *
+     * @param global specifies whether to flush other programs' services at startup and shutdown
      */
     IpvsTables(IpvsTable kernel, VirtualServerDefaults global) {
         this.kernel = kernel;

@@ -24,9 +24,12 @@ public final class Layer4Node implements Closeable {
 
     /**
      * Populates the kernel's tables, replacing what a killed predecessor left, and starts the
-     * checks. @param plan a plan without refusals @param proxy serves what the kernel cannot; the
-     * node takes ownership @param events receives the state changes of real servers @throws
-     * IOException if the kernel or the proxy rejects the configuration
+     * checks.
+     *
+     * @param plan a plan without refusals
+     * @param proxy serves what the kernel cannot; the node takes ownership
+     * @param events receives the state changes of real servers
+     * @throws IOException if the kernel or the proxy rejects the configuration
      */
     public static Layer4Node start(
             VrrpConfig config, Layer4Plan plan, ServerTables proxy, EventSink events)
@@ -37,9 +40,10 @@ public final class Layer4Node implements Closeable {
 
     /**
      * Applies a new configuration. Connections are kept, but nftables loses its persistence
-     * entries. A real server that is down stays down until its checks succeed. @throws IOException
-     * if the kernel rejects it; the virtual servers then stay as they are, without checks, until
-     * the next reload
+     * entries. A real server that is down stays down until its checks succeed.
+     *
+     * @throws IOException if the kernel rejects it; the virtual servers then stay as they are,
+     *     without checks, until the next reload
      */
     public synchronized void reload(VrrpConfig config, Layer4Plan plan) throws IOException {
         servers.halt();

@@ -22,9 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Assignment of a configuration's virtual servers to their implementations. @param inKernel virtual
- * servers by kernel engine @param byProxy virtual servers for the TCP proxy @param refusals the
- * unsupported settings that prevent startup, if any
+ * Assignment of a configuration's virtual servers to their implementations.
+ *
+ * @param inKernel virtual servers by kernel engine
+ * @param byProxy virtual servers for the TCP proxy
+ * @param refusals the unsupported settings that prevent startup, if any
  */
 public record Layer4Plan(
         Map<Engine, List<VirtualServer>> inKernel,
@@ -46,8 +48,9 @@ public record Layer4Plan(
     }
 
     /**
-     * Selects an implementation for each virtual server. @param engines the engines that the kernel
-     * has
+     * Selects an implementation for each virtual server.
+     *
+     * @param engines the engines that the kernel has
      */
     public static Layer4Plan of(
             List<VirtualServer> servers, Set<Engine> engines, EngineSelection.Fallback fallback) {

@@ -12,8 +12,10 @@ public record Layer4Report(List<Service> services) {
     }
 
     /**
-     * Status of a virtual server. @param engine display name of its implementation @param
-     * liveWeight total weight of the live real servers
+     * Status of a virtual server.
+     *
+     * @param engine display name of its implementation
+     * @param liveWeight total weight of the live real servers
      */
     record Service(
             VirtualServer config,
@@ -35,8 +37,10 @@ public record Layer4Report(List<Service> services) {
     }
 
     /**
-     * Status of a real server. @param alive whether all its checks succeed @param weight its
-     * current weight, even if it is down
+     * Status of a real server.
+     *
+     * @param alive whether all its checks succeed
+     * @param weight its current weight, even if it is down
      */
     record Server(RealServer config, boolean alive, int weight) {
         String name(Service of) {

@@ -74,11 +74,15 @@ final class Layer4Servers implements Closeable {
     }
 
     /**
-     * Populates the kernel's tables, replacing what a predecessor left, and starts the
-     * checks. @param plan a plan without refusals @param proxy serves what the kernel cannot @param
-     * dead the predecessor's {@link #dead} servers, which stay down until their checks
-     * succeed @param events the timeline @throws IOException if the kernel rejects the
-     * configuration, such as EPERM without CAP_NET_ADMIN
+     * Populates the kernel's tables, replacing what a predecessor left, and starts the checks.
+     *
+     * @param plan a plan without refusals
+     * @param proxy serves what the kernel cannot
+     * @param dead the predecessor's {@link #dead} servers, which stay down until their checks
+     *     succeed
+     * @param events the timeline
+     * @throws IOException if the kernel rejects the configuration, such as EPERM without
+     *     CAP_NET_ADMIN
      */
     static Layer4Servers start(
             VrrpConfig config,

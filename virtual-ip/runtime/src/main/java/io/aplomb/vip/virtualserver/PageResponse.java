@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
 
 /**
  * HTTP response to a page check. As in genhash(1), the body is everything after the head, up to
- * Content-Length or the end of the connection. @param status 100 to 999
+ * Content-Length or the end of the connection.
+ *
+ * @param status 100 to 999
  */
 record PageResponse(int status, Bytes body) {
 

@@ -18,14 +18,18 @@ import org.jspecify.annotations.Nullable;
 interface RealServerCheck {
 
     /**
-     * Runs the check. @throws IOException if the server is unreachable; the message gives the
-     * reason
+     * Runs the check.
+     *
+     * @throws IOException if the server is unreachable; the message gives the reason
      */
     Result run() throws IOException, InterruptedException;
 
     /**
-     * Result of a check. @param text description for the log @param status a program's exit status,
-     * which may set a weight ({@link VirtualServerState#weightChange}); empty for other checks
+     * Result of a check.
+     *
+     * @param text description for the log
+     * @param status a program's exit status, which may set a weight ({@link
+     *     VirtualServerState#weightChange}); empty for other checks
      */
     record Result(boolean success, String text, OptionalInt status) {
         static Result passed(String text) {

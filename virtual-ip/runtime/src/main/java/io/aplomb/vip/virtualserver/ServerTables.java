@@ -17,7 +17,9 @@ public interface ServerTables extends Closeable {
 
     /**
      * Applies the given pools, changing only what differs. Every call passes the same virtual
-     * servers. @throws IOException if the change is rejected, in which case nothing has changed
+     * servers.
+     *
+     * @throws IOException if the change is rejected, in which case nothing has changed
      */
     void serve(List<Served> all) throws IOException;
 

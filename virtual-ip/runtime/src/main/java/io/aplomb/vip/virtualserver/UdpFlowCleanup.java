@@ -51,7 +51,11 @@ final class UdpFlowCleanup {
         }
     }
 
-    /** Records the servers that a change removes. @param before null for a new service */
+    /**
+     * Records the servers that a change removes.
+     *
+     * @param before null for a new service
+     */
     void add(@Nullable Balancer before, Balancer after) {
         boolean udp =
                 switch (after.match()) {

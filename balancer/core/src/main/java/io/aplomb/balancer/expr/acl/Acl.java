@@ -6,8 +6,11 @@ import java.util.List;
 
 /**
  * Named ACL, which matches if any of its criteria does. Thread-safe once its section has been
- * parsed. @param name the case-sensitive name @param criteria a live view: a later {@code acl} line
- * adds to it, which also affects the rules above that line
+ * parsed.
+ *
+ * @param name the case-sensitive name
+ * @param criteria a live view: a later {@code acl} line adds to it, which also affects the rules
+ *     above that line
  */
 public record Acl(String name, List<Criterion> criteria) {
 

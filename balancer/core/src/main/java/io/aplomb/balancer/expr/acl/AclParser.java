@@ -39,8 +39,10 @@ public final class AclParser {
     }
 
     /**
-     * Compiles a criterion. @param tokens the tokens, starting with the expression @return the
-     * criterion, or null after reporting an error
+     * Compiles a criterion.
+     *
+     * @param tokens the tokens, starting with the expression
+     * @return the criterion, or null after reporting an error
      */
     public @Nullable Criterion parse(
             List<ExpressionToken> tokens, SourcePosition position, Diagnostics out) {

@@ -50,8 +50,9 @@ public interface Condition {
     }
 
     /**
-     * Condition that holds if all terms of at least one group hold. @param unless whether the
-     * result is negated
+     * Condition that holds if all terms of at least one group hold.
+     *
+     * @param unless whether the result is negated
      */
     record Disjunction(List<List<Term>> groups, boolean unless, String source)
             implements Condition {

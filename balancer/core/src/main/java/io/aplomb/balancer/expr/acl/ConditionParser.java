@@ -32,8 +32,10 @@ public final class ConditionParser {
     }
 
     /**
-     * Compiles a condition. @param tokens {@code if} or {@code unless}, then the terms @return the
-     * condition, or null after reporting an error
+     * Compiles a condition.
+     *
+     * @param tokens {@code if} or {@code unless}, then the terms
+     * @return the condition, or null after reporting an error
      */
     public @Nullable Condition parse(List<ExpressionToken> tokens, Diagnostics out) {
         ExpressionToken start = tokens.getFirst();
@@ -46,8 +48,10 @@ public final class ConditionParser {
     }
 
     /**
-     * Compiles the terms of a condition. @param tokens the tokens after {@code if} or {@code
-     * unless} @return the condition, or null after reporting an error
+     * Compiles the terms of a condition.
+     *
+     * @param tokens the tokens after {@code if} or {@code unless}
+     * @return the condition, or null after reporting an error
      */
     public @Nullable Condition parseTerms(
             List<ExpressionToken> tokens,

@@ -11,9 +11,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One test of a sample, such as {@code path_beg -i /static /img}. Thread-safe. @param patterns the
- * patterns from files and from the line itself; the sample passes if any matches @param id the
- * number given with {@code -u}, or -1
+ * One test of a sample, such as {@code path_beg -i /static /img}. Thread-safe.
+ *
+ * @param patterns the patterns from files and from the line itself; the sample passes if any
+ *     matches
+ * @param id the number given with {@code -u}, or -1
  */
 public record Criterion(
         SampleExpression expression, MatchMethod method, List<PatternView> patterns, int id) {

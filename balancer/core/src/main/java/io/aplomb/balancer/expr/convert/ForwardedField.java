@@ -32,7 +32,11 @@ final class ForwardedField {
 
     private ForwardedField() {}
 
-    /** A node identifier (section 6). @param address null for an obfuscated or unknown name */
+    /**
+     * A node identifier (section 6).
+     *
+     * @param address null for an obfuscated or unknown name
+     */
     record Node(String name, @Nullable IpAddress address, @Nullable String port) {}
 
     /** Returns the parameters of the last element, or null if any part of the value is invalid. */

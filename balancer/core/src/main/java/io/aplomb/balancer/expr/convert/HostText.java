@@ -1,8 +1,10 @@
 package io.aplomb.balancer.expr.convert;
 
 /**
- * Parsed value of a Host header (RFC 9110 section 7.2). @param host the host without the port; an
- * IPv6 address keeps its brackets @param port 0 if absent
+ * Parsed value of a Host header (RFC 9110 section 7.2).
+ *
+ * @param host the host without the port; an IPv6 address keeps its brackets
+ * @param port 0 if absent
  */
 record HostText(String host, int port) {
 

@@ -3,9 +3,11 @@ package io.aplomb.balancer.expr.convert;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Escapes ASCII or UTF-8 bytes for use inside a JSON string (RFC 8259 section 7). @param utf8
- * whether bytes above 127 are decoded as UTF-8 @param skipErrors whether invalid sequences are
- * dropped instead of causing a failure @param permissive whether overlong sequences are accepted
+ * Escapes ASCII or UTF-8 bytes for use inside a JSON string (RFC 8259 section 7).
+ *
+ * @param utf8 whether bytes above 127 are decoded as UTF-8
+ * @param skipErrors whether invalid sequences are dropped instead of causing a failure
+ * @param permissive whether overlong sequences are accepted
  */
 record JsonEscape(boolean utf8, boolean skipErrors, boolean permissive) {
 

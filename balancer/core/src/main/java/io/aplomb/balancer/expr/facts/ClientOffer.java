@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Lists from a ClientHello in wire format, without their length prefixes (RFC 8446 section
- * 4.1.2). @param version {@code legacy_version}: 0x0303 for TLS 1.2 and 1.3 @param ciphersHash
- * XXH64 of all cipher suites, including those lost to truncation @param extensions the extension
- * types
+ * Lists from a ClientHello in wire format, without their length prefixes (RFC 8446 section 4.1.2).
+ *
+ * @param version {@code legacy_version}: 0x0303 for TLS 1.2 and 1.3
+ * @param ciphersHash XXH64 of all cipher suites, including those lost to truncation
+ * @param extensions the extension types
  */
 public record ClientOffer(
         int version,

@@ -59,8 +59,9 @@ public interface ConnectionFacts {
     boolean hasProxyHeader();
 
     /**
-     * Returns a TLV of the PROXY protocol version 2 header, or null if there is none of this
-     * type. @param type 0..255, such as {@link io.aplomb.balancer.expr.fetch.ProxyFields#AUTHORITY}
+     * Returns a TLV of the PROXY protocol version 2 header, or null if there is none of this type.
+     *
+     * @param type 0..255, such as {@link io.aplomb.balancer.expr.fetch.ProxyFields#AUTHORITY}
      */
     @Nullable String proxyField(int type);
 

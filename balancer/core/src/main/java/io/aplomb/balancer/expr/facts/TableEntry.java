@@ -6,9 +6,10 @@ import org.jspecify.annotations.Nullable;
 public interface TableEntry {
 
     /**
-     * Returns the stored value. For a rate, this is the number of events in the last period. @param
-     * index the index for an array type, otherwise 0 @return null if the table does not store the
-     * type or the index is out of range
+     * Returns the stored value. For a rate, this is the number of events in the last period.
+     *
+     * @param index the index for an array type, otherwise 0
+     * @return null if the table does not store the type or the index is out of range
      */
     @Nullable Long value(TableDataType type, int index);
 
@@ -16,8 +17,9 @@ public interface TableEntry {
     long periodMs(TableDataType type);
 
     /**
-     * Increments a counter and its associated rate. @return the new value, or null if the table
-     * stores neither
+     * Increments a counter and its associated rate.
+     *
+     * @return the new value, or null if the table stores neither
      */
     @Nullable Long increment(TableDataType type, int index);
 

@@ -3,8 +3,9 @@ package io.aplomb.balancer.expr.facts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scoped name of a variable, such as {@code txn.name}. @param name the part after the scope:
- * letters, digits, dots and underscores
+ * Scoped name of a variable, such as {@code txn.name}.
+ *
+ * @param name the part after the scope: letters, digits, dots and underscores
  */
 public record VariableName(VariableScope scope, String name) {
 

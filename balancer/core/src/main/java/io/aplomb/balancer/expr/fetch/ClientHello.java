@@ -9,11 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * ClientHello parsed from a client's first TLS record without terminating TLS (RFC 8446 sections
- * 4.1.2 and 5.1). @param outcome whether the data is a complete ClientHello @param version the
- * handshake's major and minor version: 0x0303 for TLS 1.2 and 1.3 @param serverName the host in the
- * server_name extension (RFC 6066 section 3), or null @param alpn the protocols in the ALPN
- * extension (RFC 7301) @param hasCurves whether the supported_groups extension is present @param
- * ticket 0 without a session_ticket extension, 1 with an empty one, 2 with a ticket
+ * 4.1.2 and 5.1).
+ *
+ * @param outcome whether the data is a complete ClientHello
+ * @param version the handshake's major and minor version: 0x0303 for TLS 1.2 and 1.3
+ * @param serverName the host in the server_name extension (RFC 6066 section 3), or null
+ * @param alpn the protocols in the ALPN extension (RFC 7301)
+ * @param hasCurves whether the supported_groups extension is present
+ * @param ticket 0 without a session_ticket extension, 1 with an empty one, 2 with a ticket
  */
 record ClientHello(
         Outcome outcome,

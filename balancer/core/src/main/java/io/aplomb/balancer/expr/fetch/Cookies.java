@@ -11,8 +11,9 @@ final class Cookies {
     private Cookies() {}
 
     /**
-     * Returns whether any value of the cookie passes the test, trying them in order. @param name
-     * the case-sensitive cookie name, or empty for any cookie
+     * Returns whether any value of the cookie passes the test, trying them in order.
+     *
+     * @param name the case-sensitive cookie name, or empty for any cookie
      */
     static boolean any(HttpHead head, boolean request, String name, Predicate<String> test) {
         FieldName field = request ? FieldName.COOKIE : FieldName.SET_COOKIE;

@@ -102,7 +102,9 @@ final class HeaderFetches {
 
     /**
      * Fetch of one header value. Without an occurrence it returns the last value, and an ACL tests
-     * every value. @param occurrence 0 if not specified
+     * every value.
+     *
+     * @param occurrence 0 if not specified
      */
     private record HeaderValue(
             Direction direction,

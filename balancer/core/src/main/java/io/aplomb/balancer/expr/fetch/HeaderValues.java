@@ -16,8 +16,10 @@ final class HeaderValues {
     private HeaderValues() {}
 
     /**
-     * Returns whether any value passes the test, trying them in order. @param name the header, or
-     * null for all headers @param split whether commas separate values
+     * Returns whether any value passes the test, trying them in order.
+     *
+     * @param name the header, or null for all headers
+     * @param split whether commas separate values
      */
     static boolean any(
             HttpHead head, @Nullable FieldName name, boolean split, Predicate<String> test) {

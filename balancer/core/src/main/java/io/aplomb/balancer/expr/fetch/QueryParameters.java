@@ -10,9 +10,10 @@ final class QueryParameters {
     private QueryParameters() {}
 
     /**
-     * Returns whether any value of the parameter passes the test, trying them in order. @param name
-     * the case-sensitive parameter name, or empty for any parameter @param delimiter a separator in
-     * addition to ampersand and semicolon
+     * Returns whether any value of the parameter passes the test, trying them in order.
+     *
+     * @param name the case-sensitive parameter name, or empty for any parameter
+     * @param delimiter a separator in addition to ampersand and semicolon
      */
     static boolean any(String text, String name, char delimiter, Predicate<String> test) {
         int start = 0;

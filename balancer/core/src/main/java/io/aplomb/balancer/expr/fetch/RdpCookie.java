@@ -7,8 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Routing cookie in the first packet of an RDP connection: TPKT (RFC 1006), an X.224 connection
- * request, then {@code Cookie: name=value} (MS-RDPBCGR section 2.2.1.1). @param partial whether
- * more bytes are needed to decide @param name null if there is no cookie
+ * request, then {@code Cookie: name=value} (MS-RDPBCGR section 2.2.1.1).
+ *
+ * @param partial whether more bytes are needed to decide
+ * @param name null if there is no cookie
  */
 record RdpCookie(boolean partial, @Nullable String name, @Nullable String text) {
 

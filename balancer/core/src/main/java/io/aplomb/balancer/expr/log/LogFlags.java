@@ -1,10 +1,12 @@
 package io.aplomb.balancer.expr.log;
 
 /**
- * Flags of a log variable, as in {@code %{+Q,+X,-E}ci}. @param quote Q: put text in double
- * quotes @param hexadecimal X: print addresses and numbers in hexadecimal @param escape E: escape
- * quotes, backslashes and closing brackets with a backslash @param mandatory M: print a dash for an
- * absent value
+ * Flags of a log variable, as in {@code %{+Q,+X,-E}ci}.
+ *
+ * @param quote Q: put text in double quotes
+ * @param hexadecimal X: print addresses and numbers in hexadecimal
+ * @param escape E: escape quotes, backslashes and closing brackets with a backslash
+ * @param mandatory M: print a dash for an absent value
  */
 record LogFlags(boolean quote, boolean hexadecimal, boolean escape, boolean mandatory) {
 

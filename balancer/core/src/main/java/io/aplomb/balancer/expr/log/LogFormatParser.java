@@ -21,8 +21,10 @@ public final class LogFormatParser {
     }
 
     /**
-     * Compiles a format string. @param text one token, with the configuration's own quoting already
-     * resolved @return the format, or null after reporting an error
+     * Compiles a format string.
+     *
+     * @param text one token, with the configuration's own quoting already resolved
+     * @return the format, or null after reporting an error
      */
     public @Nullable LogFormat parse(
             String text, LogUse use, SourcePosition position, Diagnostics out) {

@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class ExpressionText {
 
     /**
-     * One keyword with its arguments. @param offset the start of its name in the expression @param
-     * arguments null if there are no parentheses
+     * One keyword with its arguments.
+     *
+     * @param offset the start of its name in the expression
+     * @param arguments null if there are no parentheses
      */
     record Part(String name, int offset, @Nullable List<RawArgument> arguments) {}
 

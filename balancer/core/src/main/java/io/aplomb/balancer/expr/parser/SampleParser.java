@@ -66,9 +66,11 @@ public final class SampleParser {
     }
 
     /**
-     * Compiles an expression. @param text one token, with the configuration's own quoting already
-     * resolved @param position the start of the text @return the expression, or null after
-     * reporting an error
+     * Compiles an expression.
+     *
+     * @param text one token, with the configuration's own quoting already resolved
+     * @param position the start of the text
+     * @return the expression, or null after reporting an error
      */
     public @Nullable SampleExpression read(String text, SourcePosition position, Diagnostics out) {
         if (text.length() > MAX_EXPRESSION_CHARS) {

@@ -25,8 +25,9 @@ final class PatternCache {
     }
 
     /**
-     * Returns the cached result, or runs the lookup and caches it. @param revision identifies the
-     * state of the patterns before the lookup
+     * Returns the cached result, or runs the lookup and caches it.
+     *
+     * @param revision identifies the state of the patterns before the lookup
      */
     @Nullable PatternEntry find(
             Object revision, String text, Supplier<@Nullable PatternEntry> lookUp) {

@@ -25,8 +25,10 @@ public final class PatternEntry {
     private record TypedValue(Value text, @Nullable Value integer, @Nullable Value address) {}
 
     /**
-     * Creates an entry. @param value null in a plain pattern list @param line the line in the file,
-     * or 0 for an entry added at run time
+     * Creates an entry.
+     *
+     * @param value null in a plain pattern list
+     * @param line the line in the file, or 0 for an entry added at run time
      */
     PatternEntry(String pattern, @Nullable String value, int line) {
         this.pattern = pattern;

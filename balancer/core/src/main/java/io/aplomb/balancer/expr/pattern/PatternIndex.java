@@ -5,23 +5,32 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Search structure for the patterns of one matching method, each with a payload. Allows one writer
- * at a time and concurrent readers. @param <T> the payload type, such as a map entry
+ * at a time and concurrent readers.
+ *
+ * @param <T> the payload type, such as a map entry
  */
 public interface PatternIndex<T> {
 
-    /** Adds a pattern. @throws BadPatternException if the pattern is invalid */
+    /**
+     * Adds a pattern.
+     *
+     * @throws BadPatternException if the pattern is invalid
+     */
     void add(String pattern, T payload) throws BadPatternException;
 
     /**
      * Returns the payload of the matching pattern, or null. The longest network or prefix wins,
-     * otherwise the first pattern added. @param value the sample, already cast to the type that the
-     * method compares
+     * otherwise the first pattern added.
+     *
+     * @param value the sample, already cast to the type that the method compares
      */
     @Nullable T find(Value value);
 
     /**
-     * Removes a pattern. @return false if nothing was removed because the pattern may shadow an
-     * equivalent one; the caller must then rebuild the index
+     * Removes a pattern.
+     *
+     * @return false if nothing was removed because the pattern may shadow an equivalent one; the
+     *     caller must then rebuild the index
      */
     boolean remove(String pattern);
 

@@ -115,9 +115,11 @@ public final class PatternSet {
     }
 
     /**
-     * Returns the view for a matching method. Callers with equal arguments share one view. @param
-     * output the output type of a map, or null for an ACL @throws BadPatternException if an entry
-     * is invalid for the method; it carries the entry's line
+     * Returns the view for a matching method. Callers with equal arguments share one view.
+     *
+     * @param output the output type of a map, or null for an ACL
+     * @throws BadPatternException if an entry is invalid for the method; it carries the entry's
+     *     line
      */
     public synchronized PatternView view(
             MatchMethod method, boolean ignoreCase, @Nullable SampleType output)
@@ -139,9 +141,10 @@ public final class PatternSet {
     }
 
     /**
-     * Adds a pattern. If it is a duplicate, lookups still find the earlier entry. @param value null
-     * in a plain pattern list @throws BadPatternException if a view rejects the pattern; the set is
-     * then unchanged
+     * Adds a pattern. If it is a duplicate, lookups still find the earlier entry.
+     *
+     * @param value null in a plain pattern list
+     * @throws BadPatternException if a view rejects the pattern; the set is then unchanged
      */
     public synchronized void add(String pattern, @Nullable String value)
             throws BadPatternException {
@@ -167,9 +170,10 @@ public final class PatternSet {
     }
 
     /**
-     * Sets the value of all entries with this pattern, including those in prepared
-     * versions. @return whether any entry exists @throws BadPatternException if the value has the
-     * wrong type; the set is then unchanged
+     * Sets the value of all entries with this pattern, including those in prepared versions.
+     *
+     * @return whether any entry exists
+     * @throws BadPatternException if the value has the wrong type; the set is then unchanged
      */
     public synchronized boolean set(String pattern, String value) throws BadPatternException {
         return set(

@@ -60,8 +60,9 @@ public final class PatternSets {
     }
 
     /**
-     * Returns a file's set for an ACL, or null if the file cannot be read. @param twoColumns
-     * whether values follow the patterns (flag {@code -M})
+     * Returns a file's set for an ACL, or null if the file cannot be read.
+     *
+     * @param twoColumns whether values follow the patterns (flag {@code -M})
      */
     public @Nullable PatternSet ofAcl(String file, boolean twoColumns, SourcePosition usedAt)
             throws BadPatternException {
@@ -90,8 +91,9 @@ public final class PatternSets {
     }
 
     /**
-     * Creates the set for an ACL's inline patterns. @param number the ID given with {@code -u}, or
-     * -1
+     * Creates the set for an ACL's inline patterns.
+     *
+     * @param number the ID given with {@code -u}, or -1
      */
     public PatternSet inline(String criterion, int number, SourcePosition usedAt) {
         PatternSet set = new PatternSet(null, null);

@@ -21,8 +21,9 @@ public final class PatternView {
     private volatile Object revision = new Object();
 
     /**
-     * Creates an empty view. @param output the required type of the values, or null if values are
-     * ignored
+     * Creates an empty view.
+     *
+     * @param output the required type of the values, or null if values are ignored
      */
     PatternView(
             PatternSet set, MatchMethod method, boolean ignoreCase, @Nullable SampleType output) {
@@ -68,8 +69,9 @@ public final class PatternView {
     }
 
     /**
-     * Returns the matching entry, or null. See {@link PatternIndex#find}. @param value the sample,
-     * already cast to the type that the method compares
+     * Returns the matching entry, or null. See {@link PatternIndex#find}.
+     *
+     * @param value the sample, already cast to the type that the method compares
      */
     public @Nullable PatternEntry find(Value value) {
         return cache != null && value instanceof Value.TextValue(String text)

@@ -29,8 +29,10 @@ public final class Regexes {
     }
 
     /**
-     * Compiles an expression for searching byte strings (ISO-8859-1). @throws
-     * PatternSyntaxException if the expression is invalid; the message is meant for the operator
+     * Compiles an expression for searching byte strings (ISO-8859-1).
+     *
+     * @throws PatternSyntaxException if the expression is invalid; the message is meant for the
+     *     operator
      */
     public static Pattern compile(String regex, boolean ignoreCase) {
         int flags = Pattern.UNIX_LINES | (ignoreCase ? Pattern.CASE_INSENSITIVE : 0);

@@ -2,7 +2,11 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.base.config.InvalidLineException;
 
-/** Parser for one action of a rule, up to its condition. @param <A> the action type */
+/**
+ * Parser for one action of a rule, up to its condition.
+ *
+ * @param <A> the action type
+ */
 @FunctionalInterface
 interface ActionReader<A> {
 

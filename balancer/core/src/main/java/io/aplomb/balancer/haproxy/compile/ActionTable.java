@@ -9,7 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Registry of the actions of a rule set and their parsers. @param <A> the action type */
+/**
+ * Registry of the actions of a rule set and their parsers.
+ *
+ * @param <A> the action type
+ */
 final class ActionTable<A> {
 
     private final String keyword;
@@ -27,9 +31,9 @@ final class ActionTable<A> {
     }
 
     /**
-     * Registers actions whose names end in a number, which the reader receives as its
-     * argument. @param listed the number of such actions by default; the configuration may enable
-     * more
+     * Registers actions whose names end in a number, which the reader receives as its argument.
+     *
+     * @param listed the number of such actions by default; the configuration may enable more
      */
     ActionTable<A> onNumbered(String prefix, int listed, ActionReader<? extends A> reader) {
         Check.state(numbered.put(prefix, reader) == null, prefix);

@@ -39,8 +39,10 @@ final class CertificateStoreReader {
     }
 
     /**
-     * Parses {@code crt FILE [alias NAME] [acme SECTION domains NAME,...]}. @param store the prefix
-     * under which {@code crt} refers to it, as in {@code @store/alias} @return the file path
+     * Parses {@code crt FILE [alias NAME] [acme SECTION domains NAME,...]}.
+     *
+     * @param store the prefix under which {@code crt} refers to it, as in {@code @store/alias}
+     * @return the file path
      */
     String certificate(Line line, @Nullable String base, String store) throws InvalidLineException {
         ConfigToken file = null;

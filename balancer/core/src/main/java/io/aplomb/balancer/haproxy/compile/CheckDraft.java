@@ -176,8 +176,10 @@ final class CheckDraft {
     }
 
     /**
-     * Builds the check. @param listener the listening address passed to an external check program,
-     * or null if the section has none
+     * Builds the check.
+     *
+     * @param listener the listening address passed to an external check program, or null if the
+     *     section has none
      */
     HealthCheck build(boolean logTransitions, @Nullable EndpointSpec listener) {
         List<CheckStep> steps =

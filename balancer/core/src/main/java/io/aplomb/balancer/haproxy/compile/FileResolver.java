@@ -32,8 +32,9 @@ public interface FileResolver {
         record Data(Bytes bytes) implements Content {}
 
         /**
-         * The file cannot be read. @param reason text for a message, such as {@code No such file or
-         * directory}
+         * The file cannot be read.
+         *
+         * @param reason text for a message, such as {@code No such file or directory}
          */
         record Unreadable(String reason) implements Content {}
     }

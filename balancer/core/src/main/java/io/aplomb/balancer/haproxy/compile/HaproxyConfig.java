@@ -23,8 +23,10 @@ public final class HaproxyConfig {
 
     /**
      * Parses, compiles and validates the files as one configuration. Invalid input never causes an
-     * exception; all errors are in the result. @param environment the environment variables, for
-     * {@code "${NAME}"} @param files the resolver for files that the configuration refers to
+     * exception; all errors are in the result.
+     *
+     * @param environment the environment variables, for {@code "${NAME}"}
+     * @param files the resolver for files that the configuration refers to
      */
     public static LoadResult load(
             List<ConfigSource> sources,
@@ -51,8 +53,9 @@ public final class HaproxyConfig {
     }
 
     /**
-     * Compiles and validates sections translated from another language. @param diagnostics the
-     * diagnostics so far, which the result includes
+     * Compiles and validates sections translated from another language.
+     *
+     * @param diagnostics the diagnostics so far, which the result includes
      */
     public static LoadResult compile(
             ConfigTree tree, FileResolver files, LoadOptions options, Diagnostics diagnostics) {

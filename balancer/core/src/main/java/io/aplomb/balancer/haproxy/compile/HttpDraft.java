@@ -42,9 +42,10 @@ final class HttpDraft {
     }
 
     /**
-     * Builds the settings. @param forFastCgi whether the backend is a FastCGI application, which
-     * cannot distinguish {@code a-b} from {@code a_b} (manual 4.2 "option
-     * http-restrict-req-hdr-names")
+     * Builds the settings.
+     *
+     * @param forFastCgi whether the backend is a FastCGI application, which cannot distinguish
+     *     {@code a-b} from {@code a_b} (manual 4.2 "option http-restrict-req-hdr-names")
      */
     HttpSettings build(Set<Flag> flags, boolean forFastCgi) {
         HeaderNames defaultPolicy = forFastCgi ? HeaderNames.DELETE : HeaderNames.PRESERVE;

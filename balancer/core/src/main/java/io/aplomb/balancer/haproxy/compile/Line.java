@@ -110,8 +110,9 @@ final class Line {
     }
 
     /**
-     * Consumes the next token. @param expected a description of the token, for the error if it is
-     * missing
+     * Consumes the next token.
+     *
+     * @param expected a description of the token, for the error if it is missing
      */
     ConfigToken take(String expected) throws InvalidLineException {
         if (!hasNext()) {

@@ -3,11 +3,13 @@ package io.aplomb.balancer.haproxy.compile;
 import java.util.List;
 
 /**
- * Host and command-line settings that affect loading. @param hostName the host name, which is the
- * default local peer name @param localPeer the value of {@code -L}, or the host name @param maxConn
- * {@code -n}, which overrides {@code global maxconn}; 0 if absent @param frontendMaxConn {@code
- * -N}, for frontends without {@code maxconn}; 0 if absent @param debugFlags the options that start
- * with {@code -d} (management guide, section 3)
+ * Host and command-line settings that affect loading.
+ *
+ * @param hostName the host name, which is the default local peer name
+ * @param localPeer the value of {@code -L}, or the host name
+ * @param maxConn {@code -n}, which overrides {@code global maxconn}; 0 if absent
+ * @param frontendMaxConn {@code -N}, for frontends without {@code maxconn}; 0 if absent
+ * @param debugFlags the options that start with {@code -d} (management guide, section 3)
  */
 public record LoadOptions(
         String hostName,

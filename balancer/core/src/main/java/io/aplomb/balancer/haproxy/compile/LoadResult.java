@@ -6,8 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Result of loading a configuration. @param config null if there is any error @param diagnostics
- * all errors and warnings, in file order
+ * Result of loading a configuration.
+ *
+ * @param config null if there is any error
+ * @param diagnostics all errors and warnings, in file order
  */
 public record LoadResult(@Nullable ProxyConfig config, List<Diagnostic> diagnostics) {
 

@@ -37,8 +37,9 @@ final class RedirectReader {
     }
 
     /**
-     * Parses a redirect, up to its condition. @param point null to treat the target as a literal,
-     * as the {@code redirect} directive does
+     * Parses a redirect, up to its condition.
+     *
+     * @param point null to treat the target as a literal, as the {@code redirect} directive does
      */
     Redirect read(Line line, @Nullable UsePoint point) throws InvalidLineException {
         Redirect.@Nullable Kind kind = null;

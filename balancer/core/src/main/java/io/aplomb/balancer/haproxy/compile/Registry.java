@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Registry of the directive handlers for one kind of section. The longest keyword wins, such as
- * {@code timeout client} over {@code timeout}. @param <D> the draft that the directives fill
+ * {@code timeout client} over {@code timeout}.
+ *
+ * @param <D> the draft that the directives fill
  */
 final class Registry<D> {
 

@@ -42,7 +42,11 @@ final class ReplyReader {
         this.errors = errors;
     }
 
-    /** Parses a response, up to the condition. @param defaultBody the default body */
+    /**
+     * Parses a response, up to the condition.
+     *
+     * @param defaultBody the default body
+     */
     Reply read(Line line, int defaultStatus, Reply.Body defaultBody, UsePoint point)
             throws InvalidLineException {
         ReplyDraft draft = new ReplyDraft(line, point, defaultStatus);

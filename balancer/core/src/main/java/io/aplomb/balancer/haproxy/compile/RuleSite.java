@@ -3,8 +3,10 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.UsePoint;
 
 /**
- * Context of the action being parsed. @param argument the text in the action's parentheses, such as
- * the variable of {@code set-var(txn.name)}; empty if there are none
+ * Context of the action being parsed.
+ *
+ * @param argument the text in the action's parentheses, such as the variable of {@code
+ *     set-var(txn.name)}; empty if there are none
  */
 record RuleSite(ProxyDraft proxy, UsePoint point, String argument) {
 

@@ -92,9 +92,11 @@ final class ServerCheckDraft {
     }
 
     /**
-     * Builds the settings. @param own the TLS settings if only checks use TLS @param proxied
-     * whether traffic to the checked address carries a PROXY header @param traffic the traffic's
-     * protocol
+     * Builds the settings.
+     *
+     * @param own the TLS settings if only checks use TLS
+     * @param proxied whether traffic to the checked address carries a PROXY header
+     * @param traffic the traffic's protocol
      */
     ServerCheck build(
             boolean tls, @Nullable TlsClient own, boolean proxied, Server.Protocol traffic) {

@@ -68,8 +68,9 @@ final class ThreadGroups {
     }
 
     /**
-     * Maps group-relative thread numbers to process-wide ones, omitting those that the group
-     * lacks. @param threads {@code nbthread}, or 0 for automatic
+     * Maps group-relative thread numbers to process-wide ones, omitting those that the group lacks.
+     *
+     * @param threads {@code nbthread}, or 0 for automatic
      */
     List<Integer> resolve(int group, List<Integer> relative, int threads) {
         if (count == 1) {

@@ -36,8 +36,9 @@ final class TlsVersions {
     }
 
     /**
-     * Returns the minimum version after a {@code no-...} option, which never lowers it. @param
-     * minimum the current minimum, or null for the default
+     * Returns the minimum version after a {@code no-...} option, which never lowers it.
+     *
+     * @param minimum the current minimum, or null for the default
      */
     static String above(String excluded, @Nullable String minimum) {
         int min = NAMES.indexOf(minimum == null ? "TLSv1.2" : minimum);

@@ -5,12 +5,16 @@ import io.aplomb.base.config.Status;
 import java.util.Set;
 
 /**
- * One row of the keyword table. @param name one to three tokens separated by single spaces, such as
- * {@code capture request header} @param sections the proxy sections that allow it; empty outside
- * {@link Scope#PROXY} @param version the HAProxy version that introduced it ({@code 2.6} means 2.6
- * or earlier), or for example {@code gone 2.1} if it was removed @param arguments the number of
- * arguments of a bind or server option; {@link #REST} for the rest of the line @param note an
- * explanation or an alternative; may be empty
+ * One row of the keyword table.
+ *
+ * @param name one to three tokens separated by single spaces, such as {@code capture request
+ *     header}
+ * @param sections the proxy sections that allow it; empty outside {@link Scope#PROXY}
+ * @param version the HAProxy version that introduced it ({@code 2.6} means 2.6 or earlier), or for
+ *     example {@code gone 2.1} if it was removed
+ * @param arguments the number of arguments of a bind or server option; {@link #REST} for the rest
+ *     of the line
+ * @param note an explanation or an alternative; may be empty
  */
 public record Keyword(
         Scope scope,

@@ -59,7 +59,11 @@ public final class KeywordTable {
         return Standard.TABLE;
     }
 
-    /** Parses a table. @throws IllegalArgumentException for an invalid row, with its line number */
+    /**
+     * Parses a table.
+     *
+     * @throws IllegalArgumentException for an invalid row, with its line number
+     */
     static KeywordTable parse(String text) {
         Map<Scope, Map<String, Keyword>> rows = new EnumMap<>(Scope.class);
         List<String> lines = List.of(text.split("\n"));

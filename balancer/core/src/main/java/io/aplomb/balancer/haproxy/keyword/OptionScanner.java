@@ -10,7 +10,11 @@ import java.util.Optional;
 /** Splits the options of a {@code bind} or {@code server} line and reports invalid ones. */
 public final class OptionScanner {
 
-    /** One option. @param arguments as many tokens as its keyword takes */
+    /**
+     * One option.
+     *
+     * @param arguments as many tokens as its keyword takes
+     */
     public record Option(Keyword keyword, ConfigToken token, List<ConfigToken> arguments) {
 
         public Option {
@@ -32,8 +36,10 @@ public final class OptionScanner {
     }
 
     /**
-     * Returns the options that have an effect, in order, and reports the others. @param scope
-     * {@link Scope#BIND} or {@link Scope#SERVER} @param tokens the tokens after the address
+     * Returns the options that have an effect, in order, and reports the others.
+     *
+     * @param scope {@link Scope#BIND} or {@link Scope#SERVER}
+     * @param tokens the tokens after the address
      */
     public List<Option> scan(Scope scope, List<ConfigToken> tokens) {
         List<Option> options = new ArrayList<>();

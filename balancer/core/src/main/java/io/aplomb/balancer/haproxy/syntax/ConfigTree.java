@@ -5,8 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Syntax tree of a configuration: the sections of all files, in order. @param environment the
- * variables after the last line, with {@code setenv} and related directives applied
+ * Syntax tree of a configuration: the sections of all files, in order.
+ *
+ * @param environment the variables after the last line, with {@code setenv} and related directives
+ *     applied
  */
 public record ConfigTree(List<Section> sections, Map<String, String> environment) {
 

@@ -4,8 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Result of tokenizing one line. @param tokens the tokens, up to the error if there is one @param
- * error the error, or null
+ * Result of tokenizing one line.
+ *
+ * @param tokens the tokens, up to the error if there is one
+ * @param error the error, or null
  */
 record LexedLine(List<RawToken> tokens, @Nullable LexError error) {
 

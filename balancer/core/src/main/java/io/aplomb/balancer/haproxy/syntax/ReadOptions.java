@@ -4,11 +4,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Environment that a configuration can query while it is parsed. @param environment the process's
- * variables, including {@code HAPROXY_LOCALPEER} @param features the names for which {@code
- * feature(NAME)} is true @param version the emulated HAProxy version, for {@code
- * version_atleast()} @param diag whether {@code .diag} lines are reported (HAProxy's {@code
- * -dD}) @param explicitPeer whether {@code -L} overrides {@code localpeer}
+ * Environment that a configuration can query while it is parsed.
+ *
+ * @param environment the process's variables, including {@code HAPROXY_LOCALPEER}
+ * @param features the names for which {@code feature(NAME)} is true
+ * @param version the emulated HAProxy version, for {@code version_atleast()}
+ * @param diag whether {@code .diag} lines are reported (HAProxy's {@code -dD})
+ * @param explicitPeer whether {@code -L} overrides {@code localpeer}
  */
 public record ReadOptions(
         Map<String, String> environment,

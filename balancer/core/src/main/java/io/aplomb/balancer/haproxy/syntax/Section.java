@@ -7,11 +7,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One section: its opening line and the lines up to the next section. @param keyword the token that
- * opens it @param nameToken its name, or null if it has none; always present if the kind requires
- * one @param fromToken the name of the defaults section after {@code from}, or null @param
- * extraTokens any further tokens on the opening line, such as the address in the obsolete {@code
- * listen NAME IP:PORT}
+ * One section: its opening line and the lines up to the next section.
+ *
+ * @param keyword the token that opens it
+ * @param nameToken its name, or null if it has none; always present if the kind requires one
+ * @param fromToken the name of the defaults section after {@code from}, or null
+ * @param extraTokens any further tokens on the opening line, such as the address in the obsolete
+ *     {@code listen NAME IP:PORT}
  */
 public record Section(
         SectionKind kind,

@@ -6,8 +6,9 @@ import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 
 /**
- * One line inside a section. @param tokens at least one token, without any {@code no} or {@code
- * default} prefix
+ * One line inside a section.
+ *
+ * @param tokens at least one token, without any {@code no} or {@code default} prefix
  */
 public record Statement(Modifier modifier, List<ConfigToken> tokens) {
 

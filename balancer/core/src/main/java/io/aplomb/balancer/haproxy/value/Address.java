@@ -3,11 +3,14 @@ package io.aplomb.balancer.haproxy.value;
 import io.aplomb.balancer.model.EndpointSpec;
 
 /**
- * Parsed address of a {@code bind}, {@code server}, {@code log} or similar line. @param endpoint
- * the address with its first port, or port 0 if none was written @param ports the form of the
- * port @param lastPort the end of a port range, or else the port itself @param offset the {@code
- * +N} or {@code -N} added to the client's port, or 0 @param transport the transport that the prefix
- * forces @param family the address family that the prefix forces
+ * Parsed address of a {@code bind}, {@code server}, {@code log} or similar line.
+ *
+ * @param endpoint the address with its first port, or port 0 if none was written
+ * @param ports the form of the port
+ * @param lastPort the end of a port range, or else the port itself
+ * @param offset the {@code +N} or {@code -N} added to the client's port, or 0
+ * @param transport the transport that the prefix forces
+ * @param family the address family that the prefix forces
  */
 public record Address(
         EndpointSpec endpoint,

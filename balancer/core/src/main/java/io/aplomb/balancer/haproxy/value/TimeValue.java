@@ -11,16 +11,20 @@ public final class TimeValue {
     private TimeValue() {}
 
     /**
-     * Parses a time whose default unit is milliseconds. @return milliseconds, rounded up so that a
-     * positive time never becomes 0; at most {@link #MAX_MS}
+     * Parses a time whose default unit is milliseconds.
+     *
+     * @return milliseconds, rounded up so that a positive time never becomes 0; at most {@link
+     *     #MAX_MS}
      */
     public static long parseMs(String text) throws InvalidValueException {
         return parseMs(text, "ms");
     }
 
     /**
-     * Parses a time. @param defaultUnit the unit of a bare number: one of {@code us ms s m h
-     * d} @return milliseconds, rounded up; at most {@link #MAX_MS}
+     * Parses a time.
+     *
+     * @param defaultUnit the unit of a bare number: one of {@code us ms s m h d}
+     * @return milliseconds, rounded up; at most {@link #MAX_MS}
      */
     public static long parseMs(String text, String defaultUnit) throws InvalidValueException {
         int digits = CappedNumbers.leadingDigits(text);

@@ -51,7 +51,11 @@ final class AccessLog {
     private final NginxDiagnostics findings;
     private boolean formatted;
 
-    /** Creates a translator. @param formats the {@code log_format} lines by name */
+    /**
+     * Creates a translator.
+     *
+     * @param formats the {@code log_format} lines by name
+     */
     AccessLog(SectionDraft section, Map<String, Directive> formats, NginxDiagnostics findings) {
         this.section = section;
         this.formats = formats;
@@ -66,8 +70,9 @@ final class AccessLog {
     }
 
     /**
-     * Writes the effective log targets. The format of the first applies to all. @param own formats
-     * for variables that differ in this kind of block
+     * Writes the effective log targets. The format of the first applies to all.
+     *
+     * @param own formats for variables that differ in this kind of block
      */
     void write(Level level, Interpolator text, Map<String, String> own)
             throws InvalidLineException {

@@ -26,8 +26,10 @@ final class Backends {
     private final Map<String, Section> sections = new LinkedHashMap<>();
 
     /**
-     * Creates a generator. @param taken the names of other sections, since {@code http} and {@code
-     * stream} have separate upstreams
+     * Creates a generator.
+     *
+     * @param taken the names of other sections, since {@code http} and {@code stream} have separate
+     *     upstreams
      */
     Backends(Map<String, Upstream> upstreams, Set<String> taken, NginxDiagnostics findings) {
         this.taken = taken;
@@ -75,8 +77,9 @@ final class Backends {
     }
 
     /**
-     * Creates a backend for every upstream, for selection by name at run time. @return the suffix
-     * that follows the upstream's name in the backend's name
+     * Creates a backend for every upstream, for selection by name at run time.
+     *
+     * @return the suffix that follows the upstream's name in the backend's name
      */
     String useAll(UpstreamSettings settings) {
         upstreams.values().forEach(each -> make(each, settings));

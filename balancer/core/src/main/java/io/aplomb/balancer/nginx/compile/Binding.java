@@ -18,8 +18,11 @@ final class Binding {
     private final NginxDiagnostics findings;
 
     /**
-     * Creates a translator. @param directory the configuration directory, the base of relative
-     * paths; ends with a slash or is empty @param global receives the locations of the key files
+     * Creates a translator.
+     *
+     * @param directory the configuration directory, the base of relative paths; ends with a slash
+     *     or is empty
+     * @param global receives the locations of the key files
      */
     Binding(String directory, SectionDraft global, NginxDiagnostics findings) {
         this.global = global;

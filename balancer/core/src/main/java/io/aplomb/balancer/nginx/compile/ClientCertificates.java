@@ -23,8 +23,9 @@ final class ClientCertificates {
     private ClientCertificates() {}
 
     /**
-     * Returns the tokens to add to the {@code bind} line of these servers. @param path makes a file
-     * name absolute
+     * Returns the tokens to add to the {@code bind} line of these servers.
+     *
+     * @param path makes a file name absolute
      */
     static List<String> bindTokens(
             List<VirtualServer> servers,

@@ -19,8 +19,10 @@ final class Conditions {
     private Conditions() {}
 
     /**
-     * A translated condition. @param guard equivalent to the condition immediately after the rules
-     * that were written @param text includes the captures of the regular expression
+     * A translated condition.
+     *
+     * @param guard equivalent to the condition immediately after the rules that were written
+     * @param text includes the captures of the regular expression
      */
     record Test(RuleCondition guard, Interpolator text) {}
 

@@ -28,8 +28,9 @@ final class ErrorPages {
         record Plain(int status) implements Page {}
 
         /**
-         * A named location whose response is not known at load time. @param status the status to
-         * set on its servers' responses, or 0 to keep theirs
+         * A named location whose response is not known at load time.
+         *
+         * @param status the status to set on its servers' responses, or 0 to keep theirs
          */
         record Named(int status, ConfigToken name) implements Page {}
 
@@ -61,7 +62,11 @@ final class ErrorPages {
                 .toList();
     }
 
-    /** Resolves a target. @param status the status to send, or 0 for the target's own */
+    /**
+     * Resolves a target.
+     *
+     * @param status the status to send, or 0 for the target's own
+     */
     private static Page of(Level level, ConfigToken target, int status) {
         if (!target.text().matches("[/@$].*") || target.text().startsWith("$scheme")) {
             return new Page.Redirect(
@@ -114,8 +119,9 @@ final class ErrorPages {
     }
 
     /**
-     * Returns the single file that a location serves for every request, if there is one. @param
-     * path the requested path; empty for any
+     * Returns the single file that a location serves for every request, if there is one.
+     *
+     * @param path the requested path; empty for any
      */
     static Optional<String> onlyFile(Level location, String path) {
         String only = path;

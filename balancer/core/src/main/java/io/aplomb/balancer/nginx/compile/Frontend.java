@@ -47,7 +47,11 @@ final class Frontend {
     private final AccessRules access;
     private final FileResponses files;
 
-    /** Creates a translator. @param fallback the default server, for requests that match no name */
+    /**
+     * Creates a translator.
+     *
+     * @param fallback the default server, for requests that match no name
+     */
     Frontend(String name, List<VirtualServer> servers, VirtualServer fallback, Site site) {
         this.at = fallback.at();
         this.servers = servers;

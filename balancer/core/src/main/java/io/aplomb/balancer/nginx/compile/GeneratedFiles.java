@@ -16,8 +16,9 @@ record GeneratedFiles(FileResolver files) implements FileResolver {
     private static final int STATUS_DIGITS = 3;
 
     /**
-     * Returns the virtual file name of an error response. @param page the file with its body; empty
-     * for the built-in page
+     * Returns the virtual file name of an error response.
+     *
+     * @param page the file with its body; empty for the built-in page
      */
     static String page(int status, String page) {
         return PREFIX + status + page;

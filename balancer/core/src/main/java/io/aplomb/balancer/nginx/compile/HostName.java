@@ -7,7 +7,9 @@ import java.util.Locale;
 /**
  * A name of {@code server_name}, ranked by nginx's precedence: exact names, the longest with a
  * leading asterisk, the longest with a trailing asterisk, then the first regular expression in the
- * file. @param match the HAProxy match flags and pattern for the host
+ * file.
+ *
+ * @param match the HAProxy match flags and pattern for the host
  */
 record HostName(Rank rank, int length, List<String> match, ConfigToken at) {
 

@@ -18,8 +18,10 @@ final class Interpolator {
     private final Map<String, String> locals;
 
     /**
-     * Creates a scope. @param locals formats for the variables that are local to this scope, such
-     * as {@code server_name} or {@code 1}
+     * Creates a scope.
+     *
+     * @param locals formats for the variables that are local to this scope, such as {@code
+     *     server_name} or {@code 1}
      */
     Interpolator(Variables variables, Map<String, String> locals) {
         this.variables = variables;

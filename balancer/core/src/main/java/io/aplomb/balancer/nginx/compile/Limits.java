@@ -42,8 +42,9 @@ final class Limits {
     private final Map<String, Section> tables = new LinkedHashMap<>();
 
     /**
-     * Creates a translator. @param zones the {@code limit_req_zone} and {@code limit_conn_zone}
-     * lines by zone name
+     * Creates a translator.
+     *
+     * @param zones the {@code limit_req_zone} and {@code limit_conn_zone} lines by zone name
      */
     Limits(Map<String, Directive> zones, NginxDiagnostics findings) {
         this.zones = zones;

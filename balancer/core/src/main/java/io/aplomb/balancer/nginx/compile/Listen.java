@@ -7,8 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A {@code listen} line. @param address in HAProxy's syntax: {@code *:80}, {@code 127.0.0.1:80},
- * {@code [::]:80}, {@code unix@/path} @param options additional tokens for the {@code bind} line
+ * A {@code listen} line.
+ *
+ * @param address in HAProxy's syntax: {@code *:80}, {@code 127.0.0.1:80}, {@code [::]:80}, {@code
+ *     unix@/path}
+ * @param options additional tokens for the {@code bind} line
  */
 record Listen(
         ConfigToken at,

@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A {@code location} block. @param number a one-based number, unique in the configuration @param
- * nested the locations nested in it
+ * A {@code location} block.
+ *
+ * @param number a one-based number, unique in the configuration
+ * @param nested the locations nested in it
  */
 record Location(
         int number, Kind kind, String pattern, ConfigToken at, Level level, List<Location> nested) {

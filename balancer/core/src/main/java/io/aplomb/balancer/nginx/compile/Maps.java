@@ -28,7 +28,11 @@ final class Maps {
     private final List<String> phase;
     private final NginxDiagnostics findings;
 
-    /** Creates a translator. @param phase the tokens that start each rule */
+    /**
+     * Creates a translator.
+     *
+     * @param phase the tokens that start each rule
+     */
     Maps(SectionDraft rules, List<String> phase, NginxDiagnostics findings) {
         this.rules = rules;
         this.phase = phase;
@@ -52,9 +56,11 @@ final class Maps {
     }
 
     /**
-     * Writes the rules of one block. @param target the HAProxy variable that holds the
-     * result @param late the variables assigned by {@code set}, which have no value yet when these
-     * rules run
+     * Writes the rules of one block.
+     *
+     * @param target the HAProxy variable that holds the result
+     * @param late the variables assigned by {@code set}, which have no value yet when these rules
+     *     run
      */
     void write(Directive block, String target, Interpolator text, Set<String> late)
             throws InvalidLineException {

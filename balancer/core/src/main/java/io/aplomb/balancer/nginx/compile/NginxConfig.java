@@ -51,8 +51,9 @@ public final class NginxConfig {
 
     /**
      * Parses, compiles and validates the files as one configuration. Invalid input never causes an
-     * exception; all errors are in the result. @param files the resolver for files that the
-     * configuration refers to
+     * exception; all errors are in the result.
+     *
+     * @param files the resolver for files that the configuration refers to
      */
     public static LoadResult load(
             List<ConfigSource> sources, NginxFiles files, LoadOptions options) {

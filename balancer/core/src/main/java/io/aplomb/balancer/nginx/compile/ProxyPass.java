@@ -28,8 +28,10 @@ final class ProxyPass {
     private final NginxDiagnostics findings;
 
     /**
-     * Creates a translator. @param rules receives the request rules @param responseRules receives
-     * the response rules
+     * Creates a translator.
+     *
+     * @param rules receives the request rules
+     * @param responseRules receives the response rules
      */
     ProxyPass(
             SectionDraft rules,

@@ -27,8 +27,9 @@ final class RegexCaptures {
     }
 
     /**
-     * Returns the formats by variable name. @param converters converters to apply to each group,
-     * each preceded by a comma
+     * Returns the formats by variable name.
+     *
+     * @param converters converters to apply to each group, each preceded by a comma
      */
     static Map<String, String> of(
             String sample, String expression, boolean ignoreCase, String converters) {

@@ -55,8 +55,9 @@ final class RequestPreprocessing {
 
     /**
      * Saves the addresses of a PROXY header and restores the connection's own. Any client can send
-     * the header, so it is trusted only through {@code set_real_ip_from}. @param phase the tokens
-     * that start each rule
+     * the header, so it is trusted only through {@code set_real_ip_from}.
+     *
+     * @param phase the tokens that start each rule
      */
     static void distrustProxyHeader(SectionDraft rules, ConfigToken at, List<String> phase) {
         RuleCondition proxied = RuleCondition.ALWAYS.and("fc_rcvd_proxy");

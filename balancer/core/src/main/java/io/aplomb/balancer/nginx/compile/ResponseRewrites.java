@@ -19,7 +19,11 @@ final class ResponseRewrites {
         this.findings = findings;
     }
 
-    /** Writes {@code proxy_redirect default}. @param path the path part of the address */
+    /**
+     * Writes {@code proxy_redirect default}.
+     *
+     * @param path the path part of the address
+     */
     void ownAddress(
             Location location, String address, String path, RuleCondition guard, Interpolator text)
             throws InvalidLineException {

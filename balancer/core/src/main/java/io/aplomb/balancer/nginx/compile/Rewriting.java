@@ -129,8 +129,9 @@ final class Rewriting {
     }
 
     /**
-     * Context of a directive. @param stop the variable that is set to skip the block's remaining
-     * directives
+     * Context of a directive.
+     *
+     * @param stop the variable that is set to skip the block's remaining directives
      */
     private record Site(
             Level level, RuleCondition guard, Interpolator text, String stop, boolean inLocation) {

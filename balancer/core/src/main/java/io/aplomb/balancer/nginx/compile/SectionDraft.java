@@ -17,7 +17,11 @@ final class SectionDraft {
     private final ConfigToken name;
     private final List<Statement> statements = new ArrayList<>();
 
-    /** Creates an empty section. @param at the token that gives the section its position */
+    /**
+     * Creates an empty section.
+     *
+     * @param at the token that gives the section its position
+     */
     SectionDraft(SectionKind kind, ConfigToken at, String name) {
         this.kind = kind;
         this.name = token(at, name);

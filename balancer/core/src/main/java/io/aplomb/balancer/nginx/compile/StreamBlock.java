@@ -24,7 +24,11 @@ final class StreamBlock {
         this.findings = findings;
     }
 
-    /** Returns the generated sections. @param taken the names of existing sections */
+    /**
+     * Returns the generated sections.
+     *
+     * @param taken the names of existing sections
+     */
     List<Section> sections(Set<String> taken) {
         Backends backends = new Backends(HttpBlock.upstreams(level, findings), taken, findings);
         List<Section> sections = new ArrayList<>();

@@ -10,10 +10,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group of servers: an {@code upstream} block, or a single server named by {@code
- * proxy_pass}. @param servers the members @param balancing the complete HAProxy lines that select
- * the algorithm @param hashKey the key of {@code hash} @param idleConnections idle connections kept
- * per server ({@code keepalive}), 0 for none
+ * A group of servers: an {@code upstream} block, or a single server named by {@code proxy_pass}.
+ *
+ * @param servers the members
+ * @param balancing the complete HAProxy lines that select the algorithm
+ * @param hashKey the key of {@code hash}
+ * @param idleConnections idle connections kept per server ({@code keepalive}), 0 for none
  */
 record Upstream(
         ConfigToken at,
@@ -32,8 +34,10 @@ record Upstream(
     private static final int MAX_COUNT = 10_000_000;
 
     /**
-     * One server. @param tokens the tokens of its {@code server} line, starting at the name @param
-     * failureOptions the passive health check options, ignored if it is the only server
+     * One server.
+     *
+     * @param tokens the tokens of its {@code server} line, starting at the name
+     * @param failureOptions the passive health check options, ignored if it is the only server
      */
     record Member(ConfigToken at, List<String> tokens, List<String> failureOptions) {
         Member {

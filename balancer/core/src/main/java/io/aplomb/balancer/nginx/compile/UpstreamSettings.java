@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Backend settings with which a block uses an upstream. @param lines the lines of the backend
- * section @param serverOptions the options appended to its {@code server} lines @param maxTries the
- * maximum number of servers tried per request, 0 for all @param keepsConnections whether server
- * connections may be kept alive
+ * Backend settings with which a block uses an upstream.
+ *
+ * @param lines the lines of the backend section
+ * @param serverOptions the options appended to its {@code server} lines
+ * @param maxTries the maximum number of servers tried per request, 0 for all
+ * @param keepsConnections whether server connections may be kept alive
  */
 record UpstreamSettings(
         boolean http,
@@ -86,7 +88,11 @@ record UpstreamSettings(
                 false, lines, options, next ? tries(level, findings) : 1, false);
     }
 
-    /** Returns the settings of a location. @param tls whether {@code proxy_pass} uses https */
+    /**
+     * Returns the settings of a location.
+     *
+     * @param tls whether {@code proxy_pass} uses https
+     */
     static UpstreamSettings ofLocation(Level level, boolean tls, NginxDiagnostics findings)
             throws InvalidLineException {
         List<List<String>> lines = new ArrayList<>();

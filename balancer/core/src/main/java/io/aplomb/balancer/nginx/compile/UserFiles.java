@@ -26,8 +26,9 @@ final class UserFiles {
     private final Map<String, Section> lists = new LinkedHashMap<>();
 
     /**
-     * Creates a translator. @param directory the configuration directory, the base of relative
-     * paths
+     * Creates a translator.
+     *
+     * @param directory the configuration directory, the base of relative paths
      */
     UserFiles(String directory, FileResolver files, NginxDiagnostics findings) {
         this.directory = directory;

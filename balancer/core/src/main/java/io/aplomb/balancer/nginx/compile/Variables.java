@@ -131,9 +131,12 @@ final class Variables {
     private boolean underscores;
 
     /**
-     * Creates a translator. @param savingRules receives the rules that save values @param phase the
-     * tokens that start those rules @param maps the {@code map} and {@code geo} blocks by the name
-     * of the variable that they define
+     * Creates a translator.
+     *
+     * @param savingRules receives the rules that save values
+     * @param phase the tokens that start those rules
+     * @param maps the {@code map} and {@code geo} blocks by the name of the variable that they
+     *     define
      */
     Variables(
             SectionDraft savingRules,
@@ -200,7 +203,11 @@ final class Variables {
         return "txn.set_" + name;
     }
 
-    /** Returns the sample for a variable. @param at the token that uses it */
+    /**
+     * Returns the sample for a variable.
+     *
+     * @param at the token that uses it
+     */
     String sample(ConfigToken at, String name) throws InvalidLineException {
         String defined = own.get(name);
         if (defined != null && !maps.containsKey(name)) {

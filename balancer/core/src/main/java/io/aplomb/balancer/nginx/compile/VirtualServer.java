@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A {@code server} block in {@code http}. @param number a one-based number, unique in the
- * configuration @param name its first name, which is the value of {@code $server_name}
+ * A {@code server} block in {@code http}.
+ *
+ * @param number a one-based number, unique in the configuration
+ * @param name its first name, which is the value of {@code $server_name}
  */
 record VirtualServer(
         int number,

@@ -33,8 +33,11 @@ public final class ConfigReader {
     }
 
     /**
-     * Parses the directives of a file. @param file its path; relative includes are resolved against
-     * its directory, as with {@code nginx -c} @param text one char per byte
+     * Parses the directives of a file.
+     *
+     * @param file its path; relative includes are resolved against its directory, as with {@code
+     *     nginx -c}
+     * @param text one char per byte
      */
     public List<Directive> read(String file, String text) {
         return read(file, text, directoryOf(file), 0);
@@ -62,7 +65,9 @@ public final class ConfigReader {
         }
 
         /**
-         * Parses up to the end of the block. @param opening the opening brace, or null for a file
+         * Parses up to the end of the block.
+         *
+         * @param opening the opening brace, or null for a file
          */
         List<Directive> read(Token.@Nullable Mark opening, int depth) {
             List<Directive> found = new ArrayList<>();

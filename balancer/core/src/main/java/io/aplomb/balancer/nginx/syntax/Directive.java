@@ -5,8 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One directive: a name, its arguments and an optional block. @param block null for a directive
- * that ends with a semicolon
+ * One directive: a name, its arguments and an optional block.
+ *
+ * @param block null for a directive that ends with a semicolon
  */
 public record Directive(
         ConfigToken name, List<ConfigToken> arguments, @Nullable List<Directive> block) {

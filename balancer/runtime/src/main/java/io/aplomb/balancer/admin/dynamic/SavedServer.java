@@ -17,9 +17,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a server state file (management guide 9.3, "show servers state"). @param hostName the
- * host or service name, or "-" for none @param renamed whether the name was set by {@code set
- * server fqdn}
+ * One line of a server state file (management guide 9.3, "show servers state").
+ *
+ * @param hostName the host or service name, or "-" for none
+ * @param renamed whether the name was set by {@code set server fqdn}
  */
 record SavedServer(
         String backend,
@@ -74,7 +75,11 @@ record SavedServer(
         AGENT_PORT
     }
 
-    /** Parses a line. @throws IllegalArgumentException if the line is malformed */
+    /**
+     * Parses a line.
+     *
+     * @throws IllegalArgumentException if the line is malformed
+     */
     static SavedServer parse(String line) {
         Iterator<String> tokens = List.of(line.strip().split("\\s+", -1)).iterator();
         Map<Column, String> values = new EnumMap<>(Column.class);

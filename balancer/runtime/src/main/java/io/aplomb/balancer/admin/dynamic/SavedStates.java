@@ -43,8 +43,9 @@ public final class SavedStates {
     private SavedStates() {}
 
     /**
-     * Reads the state files of a configuration. @param running the backends before a reload, whose
-     * state takes precedence over any file
+     * Reads the state files of a configuration.
+     *
+     * @param running the backends before a reload, whose state takes precedence over any file
      */
     public static SavedStates read(
             ProxyConfig config, Collection<BackendRuntime> running, long nowMs) {

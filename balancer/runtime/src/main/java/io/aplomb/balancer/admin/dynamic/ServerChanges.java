@@ -72,8 +72,9 @@ public final class ServerChanges {
     }
 
     /**
-     * Adds a server in maintenance mode, with its checks disabled. @param arguments the name,
-     * address and parameters
+     * Adds a server in maintenance mode, with its checks disabled.
+     *
+     * @param arguments the name, address and parameters
      */
     public void add(String backendName, List<String> arguments) throws RefusedChangeException {
         synchronized (proxies) {

@@ -43,7 +43,11 @@ public final class StateText {
 
     private StateText() {}
 
-    /** Returns the header and one line per server. @param nowMs the current monotonic time */
+    /**
+     * Returns the header and one line per server.
+     *
+     * @param nowMs the current monotonic time
+     */
     public static String of(Collection<BackendRuntime> backends, long nowMs) {
         StringBuilder out = new StringBuilder(STATE_HEADER);
         for (BackendRuntime backend : backends) {

@@ -51,7 +51,9 @@ public final class SingleRequest {
 
     /**
      * Returns the response with its decoded body. On failure, returns the part received and an
-     * error message. @param arguments the method and the URI
+     * error message.
+     *
+     * @param arguments the method and the URI
      */
     public static String run(
             HttpClientSettings settings, List<String> arguments, @Nullable String body) {

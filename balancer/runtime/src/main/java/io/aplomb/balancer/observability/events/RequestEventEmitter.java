@@ -46,7 +46,11 @@ public final class RequestEventEmitter {
         }
     }
 
-    /** Polls the counters of the backends. @param nowMs the current monotonic time */
+    /**
+     * Polls the counters of the backends.
+     *
+     * @param nowMs the current monotonic time
+     */
     public void poll(Collection<BackendRuntime> all, long nowMs) {
         for (BackendRuntime backend : all) {
             poll(backend.name(), read(backend), nowMs);

@@ -76,9 +76,11 @@ public final class LogDispatcher implements AutoCloseable {
     }
 
     /**
-     * Logs a line to a proxy's targets. @param level syslog severity, from 0 (emerg) to 7
-     * (debug) @param wallUs microseconds since the epoch @param message the text without a line
-     * terminator
+     * Logs a line to a proxy's targets.
+     *
+     * @param level syslog severity, from 0 (emerg) to 7 (debug)
+     * @param wallUs microseconds since the epoch
+     * @param message the text without a line terminator
      */
     public void log(LogSettings settings, int level, long wallUs, String message) {
         log(settings, level, wallUs, NO_STRUCTURED_DATA, message);

@@ -15,7 +15,9 @@ final class LogHeader {
     private final ForwardedHeader forwarded = new ForwardedHeader(times);
 
     /**
-     * Creates the formatter. @param sender evaluated for each line, because a reload may change it
+     * Creates the formatter.
+     *
+     * @param sender evaluated for each line, because a reload may change it
      */
     LogHeader(Supplier<LogIdentity> sender) {
         this.sender = sender;

@@ -31,7 +31,11 @@ public final class LogIntake implements AutoCloseable {
     /** Sockets opened for a configuration that is not active yet. */
     private Map<EndpointSpec, DatagramInput> prepared = Map.of();
 
-    /** Creates the intake. @param wallUs supplies the time in microseconds since the epoch */
+    /**
+     * Creates the intake.
+     *
+     * @param wallUs supplies the time in microseconds since the epoch
+     */
     public LogIntake(LogDispatcher logs, LongSupplier wallUs) {
         this.logs = logs;
         this.wallUs = wallUs;
@@ -63,8 +67,10 @@ public final class LogIntake implements AutoCloseable {
 
     /**
      * Binds the UDP addresses of a configuration that are not open yet. Must be followed by {@link
-     * #use} or {@link #abort}. @throws BindFailure for the first address that cannot be bound; the
-     * newly opened sockets are then closed
+     * #use} or {@link #abort}.
+     *
+     * @throws BindFailure for the first address that cannot be bound; the newly opened sockets are
+     *     then closed
      */
     public synchronized void prepare(List<LogForward> sections) throws BindFailure {
         Map<EndpointSpec, DatagramInput> next = new HashMap<>();

@@ -6,8 +6,9 @@ import java.io.IOException;
 interface LogSink extends AutoCloseable {
 
     /**
-     * Sends a line, including its terminator. @throws IOException if sending failed; the sink
-     * remains usable for the next line
+     * Sends a line, including its terminator.
+     *
+     * @throws IOException if sending failed; the sink remains usable for the next line
      */
     void send(byte[] line) throws IOException;
 

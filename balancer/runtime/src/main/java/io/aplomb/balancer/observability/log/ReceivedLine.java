@@ -8,10 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A parsed syslog message in RFC 3164 or RFC 5424 format. For any other input, everything after the
- * optional priority is the message. All strings hold one byte per char. @param whole the original
- * line without its terminator @param priority facility times 8 plus severity, or -1 if absent; not
- * range-checked @param time the sender's timestamp @param structuredData the structured data,
- * including its brackets
+ * optional priority is the message. All strings hold one byte per char.
+ *
+ * @param whole the original line without its terminator
+ * @param priority facility times 8 plus severity, or -1 if absent; not range-checked
+ * @param time the sender's timestamp
+ * @param structuredData the structured data, including its brackets
  */
 record ReceivedLine(
         String whole,
@@ -51,7 +53,11 @@ record ReceivedLine(
         /** Formats the time for an RFC 3164 header, without time zone conversion. */
         String bsd();
 
-        /** Formats the time for an RFC 5424 header. @param year used if the timestamp has none */
+        /**
+         * Formats the time for an RFC 5424 header.
+         *
+         * @param year used if the timestamp has none
+         */
         String iso(int year);
 
         /** A timestamp such as {@code Oct 5 14:10:11}. */

@@ -60,8 +60,9 @@ public final class RequestLog {
     /**
      * Logs a connection that failed during its handshakes, using {@code error-log-format} or
      * HAProxy's default line. This is an error, so {@code dontlog-normal} does not suppress it. As
-     * in HAProxy, nothing is logged for a proxy without a log format. @param noData whether the
-     * client merely sent too little data
+     * in HAProxy, nothing is logged for a proxy without a log format.
+     *
+     * @param noData whether the client merely sent too little data
      */
     public void connectionFailed(Stream stream, boolean noData) {
         LogSettings settings = stream.frontendConfig().log();

@@ -25,8 +25,10 @@ final class RingBuffer {
     private @Nullable RingFile file;
 
     /**
-     * Result of a read. @param next the sequence number at which to continue @param missed the
-     * number of lines evicted before they were read
+     * Result of a read.
+     *
+     * @param next the sequence number at which to continue
+     * @param missed the number of lines evicted before they were read
      */
     record Lines(List<byte[]> lines, long next, long missed) {}
 

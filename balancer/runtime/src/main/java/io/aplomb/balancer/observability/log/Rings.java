@@ -82,8 +82,9 @@ public final class Rings implements AutoCloseable {
     }
 
     /**
-     * Metrics of one ring. @param dropped lines that receivers missed because they were slow or
-     * unreachable
+     * Metrics of one ring.
+     *
+     * @param dropped lines that receivers missed because they were slow or unreachable
      */
     public record Metrics(String name, long dropped, String description) {}
 
@@ -99,8 +100,10 @@ public final class Rings implements AutoCloseable {
     }
 
     /**
-     * Creates a reader for a ring. @param fromNow whether to skip the existing lines @return null
-     * if there is no such ring
+     * Creates a reader for a ring.
+     *
+     * @param fromNow whether to skip the existing lines
+     * @return null if there is no such ring
      */
     public @Nullable Reader reader(String name, boolean fromNow) {
         RingBuffer buffer = buffer(name);

@@ -35,8 +35,10 @@ final class StreamLink implements AutoCloseable {
     private @Nullable SSLSocket secured;
 
     /**
-     * Destination of the connection. @param source the local TCP address, or null to let the system
-     * choose @param preamble bytes sent first on each connection, before TLS
+     * Destination of the connection.
+     *
+     * @param source the local TCP address, or null to let the system choose
+     * @param preamble bytes sent first on each connection, before TLS
      */
     record Route(EndpointSpec endpoint, EndpointSpec.@Nullable Inet source, byte[] preamble) {}
 
@@ -46,8 +48,9 @@ final class StreamLink implements AutoCloseable {
     }
 
     /**
-     * Creates an unconnected link. @param sendTimeoutMs how long the peer may accept no data; 0 for
-     * no limit
+     * Creates an unconnected link.
+     *
+     * @param sendTimeoutMs how long the peer may accept no data; 0 for no limit
      */
     StreamLink(Route route, long connectTimeoutMs, long sendTimeoutMs, @Nullable TlsLayer layer) {
         this.layer = layer;
@@ -57,7 +60,9 @@ final class StreamLink implements AutoCloseable {
     }
 
     /**
-     * Sends all bytes. @throws IOException if they may not have arrived; the next call reconnects
+     * Sends all bytes.
+     *
+     * @throws IOException if they may not have arrived; the next call reconnects
      */
     void send(byte[] bytes) throws IOException {
         SocketChannel open = channel;

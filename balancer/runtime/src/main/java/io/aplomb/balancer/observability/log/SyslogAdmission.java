@@ -38,8 +38,10 @@ final class SyslogAdmission implements Admission {
     private final Consumer<String> messages;
 
     /**
-     * Creates the admission control. @param senders the connection count across all bind lines of
-     * the section @param messages receives each message and must not block
+     * Creates the admission control.
+     *
+     * @param senders the connection count across all bind lines of the section
+     * @param messages receives each message and must not block
      */
     SyslogAdmission(
             LogForward section,

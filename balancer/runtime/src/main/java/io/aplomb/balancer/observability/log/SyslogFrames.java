@@ -28,8 +28,9 @@ final class SyslogFrames {
     }
 
     /**
-     * Removes and returns the next message without its terminator, or null if it is
-     * incomplete. @throws MalformedException if the framing is invalid
+     * Removes and returns the next message without its terminator, or null if it is incomplete.
+     *
+     * @throws MalformedException if the framing is invalid
      */
     static @Nullable String next(ByteBuf input) throws MalformedException {
         if (!input.isReadable()) {

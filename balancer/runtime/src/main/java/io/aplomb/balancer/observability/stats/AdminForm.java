@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The submitted admin form of the statistics page: an action, a backend by name or {@code #id}, and
  * servers of that backend. As in HAProxy, a missing field means no action, and an invalid one is an
- * error. @param servers the server names in submission order
+ * error.
+ *
+ * @param servers the server names in submission order
  */
 record AdminForm(@Nullable String action, @Nullable String backend, List<String> servers) {
 

@@ -29,7 +29,11 @@ final class HtmlPage {
     private final boolean admin;
     private final StringBuilder out = new StringBuilder();
 
-    /** Creates the renderer. @param admin whether the client may perform actions on servers */
+    /**
+     * Creates the renderer.
+     *
+     * @param admin whether the client may perform actions on servers
+     */
     HtmlPage(StatsPage page, StatsQuery query, StatsSnapshot snapshot, boolean admin) {
         this.page = page;
         this.query = query;

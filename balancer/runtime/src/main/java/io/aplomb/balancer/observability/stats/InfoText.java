@@ -5,7 +5,11 @@ public final class InfoText {
 
     private InfoText() {}
 
-    /** Formats one line per field. @param described whether to append each field's description */
+    /**
+     * Formats one line per field.
+     *
+     * @param described whether to append each field's description
+     */
     public static String plain(StatsSnapshot snapshot, boolean described) {
         StringBuilder out = new StringBuilder();
         for (InfoField field : snapshot.infoFields()) {

@@ -6,9 +6,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parsed query string of a metrics request, such as {@code
- * ?scope=server&scope=global&no-maint}. @param scopes the requested scopes; all of them if the
- * request names none
+ * Parsed query string of a metrics request, such as {@code ?scope=server&scope=global&no-maint}.
+ *
+ * @param scopes the requested scopes; all of them if the request names none
  */
 record MetricsQuery(Set<Scope> scopes, boolean noMaintenance) {
 

@@ -18,8 +18,9 @@ public final class MetricsService {
     }
 
     /**
-     * Returns the Prometheus response to a request. @param query the query string without its
-     * question mark
+     * Returns the Prometheus response to a request.
+     *
+     * @param query the query string without its question mark
      */
     public StatsResponse respond(
             RunningProxies proxies, Collection<StickTable> tables, String method, String query) {

@@ -39,15 +39,18 @@ public final class ProcessMetricsReader implements ProcessMetrics {
     private final long startedWallMs;
 
     /**
-     * Identity of the program. @param hostName shown as {@code node} unless the configuration sets
-     * one @param loops the number of event loops
+     * Identity of the program.
+     *
+     * @param hostName shown as {@code node} unless the configuration sets one
+     * @param loops the number of event loops
      */
     public record Program(
             String name, String version, LocalDate released, String hostName, int loops) {}
 
     /**
-     * Creates the reader. @param others suppliers of the metrics that are kept outside the data
-     * path
+     * Creates the reader.
+     *
+     * @param others suppliers of the metrics that are kept outside the data path
      */
     public ProcessMetricsReader(
             Clock clock,

@@ -6,8 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statistics rows of one proxy. @param frontend null if the proxy has no frontend @param
- * backend null if the proxy has no backend
+ * The statistics rows of one proxy.
+ *
+ * @param frontend null if the proxy has no frontend
+ * @param backend null if the proxy has no backend
  */
 public record ProxyRows(
         Proxy proxy,

@@ -52,8 +52,10 @@ public enum ServerAction {
     }
 
     /**
-     * Applies the action, which is idempotent. @return false if it does not apply, because the
-     * server lacks the check or is not in the mode to be left
+     * Applies the action, which is idempotent.
+     *
+     * @return false if it does not apply, because the server lacks the check or is not in the mode
+     *     to be left
      */
     public boolean apply(ServerRuntime server, ServerControl control) {
         if (this == KILL_SESSIONS) {

@@ -4,10 +4,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Filter for statistics rows (management guide 9.3, "show stat"). @param proxyId -1 for all @param
- * types sum of 1 for frontends, 2 for backends, 4 for servers and 8 for listeners; -1 for
- * all @param id -1 for all @param upOnly whether to omit servers that are down @param
- * withoutMaintenance whether to omit servers in maintenance
+ * Filter for statistics rows (management guide 9.3, "show stat").
+ *
+ * @param proxyId -1 for all
+ * @param types sum of 1 for frontends, 2 for backends, 4 for servers and 8 for listeners; -1 for
+ *     all
+ * @param id -1 for all
+ * @param upOnly whether to omit servers that are down
+ * @param withoutMaintenance whether to omit servers in maintenance
  */
 public record StatsFilter(
         int proxyId, int types, int id, boolean upOnly, boolean withoutMaintenance) {

@@ -6,8 +6,10 @@ import java.util.Locale;
 
 /**
  * Options of a statistics page request, parsed from the text after the {@code stats uri}, such as
- * {@code ;csv;norefresh?scope=web}. @param result result of the last action, such as DONE; empty
- * for none @param scope substring of the proxy names to show; empty for all
+ * {@code ;csv;norefresh?scope=web}.
+ *
+ * @param result result of the last action, such as DONE; empty for none
+ * @param scope substring of the proxy names to show; empty for all
  */
 record StatsQuery(
         Form form,

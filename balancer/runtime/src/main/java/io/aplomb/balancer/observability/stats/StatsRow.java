@@ -7,8 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Immutable statistics of one frontend, listener, server or backend. A column without a value is
- * empty in the output. @param proxyId the {@code iid} column @param id the {@code sid} column; 0
- * for frontends and backends
+ * empty in the output.
+ *
+ * @param proxyId the {@code iid} column
+ * @param id the {@code sid} column; 0 for frontends and backends
  */
 public record StatsRow(RowKind kind, int proxyId, int id, Map<Column, Value> values) {
 

@@ -26,15 +26,19 @@ public final class StatsService {
     }
 
     /**
-     * A request for the page. @param method GET, POST or HEAD, which is handled like GET; the
-     * caller omits the body @param target path and query, starting with the page's {@code stats
-     * uri} @param body the POST body, or null if it is incomplete
+     * A request for the page.
+     *
+     * @param method GET, POST or HEAD, which is handled like GET; the caller omits the body
+     * @param target path and query, starting with the page's {@code stats uri}
+     * @param body the POST body, or null if it is incomplete
      */
     public record Request(String method, String target, byte @Nullable [] body) {}
 
     /**
-     * Returns the response to a request. @param proxy the proxy that owns the page @param client
-     * the context for evaluating {@code stats admin} conditions
+     * Returns the response to a request.
+     *
+     * @param proxy the proxy that owns the page
+     * @param client the context for evaluating {@code stats admin} conditions
      */
     public StatsResponse respond(
             RunningProxies proxies, Proxy proxy, Request request, SampleContext client) {

@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Immutable snapshot of all statistics, in configuration order. @param process the {@code show
- * info} fields as text
+ * Immutable snapshot of all statistics, in configuration order.
+ *
+ * @param process the {@code show info} fields as text
  */
 public record StatsSnapshot(List<ProxyRows> proxies, Map<InfoField, String> process) {
 

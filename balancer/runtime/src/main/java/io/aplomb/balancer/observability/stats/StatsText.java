@@ -42,8 +42,9 @@ public final class StatsText {
     }
 
     /**
-     * Returns one line per value, such as {@code F.2.0.0.pxname.1:KNS:str:web}. @param described
-     * whether to append each column's description
+     * Returns one line per value, such as {@code F.2.0.0.pxname.1:KNS:str:web}.
+     *
+     * @param described whether to append each column's description
      */
     public static String typed(StatsSnapshot snapshot, StatsFilter filter, boolean described) {
         StringBuilder out = new StringBuilder();

@@ -6,8 +6,10 @@ final class Tooltips {
     private Tooltips() {}
 
     /**
-     * Attaches a tooltip to markup. @param markup the HTML that is always visible @param tip the
-     * tooltip as plain text lines
+     * Attaches a tooltip to markup.
+     *
+     * @param markup the HTML that is always visible
+     * @param tip the tooltip as plain text lines
      */
     static String withTooltip(String markup, String tip) {
         return "<span class=\"more\" tabindex=\"0\">"

@@ -14,7 +14,11 @@ public final class Traces {
     /** The only field that a request reads while tracing is off. */
     private volatile boolean anyOn;
 
-    /** Creates the traces. @param sinks receives a sink name and a line; must not block */
+    /**
+     * Creates the traces.
+     *
+     * @param sinks receives a sink name and a line; must not block
+     */
     public Traces(BiConsumer<String, String> sinks) {
         all =
                 Arrays.stream(TraceSource.values())

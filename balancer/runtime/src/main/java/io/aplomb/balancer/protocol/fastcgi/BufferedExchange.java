@@ -26,7 +26,11 @@ public final class BufferedExchange implements AutoCloseable {
         record.release();
     }
 
-    /** Encodes the request. @param context the context for evaluating the application's rules */
+    /**
+     * Encodes the request.
+     *
+     * @param context the context for evaluating the application's rules
+     */
     public byte[] request(FastCgiApp app, HttpHead head, byte[] body, SampleContext context) {
         HttpMethod method = head.methodToken();
         ByteBuf parameters = FastCgiRequest.parameters(app, head, context, allocator);

@@ -15,8 +15,9 @@ sealed interface FastCgiEvent {
     record Errors(String text) implements FastCgiEvent {}
 
     /**
-     * End of the request. @param accepted false if the application rejected the request as
-     * overloaded or unsupported
+     * End of the request.
+     *
+     * @param accepted false if the application rejected the request as overloaded or unsupported
      */
     record End(boolean accepted) implements FastCgiEvent {}
 

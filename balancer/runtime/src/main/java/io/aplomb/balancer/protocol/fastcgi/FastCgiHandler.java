@@ -32,7 +32,11 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
     /** Whether the application is still processing a request. */
     private boolean busy;
 
-    /** Creates a handler. @param errors receives the lines of the application's standard error */
+    /**
+     * Creates a handler.
+     *
+     * @param errors receives the lines of the application's standard error
+     */
     public FastCgiHandler(HeadLimits limits, Consumer<String> errors) {
         this.limits = limits;
 

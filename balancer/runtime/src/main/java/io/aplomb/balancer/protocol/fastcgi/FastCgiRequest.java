@@ -11,11 +11,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 
 /**
- * Request head for a FastCGI application. The body follows in the client's framing. @param
- * parameters the encoded parameters except the body length; the receiver must release the
- * buffer @param keepAlive whether to ask the application to keep the connection open @param length
- * the body length, used for {@link BodyKind#LENGTH} only @param expectsContinue whether the client
- * waits for {@code 100 Continue} before sending the body
+ * Request head for a FastCGI application. The body follows in the client's framing.
+ *
+ * @param parameters the encoded parameters except the body length; the receiver must release the
+ *     buffer
+ * @param keepAlive whether to ask the application to keep the connection open
+ * @param length the body length, used for {@link BodyKind#LENGTH} only
+ * @param expectsContinue whether the client waits for {@code 100 Continue} before sending the body
  */
 public record FastCgiRequest(
         ByteBuf parameters,
@@ -36,8 +38,10 @@ public record FastCgiRequest(
     }
 
     /**
-     * Creates a request. @param head the head as it would be sent to an HTTP server @param context
-     * the context for evaluating the application's rules
+     * Creates a request.
+     *
+     * @param head the head as it would be sent to an HTTP server
+     * @param context the context for evaluating the application's rules
      */
     public static FastCgiRequest of(
             FastCgiApp app, HttpHead head, SampleContext context, ByteBufAllocator allocator) {

@@ -25,8 +25,11 @@ final class RecordReader {
     private byte[] buffered = new byte[0];
 
     /**
-     * Decodes the next event. @param request the current request id; records of other requests are
-     * skipped, except standard error @return null when the input is exhausted
+     * Decodes the next event.
+     *
+     * @param request the current request id; records of other requests are skipped, except standard
+     *     error
+     * @return null when the input is exhausted
      */
     @Nullable FastCgiEvent next(ByteBuf in, int request) {
         while (in.isReadable()) {

@@ -28,7 +28,11 @@ final class RequestEncoder {
     private boolean shared;
     private boolean ended = true;
 
-    /** Creates an encoder. @param out receives the buffers to send and takes ownership of them */
+    /**
+     * Creates an encoder.
+     *
+     * @param out receives the buffers to send and takes ownership of them
+     */
     RequestEncoder(ByteBufAllocator allocator, Consumer<ByteBuf> out) {
         this.allocator = allocator;
         this.out = out;
@@ -62,8 +66,9 @@ final class RequestEncoder {
     }
 
     /**
-     * Sends part of the body. The caller keeps ownership of the buffer. @return false if the body
-     * must be buffered and exceeds the limit
+     * Sends part of the body. The caller keeps ownership of the buffer.
+     *
+     * @return false if the body must be buffered and exceeds the limit
      */
     boolean writeBody(ByteBuf in) {
         if (ended) {

@@ -62,8 +62,9 @@ final class RequestParameters {
     }
 
     /**
-     * Writes all parameters except CONTENT_LENGTH. @param context the context for evaluating the
-     * application's rules
+     * Writes all parameters except CONTENT_LENGTH.
+     *
+     * @param context the context for evaluating the application's rules
      */
     static void write(ByteBuf out, FastCgiApp app, HttpHead head, SampleContext context) {
         RequestParameters parameters = new RequestParameters(app, head, context);

@@ -77,7 +77,11 @@ final class ResponseTranslator {
         this.head = new HttpHead(limits);
     }
 
-    /** Starts a response. @param mayKeep whether another response may follow on the connection */
+    /**
+     * Starts a response.
+     *
+     * @param mayKeep whether another response may follow on the connection
+     */
     void start(HttpMethod requestMethod, boolean mayKeep) {
         release();
         method = requestMethod;
@@ -139,9 +143,10 @@ final class ResponseTranslator {
     }
 
     /**
-     * Returns the translation of the data received so far. @param ended whether the application's
-     * output is complete @return null if there is nothing to forward; {@link #MALFORMED} for an
-     * invalid response
+     * Returns the translation of the data received so far.
+     *
+     * @param ended whether the application's output is complete
+     * @return null if there is nothing to forward; {@link #MALFORMED} for an invalid response
      */
     @Nullable ByteBuf next(boolean ended) {
         ByteBuf in = pending == null ? Unpooled.EMPTY_BUFFER : pending;
@@ -213,8 +218,9 @@ final class ResponseTranslator {
     }
 
     /**
-     * Translates body data. @param encodedHead a buffer holding the head, or null if the head was
-     * already forwarded
+     * Translates body data.
+     *
+     * @param encodedHead a buffer holding the head, or null if the head was already forwarded
      */
     private @Nullable ByteBuf body(ByteBuf in, boolean ended, @Nullable ByteBuf encodedHead) {
         int count = in.readableBytes();

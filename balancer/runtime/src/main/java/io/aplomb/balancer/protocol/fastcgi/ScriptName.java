@@ -8,16 +8,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Script name and extra path of a request (RFC 3875 sections 4.1.5 and 4.1.13, manual 10.2). @param
- * pathInfo the path after the script name, or empty
+ * Script name and extra path of a request (RFC 3875 sections 4.1.5 and 4.1.13, manual 10.2).
+ *
+ * @param pathInfo the path after the script name, or empty
  */
 record ScriptName(String script, String pathInfo) {
 
     private static final int ESCAPE_LENGTH = 3;
 
     /**
-     * Splits a path that has no query. @return null if the path is empty, has an invalid escape or
-     * a ".." segment, or contains a character that would truncate it
+     * Splits a path that has no query.
+     *
+     * @return null if the path is empty, has an invalid escape or a ".." segment, or contains a
+     *     character that would truncate it
      */
     static @Nullable ScriptName of(FastCgiApp app, String path) {
         String decoded = path.isEmpty() ? null : decode(path);

@@ -44,8 +44,10 @@ final class ApplicationPool {
 
     /**
      * Assigns a connection and notifies the handler of success or failure. Success is never
-     * reported during this call. @param sharing the connection properties that depend on the
-     * request @return whether an existing connection was reused
+     * reported during this call.
+     *
+     * @param sharing the connection properties that depend on the request
+     * @return whether an existing connection was reused
      */
     boolean open(
             ServerRuntime server,

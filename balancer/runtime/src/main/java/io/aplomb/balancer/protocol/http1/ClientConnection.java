@@ -109,17 +109,19 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private final @Nullable Stream parentConnection;
 
     /**
-     * Creates the handler of an accepted connection. @param entryPoint the entry point at which the
-     * connection holds a slot @param http2 takes over the connection if the client uses HTTP/2
+     * Creates the handler of an accepted connection.
+     *
+     * @param entryPoint the entry point at which the connection holds a slot
+     * @param http2 takes over the connection if the client uses HTTP/2
      */
     public ClientConnection(EntryPoint entryPoint, Http2Takeover http2) {
         this(entryPoint, http2, null, new ClientSession(entryPoint.session().environment()));
     }
 
     /**
-     * Creates a handler that serves HTTP/2 streams in sequence, each as an HTTP/1.1
-     * exchange. @param parentConnection the state of the HTTP/2 connection, which outlives the
-     * stream
+     * Creates a handler that serves HTTP/2 streams in sequence, each as an HTTP/1.1 exchange.
+     *
+     * @param parentConnection the state of the HTTP/2 connection, which outlives the stream
      */
     public static ClientConnection ofStream(EntryPoint entryPoint, Stream parentConnection) {
         ClientSession own = new ClientSession(entryPoint.session().environment());

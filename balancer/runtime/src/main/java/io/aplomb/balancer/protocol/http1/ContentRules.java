@@ -33,7 +33,9 @@ final class ContentRules {
     }
 
     /**
-     * Runs the request rules. @param timeoutMs how much longer a rule may wait for more of the body
+     * Runs the request rules.
+     *
+     * @param timeoutMs how much longer a rule may wait for more of the body
      */
     static Outcome onRequest(Proxy proxy, Stream stream, long timeoutMs) {
         stream.inputFinal(timeoutMs <= 0);
@@ -64,8 +66,9 @@ final class ContentRules {
     }
 
     /**
-     * Runs the response rules. @param mayWait whether more of the body may arrive and the inspect
-     * delay has not expired
+     * Runs the response rules.
+     *
+     * @param mayWait whether more of the body may arrive and the inspect delay has not expired
      */
     static Outcome onResponse(Stream stream, boolean mayWait) {
         Proxy proxy = stream.backendConfig();

@@ -644,8 +644,9 @@ final class Exchange implements Dispatch.Owner {
     }
 
     /**
-     * Retries, if allowed, after a missing response or one that {@code retry-on} lists. @param
-     * responseBytesSeen whether the server had started to respond
+     * Retries, if allowed, after a missing response or one that {@code retry-on} lists.
+     *
+     * @param responseBytesSeen whether the server had started to respond
      */
     boolean retry(RetryCondition condition, boolean responseBytesSeen) {
         RetryMode retryMode =

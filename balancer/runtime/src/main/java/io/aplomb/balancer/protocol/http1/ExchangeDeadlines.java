@@ -22,7 +22,11 @@ final class ExchangeDeadlines {
 
     private long bodyWaitEndsMs;
 
-    /** Creates the deadlines. @param deadline the server-side deadline */
+    /**
+     * Creates the deadlines.
+     *
+     * @param deadline the server-side deadline
+     */
     ExchangeDeadlines(
             Loop loop,
             Stream stream,

@@ -63,8 +63,10 @@ final class ExchangeLoan {
     }
 
     /**
-     * Called when a request ends normally. @param last whether the connection will close; the
-     * stream is then not reset, because closing inspects the request
+     * Called when a request ends normally.
+     *
+     * @param last whether the connection will close; the stream is then not reset, because closing
+     *     inspects the request
      */
     void requestEnded(boolean last) {
         reset = !last;

@@ -23,7 +23,9 @@ final class Http2Detection {
 
     /**
      * Returns whether the input is the prior-knowledge preface, which resembles a request line (RFC
-     * 9113 section 3.3). @param parser the parser that rejected the first bytes
+     * 9113 section 3.3).
+     *
+     * @param parser the parser that rejected the first bytes
      */
     static boolean isPreface(
             EntryPoint entryPoint, StreamConnection client, HeadParser parser, ByteBuf first) {

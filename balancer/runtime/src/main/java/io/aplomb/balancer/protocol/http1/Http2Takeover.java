@@ -21,11 +21,12 @@ public interface Http2Takeover {
             };
 
     /**
-     * Replaces the current handler with the HTTP/2 handlers. @param previous the handler to
-     * replace, which no longer uses the connection @param entryPoint the connection's entry point;
-     * the new handlers must release its slot @param session the connection's state, including the
-     * results of its session rules @param read the bytes already received; ownership passes to the
-     * callee
+     * Replaces the current handler with the HTTP/2 handlers.
+     *
+     * @param previous the handler to replace, which no longer uses the connection
+     * @param entryPoint the connection's entry point; the new handlers must release its slot
+     * @param session the connection's state, including the results of its session rules
+     * @param read the bytes already received; ownership passes to the callee
      */
     void takeOver(
             ChannelHandlerContext previous,

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class MalformedHeads {
     private MalformedHeads() {}
 
-    /** Records a rejected head. @param server the server that sent it, or null for the client */
+    /**
+     * Records a rejected head.
+     *
+     * @param server the server that sent it, or null for the client
+     */
     static void capture(
             Stream stream, @Nullable ServerRuntime server, HeadParser parser, ByteBuf in) {
         int length = Math.min(in.readableBytes(), CapturedErrors.MAX_BYTES);

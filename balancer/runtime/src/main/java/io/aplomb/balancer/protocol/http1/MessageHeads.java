@@ -71,8 +71,9 @@ final class MessageHeads {
     }
 
     /**
-     * Rewrites a request head for the server. @param keep whether to ask the server to keep the
-     * connection open
+     * Rewrites a request head for the server.
+     *
+     * @param keep whether to ask the server to keep the connection open
      */
     static void forServer(HttpHead head, boolean keep) {
         // A rule may have removed the field.
@@ -138,8 +139,10 @@ final class MessageHeads {
 
     /**
      * Corrects the framing fields of a response after rules have changed them, the status or the
-     * request method. @param sent the framing that the server uses @return whether there is a body
-     * that the client does not expect
+     * request method.
+     *
+     * @param sent the framing that the server uses
+     * @return whether there is a body that the client does not expect
      */
     static boolean reframe(HttpHead head, BodyKind sent, Stream stream) {
         if (sent == BodyKind.TUNNEL) {
@@ -167,8 +170,10 @@ final class MessageHeads {
     }
 
     /**
-     * Rewrites a response head for the client. @param keep whether the client connection stays
-     * open @param clientMinorVersion the minor version of the request
+     * Rewrites a response head for the client.
+     *
+     * @param keep whether the client connection stays open
+     * @param clientMinorVersion the minor version of the request
      */
     static void forClient(HttpHead head, boolean keep, int clientMinorVersion) {
         if (head.status() == 101) {

@@ -35,8 +35,9 @@ final class RequestUpload implements SplicedBody.Source {
     }
 
     /**
-     * Starts the body of a request and validates the part that arrived with the head. @return the
-     * status with which to reject the request before any rule runs, or 0 to accept it
+     * Starts the body of a request and validates the part that arrived with the head.
+     *
+     * @return the status with which to reject the request before any rule runs, or 0 to accept it
      */
     int admit(HttpHead request, ByteBuf rest, Stream stream) {
         int refusal = MessageHeads.refusal(request, stream);
@@ -173,8 +174,9 @@ final class RequestUpload implements SplicedBody.Source {
     }
 
     /**
-     * Forwards buffered data while the server's channel is writable. @return false if the body is
-     * malformed or too large
+     * Forwards buffered data while the server's channel is writable.
+     *
+     * @return false if the body is malformed or too large
      */
     boolean pump(ClientConnection client, ServerConnection server) {
         ByteBuf in = client.input();

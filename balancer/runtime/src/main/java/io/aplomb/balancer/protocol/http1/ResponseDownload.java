@@ -506,8 +506,9 @@ final class ResponseDownload implements SplicedBody.Source {
     }
 
     /**
-     * Forwards the buffered body data. @param encodedHead a buffer to send first, to which small
-     * pieces are appended, or null
+     * Forwards the buffered body data.
+     *
+     * @param encodedHead a buffer to send first, to which small pieces are appended, or null
      */
     private void pumpBody(ServerConnection server, ByteBuf in, @Nullable ByteBuf encodedHead) {
         if (compressing) {

@@ -23,8 +23,10 @@ enum RetryMode {
     RETRY;
 
     /**
-     * Selects the retry mode. @param lease the lease of the connection on which the request was
-     * sent @param responseBytesSeen whether the server had started to respond
+     * Selects the retry mode.
+     *
+     * @param lease the lease of the connection on which the request was sent
+     * @param responseBytesSeen whether the server had started to respond
      */
     static RetryMode of(
             Stream stream, ServerLease lease, RetryCondition condition, boolean responseBytesSeen) {
@@ -56,8 +58,10 @@ enum RetryMode {
     }
 
     /**
-     * Starts the retry. @param releaseConnection releases the current connection @return false,
-     * with nothing changed, if no attempt remains
+     * Starts the retry.
+     *
+     * @param releaseConnection releases the current connection
+     * @return false, with nothing changed, if no attempt remains
      */
     boolean start(Dispatch dispatch, Stream stream, Runnable releaseConnection) {
         return switch (this) {

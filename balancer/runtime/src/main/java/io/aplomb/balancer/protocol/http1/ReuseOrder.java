@@ -20,8 +20,10 @@ enum ReuseOrder {
     UNPROVEN_FIRST;
 
     /**
-     * Returns the order for a request. @param first whether it is the first request on an HTTP/1
-     * client connection, which the client would not retry
+     * Returns the order for a request.
+     *
+     * @param first whether it is the first request on an HTTP/1 client connection, which the client
+     *     would not retry
      */
     static ReuseOrder of(BackendPart backend, boolean first) {
         HttpReuse reuse = backend.httpReuse();

@@ -15,8 +15,9 @@ final class RewriteLimit {
     private RewriteLimit() {}
 
     /**
-     * Reserves space for the body before the rules run. @param unreadBytes the bytes received after
-     * the head of a message that has a body
+     * Reserves space for the body before the rules run.
+     *
+     * @param unreadBytes the bytes received after the head of a message that has a body
      */
     static void reserveForBody(SessionContext session, HttpHead head, int unreadBytes) {
         if (unreadBytes == 0 || !session.proxies().config().global().tuning().boundsRewrites()) {

@@ -261,8 +261,9 @@ final class ServerConnection extends ServerHandler {
     }
 
     /**
-     * Moves the connection to another loop. It must be neither in use nor pooled. @param callback
-     * receives the connection on the new loop, or null if it closed in the meantime
+     * Moves the connection to another loop. It must be neither in use nor pooled.
+     *
+     * @param callback receives the connection on the new loop, or null if it closed in the meantime
      */
     void moveTo(ServerPool successor, Consumer<@Nullable ServerConnection> callback) {
         channel()

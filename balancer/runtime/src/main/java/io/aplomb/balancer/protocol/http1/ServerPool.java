@@ -132,8 +132,10 @@ public final class ServerPool implements PoolMetrics {
     }
 
     /**
-     * Moves an idle connection from another loop to this one. @param callback called later on this
-     * loop with the connection, or with null if it was taken or closed in the meantime
+     * Moves an idle connection from another loop to this one.
+     *
+     * @param callback called later on this loop with the connection, or with null if it was taken
+     *     or closed in the meantime
      */
     void takeOver(
             ServerPool donor,

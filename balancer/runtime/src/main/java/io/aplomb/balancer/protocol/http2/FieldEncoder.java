@@ -114,8 +114,9 @@ final class FieldEncoder {
     }
 
     /**
-     * Encodes a request. An upgrade becomes an extended CONNECT (RFC 8441 section 5). @param scheme
-     * the scheme for a target that has none
+     * Encodes a request. An upgrade becomes an extended CONNECT (RFC 8441 section 5).
+     *
+     * @param scheme the scheme for a target that has none
      */
     void request(HttpHead head, String scheme) {
         startBlock();
@@ -146,8 +147,9 @@ final class FieldEncoder {
     }
 
     /**
-     * Encodes the target's pseudo-header fields. An origin-form target keeps its Host
-     * field. @return whether an authority was written
+     * Encodes the target's pseudo-header fields. An origin-form target keeps its Host field.
+     *
+     * @return whether an authority was written
      */
     private boolean target(HttpHead head, String defaultScheme) {
         if (head.methodToken() == HttpMethod.CONNECT) {

@@ -56,8 +56,9 @@ final class FrameReader extends Http2FrameAdapter {
     }
 
     /**
-     * Takes ownership of the bytes and reads all complete frames. @throws Http2Exception for a
-     * connection error
+     * Takes ownership of the bytes and reads all complete frames.
+     *
+     * @throws Http2Exception for a connection error
      */
     void read(ChannelHandlerContext ctx, ByteBuf bytes) throws Http2Exception {
         ByteBuf in = InputBuffers.append(input, bytes);

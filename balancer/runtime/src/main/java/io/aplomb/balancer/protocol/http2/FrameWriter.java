@@ -40,8 +40,10 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
     private int backlog;
 
     /**
-     * Creates a writer. @param nextContext the context of the handler before which the writer is
-     * inserted @param flusher flushes a context, immediately or soon
+     * Creates a writer.
+     *
+     * @param nextContext the context of the handler before which the writer is inserted
+     * @param flusher flushes a context, immediately or soon
      */
     FrameWriter(ChannelHandlerContext nextContext, Consumer<ChannelHandlerContext> flusher) {
         this.nextContext = nextContext;

@@ -162,8 +162,9 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     }
 
     /**
-     * Aborts the stream. @param refused whether the peer states that it did not process the stream
-     * (section 8.7)
+     * Aborts the stream.
+     *
+     * @param refused whether the peer states that it did not process the stream (section 8.7)
      */
     final void abort(boolean refused) {
         unprocessed = refused;

@@ -114,9 +114,10 @@ public final class Http2ClientConnection extends Multiplexer
     }
 
     /**
-     * Takes over a connection; see {@link io.aplomb.balancer.protocol.http1.Http2Takeover}. @param
-     * exchanges creates a handler that serves streams in sequence, from the entry point and the
-     * connection's state
+     * Takes over a connection; see {@link io.aplomb.balancer.protocol.http1.Http2Takeover}.
+     *
+     * @param exchanges creates a handler that serves streams in sequence, from the entry point and
+     *     the connection's state
      */
     public static void takeOver(
             ChannelHandlerContext previous,

@@ -49,14 +49,21 @@ public final class Http2ServerPool {
     private final Map<Group, SequencedSet<PooledConnection>> groups = new HashMap<>();
 
     /**
-     * Constraints on the connections that a request may use. @param sharing the connection
-     * properties that depend on the request ({@link Dialer#sharingKey}) @param owner the socket of
-     * a client that must have the connection to itself, so that it cannot stall other clients;
-     * otherwise null @param takesIdle whether a connection without streams is acceptable
+     * Constraints on the connections that a request may use.
+     *
+     * @param sharing the connection properties that depend on the request ({@link
+     *     Dialer#sharingKey})
+     * @param owner the socket of a client that must have the connection to itself, so that it
+     *     cannot stall other clients; otherwise null
+     * @param takesIdle whether a connection without streams is acceptable
      */
     public record Claim(@Nullable String sharing, @Nullable Channel owner, boolean takesIdle) {}
 
-    /** Destination of a connection. @param known whether HTTP/2 is used without TLS negotiation */
+    /**
+     * Destination of a connection.
+     *
+     * @param known whether HTTP/2 is used without TLS negotiation
+     */
     private record Target(ServerRuntime server, @Nullable String sharing, boolean known) {}
 
     /** Key of interchangeable connections. */
@@ -92,8 +99,10 @@ public final class Http2ServerPool {
     }
 
     /**
-     * Opens a stream, or a connection, for one request. @param handler notified of success or
-     * failure @return whether an existing connection was reused
+     * Opens a stream, or a connection, for one request.
+     *
+     * @param handler notified of success or failure
+     * @return whether an existing connection was reused
      */
     public boolean open(
             ServerRuntime server,

@@ -74,7 +74,11 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     private int glitches;
     private boolean closing;
 
-    /** Creates a multiplexer. @param flusher flushes a context, immediately or soon */
+    /**
+     * Creates a multiplexer.
+     *
+     * @param flusher flushes a context, immediately or soon
+     */
     Multiplexer(
             GlobalSettings.Http2 tuning,
             GlobalSettings.Http2.Side side,

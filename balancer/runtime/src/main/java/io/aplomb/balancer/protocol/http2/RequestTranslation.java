@@ -89,7 +89,9 @@ final class RequestTranslation {
     }
 
     /**
-     * Returns the HTTP/1.1 framing of the body. @param ended whether the stream ended with the head
+     * Returns the HTTP/1.1 framing of the body.
+     *
+     * @param ended whether the stream ended with the head
      */
     static BodyKind body(FieldBlock fields, boolean ended) {
         if (isTunnel(fields)) {

@@ -66,8 +66,9 @@ public final class StreamChannel extends VirtualChannel {
 
     /**
      * After a complete response, runs a task once the server has also ended the stream, possibly
-     * with trailers. @return false if there is nothing to wait for, in which case the task does not
-     * run
+     * with trailers.
+     *
+     * @return false if there is nothing to wait for, in which case the task does not run
      */
     public static boolean awaitEnd(Channel channel, Runnable task) {
         return channel instanceof StreamChannel own

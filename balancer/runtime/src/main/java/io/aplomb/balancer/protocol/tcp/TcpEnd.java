@@ -152,7 +152,9 @@ final class TcpEnd {
     }
 
     /**
-     * Closes after pending writes. @param timeoutMs how long to wait for a peer that does not read
+     * Closes after pending writes.
+     *
+     * @param timeoutMs how long to wait for a peer that does not read
      */
     void closeAfterFlush(long timeoutMs) {
         if (closed) {

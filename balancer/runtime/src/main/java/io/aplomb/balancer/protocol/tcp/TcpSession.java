@@ -99,9 +99,10 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
     private final Consumer<HttpUpgrade> http;
 
     /**
-     * Creates the session of an accepted connection. @param entryPoint the entry point at which the
-     * connection holds a slot @param http takes over the connection if a rule or the backend
-     * requires HTTP mode
+     * Creates the session of an accepted connection.
+     *
+     * @param entryPoint the entry point at which the connection holds a slot
+     * @param http takes over the connection if a rule or the backend requires HTTP mode
      */
     public TcpSession(EntryPoint entryPoint, Consumer<HttpUpgrade> http) {
         this.http = http;

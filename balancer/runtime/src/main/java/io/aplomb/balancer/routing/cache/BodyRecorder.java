@@ -16,7 +16,11 @@ public final class BodyRecorder {
     private final List<ObjectStore.Entry> entries = new ArrayList<>();
     private final BodyReader reader = new BodyReader();
 
-    /** Creates a recorder. @param lengthBytes the content length, or -1 for chunked encoding */
+    /**
+     * Creates a recorder.
+     *
+     * @param lengthBytes the content length, or -1 for chunked encoding
+     */
     BodyRecorder(long lengthBytes) {
         // The forwarding code already applies the configured strictness.
         reader.start(

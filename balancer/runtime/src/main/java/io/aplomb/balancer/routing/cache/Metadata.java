@@ -5,8 +5,11 @@ import io.aplomb.http.caching.Validators;
 import io.aplomb.http.caching.Variant;
 
 /**
- * Everything stored about a response except its body. @param key the primary key @param receivedNs
- * time of receipt on the monotonic clock @param expiresNs expiry time on the same clock
+ * Everything stored about a response except its body.
+ *
+ * @param key the primary key
+ * @param receivedNs time of receipt on the monotonic clock
+ * @param expiresNs expiry time on the same clock
  */
 record Metadata(
         String key,

@@ -65,9 +65,11 @@ final class ObjectStore {
     }
 
     /**
-     * Starts storing a response, replacing those that match its request. @param bodyBytes the
-     * announced body length, or 0 if unknown @return the entry, which the caller must fill and
-     * release; null if there is no space or the variant already exists
+     * Starts storing a response, replacing those that match its request.
+     *
+     * @param bodyBytes the announced body length, or 0 if unknown
+     * @return the entry, which the caller must fill and release; null if there is no space or the
+     *     variant already exists
      */
     synchronized @Nullable Entry create(
             Metadata metadata, SelectingFields request, long bodyBytes, long nowNs) {

@@ -29,8 +29,10 @@ final class AcceptedCoding {
 
     /**
      * Returns the algorithm with the client's highest quality value; ties go to the one that the
-     * client lists first. @param allowed the algorithms in order of preference @return null if the
-     * client accepts none of them
+     * client lists first.
+     *
+     * @param allowed the algorithms in order of preference
+     * @return null if the client accepts none of them
      */
     static @Nullable Algorithm choose(HttpHead request, List<Algorithm> allowed) {
         Algorithm best = null;

@@ -21,8 +21,10 @@ final class CompressibleResponse {
     private CompressibleResponse() {}
 
     /**
-     * Returns whether the response meets the manual's conditions. @param body the framing of the
-     * response body @param types content type prefixes, or empty for all types
+     * Returns whether the response meets the manual's conditions.
+     *
+     * @param body the framing of the response body
+     * @param types content type prefixes, or empty for all types
      */
     static boolean test(HttpHead head, BodyKind body, List<String> types) {
         int status = head.status();
@@ -63,8 +65,9 @@ final class CompressibleResponse {
     }
 
     /**
-     * Rewrites the head for the compressed response. @return false if the head has no space left,
-     * in which case the response passes uncompressed
+     * Rewrites the head for the compressed response.
+     *
+     * @return false if the head has no space left, in which case the response passes uncompressed
      */
     static boolean rewrite(HttpHead head, Algorithm algorithm) {
         boolean chunked = head.isChunked();

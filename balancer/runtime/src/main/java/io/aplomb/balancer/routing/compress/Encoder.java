@@ -24,8 +24,9 @@ final class Encoder {
     private long inputBytes;
 
     /**
-     * Creates an encoder. @param compressor a fresh raw deflate compressor, which the caller
-     * continues to own
+     * Creates an encoder.
+     *
+     * @param compressor a fresh raw deflate compressor, which the caller continues to own
      */
     Encoder(Algorithm algorithm, Compressor compressor) {
         this.algorithm = algorithm;

@@ -48,7 +48,9 @@ public final class ResponseCompression {
 
     /**
      * Negotiates the algorithm with the client. With {@code compression offload}, also removes
-     * Accept-Encoding from the request. @return null if the response will not be compressed
+     * Accept-Encoding from the request.
+     *
+     * @return null if the response will not be compressed
      */
     public static @Nullable ResponseCompression ofRequest(
             SessionContext session, Stream stream, HttpHead request) {
@@ -110,8 +112,9 @@ public final class ResponseCompression {
     }
 
     /**
-     * Rewrites the response head for the client. @return whether the body must be passed to this
-     * object
+     * Rewrites the response head for the client.
+     *
+     * @return whether the body must be passed to this object
      */
     public boolean begin(HttpHead response) {
         if (!admitted || !CompressibleResponse.rewrite(response, algorithm)) {
@@ -149,8 +152,9 @@ public final class ResponseCompression {
     }
 
     /**
-     * Returns the remaining output and the last chunk. @param trailers the trailer lines, each
-     * ending in CRLF
+     * Returns the remaining output and the last chunk.
+     *
+     * @param trailers the trailer lines, each ending in CRLF
      */
     public ByteBuf finish(String trailers) {
         ByteBuf out = chunk(0);

@@ -58,8 +58,10 @@ final class EntryCodec {
     }
 
     /**
-     * Decodes an entry from a peer. @param local the local table, which has the same key
-     * type @param remote the peer's table, which determines the data columns
+     * Decodes an entry from a peer.
+     *
+     * @param local the local table, which has the same key type
+     * @param remote the peer's table, which determines the data columns
      */
     static EntryState read(
             PeerMessage.Update update,

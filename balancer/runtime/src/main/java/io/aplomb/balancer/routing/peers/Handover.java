@@ -34,8 +34,10 @@ final class Handover implements PeerConnection.Owner {
     private boolean confirmed;
 
     /**
-     * Creates the handover. @param dialer connects to a peer's address @param done completed with
-     * whether the successor confirmed the transfer
+     * Creates the handover.
+     *
+     * @param dialer connects to a peer's address
+     * @param done completed with whether the successor confirmed the transfer
      */
     Handover(
             PeersSection section,

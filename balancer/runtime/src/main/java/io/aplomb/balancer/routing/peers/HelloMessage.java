@@ -5,9 +5,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The three-line hello message that the connecting peer sends (peers-v2.0.txt, "Hello
- * Message"). @param minorVersion the minor version of protocol version 2 @param to the receiver's
- * name @param from the sender's name @param process the sender's process id
+ * The three-line hello message that the connecting peer sends (peers-v2.0.txt, "Hello Message").
+ *
+ * @param minorVersion the minor version of protocol version 2
+ * @param to the receiver's name
+ * @param from the sender's name
+ * @param process the sender's process id
  */
 record HelloMessage(int minorVersion, String to, String from, long process) {
 

@@ -28,8 +28,9 @@ final class MessageReader {
     private MessageReader() {}
 
     /**
-     * Decodes the next message. Returns null and leaves the buffer unchanged if it is
-     * incomplete. @throws PeerProtocolException if the input violates the protocol
+     * Decodes the next message. Returns null and leaves the buffer unchanged if it is incomplete.
+     *
+     * @throws PeerProtocolException if the input violates the protocol
      */
     static @Nullable PeerMessage next(ByteBuf in) throws PeerProtocolException {
         if (in.readableBytes() < HEADER_BYTES) {

@@ -52,7 +52,9 @@ final class PeerConnection extends ByteToMessageDecoder {
     private boolean closed;
 
     /**
-     * Creates the handler. @param hello the hello message to send, or null to wait for the peer's
+     * Creates the handler.
+     *
+     * @param hello the hello message to send, or null to wait for the peer's
      */
     PeerConnection(Owner owner, @Nullable HelloMessage hello) {
         this.owner = owner;

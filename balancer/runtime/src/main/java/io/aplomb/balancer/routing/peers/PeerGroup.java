@@ -121,8 +121,9 @@ final class PeerGroup implements PeerConnection.Owner {
     }
 
     /**
-     * Disconnects from the peers and transfers the tables to the successor process, if any. @param
-     * done completed with whether a successor took them
+     * Disconnects from the peers and transfers the tables to the successor process, if any.
+     *
+     * @param done completed with whether a successor took them
      */
     void handOver(CompletableFuture<Boolean> done) {
         stop();

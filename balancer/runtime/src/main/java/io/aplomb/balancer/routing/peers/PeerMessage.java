@@ -37,9 +37,11 @@ sealed interface PeerMessage {
     record Acknowledgement(int table, int update) implements PeerMessage {}
 
     /**
-     * A changed entry. @param number the update number; if empty, the previous number plus
-     * one @param expiresInMs the remaining lifetime; if empty, the table's expiry time @param entry
-     * the encoded key and data; valid until the next message is read
+     * A changed entry.
+     *
+     * @param number the update number; if empty, the previous number plus one
+     * @param expiresInMs the remaining lifetime; if empty, the table's expiry time
+     * @param entry the encoded key and data; valid until the next message is read
      */
     record Update(OptionalInt number, OptionalLong expiresInMs, ByteBuf entry)
             implements PeerMessage {}

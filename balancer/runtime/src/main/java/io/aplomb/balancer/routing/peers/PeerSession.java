@@ -48,8 +48,10 @@ final class PeerSession {
     private int confirmations;
 
     /**
-     * Creates the session. @param tables the replication state of the local tables for this
-     * peer @param supportsTimedUpdates whether the peer uses version 2.1 or later
+     * Creates the session.
+     *
+     * @param tables the replication state of the local tables for this peer
+     * @param supportsTimedUpdates whether the peer uses version 2.1 or later
      */
     PeerSession(
             String peer,
@@ -77,8 +79,10 @@ final class PeerSession {
     }
 
     /**
-     * Processes a message from the peer. @throws PeerProtocolException if it violates the protocol;
-     * the caller must then close the connection
+     * Processes a message from the peer.
+     *
+     * @throws PeerProtocolException if it violates the protocol; the caller must then close the
+     *     connection
      */
     void receive(PeerMessage message, long nowMs) throws PeerProtocolException {
         switch (message) {
@@ -144,8 +148,9 @@ final class PeerSession {
     }
 
     /**
-     * Writes the pending messages. @return true if more remain, to be written once the channel is
-     * writable
+     * Writes the pending messages.
+     *
+     * @return true if more remain, to be written once the channel is writable
      */
     boolean writePending(ByteBuf out) {
         if (resync.trySelectSource(peer)) {

@@ -6,11 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Snapshot of the state of one peer, for {@code show peers}. @param connected whether the handshake
- * succeeded and the connection is open @param lastStatus result of the last handshake, or null
- * before the first @param lastHandshakeMs monotonic time of the last successful handshake @param
- * reconnectInMs time until the next connection attempt, or 0 if none is scheduled @param
- * heartbeatInMs time until the next heartbeat, if connected
+ * Snapshot of the state of one peer, for {@code show peers}.
+ *
+ * @param connected whether the handshake succeeded and the connection is open
+ * @param lastStatus result of the last handshake, or null before the first
+ * @param lastHandshakeMs monotonic time of the last successful handshake
+ * @param reconnectInMs time until the next connection attempt, or 0 if none is scheduled
+ * @param heartbeatInMs time until the next heartbeat, if connected
  */
 record PeerStatus(
         String name,

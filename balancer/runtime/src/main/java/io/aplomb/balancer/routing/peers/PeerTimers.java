@@ -71,8 +71,10 @@ final class PeerTimers {
     }
 
     /**
-     * Records the end of the connection. @param jitterMs random delay, so that two peers that
-     * connected to each other simultaneously do not collide again
+     * Records the end of the connection.
+     *
+     * @param jitterMs random delay, so that two peers that connected to each other simultaneously
+     *     do not collide again
      */
     void disconnected(long nowMs, long jitterMs) {
         state = State.DISCONNECTED;

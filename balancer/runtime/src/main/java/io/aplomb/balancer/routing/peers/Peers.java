@@ -55,8 +55,10 @@ public final class Peers implements AutoCloseable {
     }
 
     /**
-     * Starts the sections of a configuration and stops those that were changed or removed. @param
-     * tables all stick tables of the configuration @param tls its certificates
+     * Starts the sections of a configuration and stops those that were changed or removed.
+     *
+     * @param tables all stick tables of the configuration
+     * @param tls its certificates
      */
     public synchronized void use(
             ProxyConfig config, Collection<StickTable> tables, TlsContexts tls) {

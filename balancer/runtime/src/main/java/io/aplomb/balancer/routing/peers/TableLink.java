@@ -76,8 +76,9 @@ final class TableLink {
 
     /**
      * Writes the next entries of a resync with their remaining lifetimes. Local changes not yet
-     * sent go out as ordinary updates, because they must apply even if the peer has the
-     * entry. @return the number of entries written
+     * sent go out as ordinary updates, because they must apply even if the peer has the entry.
+     *
+     * @return the number of entries written
      */
     int writeResync(ByteBuf out, int limit, boolean timed, ServerNameDictionary names) {
         List<EntryState> entries = table.changes(resyncPosition, resyncEnd, limit);
@@ -88,7 +89,11 @@ final class TableLink {
         return entries.size();
     }
 
-    /** Writes the next changes. @return the number of entries written */
+    /**
+     * Writes the next changes.
+     *
+     * @return the number of entries written
+     */
     int writeUpdates(ByteBuf out, int limit, ServerNameDictionary names) {
         List<EntryState> entries = table.changes(lastSent, Long.MAX_VALUE, limit);
         for (EntryState entry : entries) {

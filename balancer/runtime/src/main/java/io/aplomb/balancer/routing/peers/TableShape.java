@@ -7,11 +7,14 @@ import io.aplomb.balancer.routing.stick.StickTable;
 import java.util.List;
 
 /**
- * Definition of a stick table, which a peer sends before any of its entries. @param id the table's
- * number on this connection, chosen by the sender @param name the name shared by all peers @param
- * keyType the protocol's key type number @param keyLength key size in bytes, including the
- * terminating NUL for strings @param columns the stored data, in the order of {@link
- * io.aplomb.balancer.routing.stick.Columns#ORDER}
+ * Definition of a stick table, which a peer sends before any of its entries.
+ *
+ * @param id the table's number on this connection, chosen by the sender
+ * @param name the name shared by all peers
+ * @param keyType the protocol's key type number
+ * @param keyLength key size in bytes, including the terminating NUL for strings
+ * @param columns the stored data, in the order of {@link
+ *     io.aplomb.balancer.routing.stick.Columns#ORDER}
  */
 record TableShape(
         int id, String name, int keyType, int keyLength, List<Column> columns, long expireMs) {

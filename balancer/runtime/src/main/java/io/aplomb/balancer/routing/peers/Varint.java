@@ -32,7 +32,11 @@ final class Varint {
         out.writeByte((int) rest);
     }
 
-    /** Reads one value. @throws PeerProtocolException if it is truncated or exceeds 64 bits */
+    /**
+     * Reads one value.
+     *
+     * @throws PeerProtocolException if it is truncated or exceeds 64 bits
+     */
     static long read(ByteBuf in) throws PeerProtocolException {
         long value = nextByte(in);
         if (value < FIRST_LONG) {

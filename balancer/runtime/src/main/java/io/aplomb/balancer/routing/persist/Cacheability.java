@@ -10,8 +10,10 @@ import java.util.Locale;
 
 /**
  * Cacheability of a response in intermediate caches, as HAProxy determines it for {@code cookie ...
- * nocache} and {@code option checkcache}. @param cacheable whether the response may be
- * cached @param withCookies whether its cookies may be cached too
+ * nocache} and {@code option checkcache}.
+ *
+ * @param cacheable whether the response may be cached
+ * @param withCookies whether its cookies may be cached too
  */
 public record Cacheability(boolean cacheable, boolean withCookies) {
 

@@ -12,8 +12,9 @@ final class BuiltInErrors {
     private static final Map<Integer, BuiltInError> BY_STATUS = new HashMap<>();
 
     /**
-     * One error response. @param raw the complete message, as sent when no HTTP exchange has
-     * started
+     * One error response.
+     *
+     * @param raw the complete message, as sent when no HTTP exchange has started
      */
     record BuiltInError(int status, String reason, byte[] body, byte[] raw) {}
 

@@ -1,9 +1,11 @@
 package io.aplomb.balancer.routing.reply;
 
 /**
- * Encoded, locally generated response. @param bytes the head and body, or empty to close silently;
- * must not be modified @param status the status to log, or -1 if nothing is sent @param close
- * whether the client connection closes afterwards
+ * Encoded, locally generated response.
+ *
+ * @param bytes the head and body, or empty to close silently; must not be modified
+ * @param status the status to log, or -1 if nothing is sent
+ * @param close whether the client connection closes afterwards
  */
 public record PreparedReply(byte[] bytes, int status, boolean close) {
 

@@ -12,9 +12,11 @@ import java.util.WeakHashMap;
 
 /**
  * Parsed content of an {@code errorfile} (manual 4.2 "errorfile"): a status line, fields, an empty
- * line and the verbatim body. Lines may end in a bare LF. @param hasLength whether there is a
- * Content-Length; otherwise the body ends when the connection closes @param close whether the
- * file's Connection field requests a close
+ * line and the verbatim body. Lines may end in a bare LF.
+ *
+ * @param hasLength whether there is a Content-Length; otherwise the body ends when the connection
+ *     closes
+ * @param close whether the file's Connection field requests a close
  */
 public record RawMessage(
         int minorVersion,
@@ -114,9 +116,10 @@ public record RawMessage(
     }
 
     /**
-     * Returns the parsed form of a message from the running configuration, cached per file. @throws
-     * IllegalArgumentException if the message is invalid, which {@link #parse} should have reported
-     * earlier
+     * Returns the parsed form of a message from the running configuration, cached per file.
+     *
+     * @throws IllegalArgumentException if the message is invalid, which {@link #parse} should have
+     *     reported earlier
      */
     static RawMessage ofChecked(Bytes message) {
         synchronized (PARSED) {

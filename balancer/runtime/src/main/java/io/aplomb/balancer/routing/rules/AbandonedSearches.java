@@ -24,7 +24,11 @@ public final class AbandonedSearches {
     private final AtomicLong total = new AtomicLong();
     private final AtomicLong silentUntilMs = new AtomicLong(Long.MIN_VALUE);
 
-    /** Creates the counter. @param nowMs a monotonic clock */
+    /**
+     * Creates the counter.
+     *
+     * @param nowMs a monotonic clock
+     */
     public AbandonedSearches(LongSupplier nowMs, Consumer<String> syslog) {
         this.nowMs = nowMs;
         this.syslog = syslog;

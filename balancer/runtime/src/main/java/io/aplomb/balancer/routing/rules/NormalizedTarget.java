@@ -66,8 +66,9 @@ final class NormalizedTarget {
     }
 
     /**
-     * Resolves ".." segments. @param full whether to drop segments that go above the root;
-     * otherwise they stay at the front
+     * Resolves ".." segments.
+     *
+     * @param full whether to drop segments that go above the root; otherwise they stay at the front
      */
     static String withoutParents(String path, boolean full) {
         List<String> kept = new ArrayList<>();
@@ -100,8 +101,9 @@ final class NormalizedTarget {
     }
 
     /**
-     * Converts escapes to upper case, or decodes those of unreserved characters. @return null if an
-     * escape is malformed in strict mode
+     * Converts escapes to upper case, or decodes those of unreserved characters.
+     *
+     * @return null if an escape is malformed in strict mode
      */
     static @Nullable String escapes(String text, boolean strict, boolean decode) {
         StringBuilder out = new StringBuilder(text.length());

@@ -84,7 +84,9 @@ public final class ResponsePhases {
 
     /**
      * Runs the http-after-response rules, which apply to every response, including locally
-     * generated ones. @return false if a rewrite failed in strict mode
+     * generated ones.
+     *
+     * @return false if a rewrite failed in strict mode
      */
     public static boolean afterResponse(Stream stream) {
         return (stream.isOwnBackend() || runAfterResponseRules(stream.backendConfig(), stream))

@@ -59,8 +59,9 @@ public sealed interface Verdict {
     record Statistics(Proxy proxy) implements Verdict {}
 
     /**
-     * Hand the request to the metrics exporter. @param stub whether to return only the statistics
-     * of nginx's {@code stub_status}
+     * Hand the request to the metrics exporter.
+     *
+     * @param stub whether to return only the statistics of nginx's {@code stub_status}
      */
     record Metrics(boolean stub) implements Verdict {}
 
@@ -68,9 +69,10 @@ public sealed interface Verdict {
     record Cached() implements Verdict {}
 
     /**
-     * Wait for the body, then run the same phase again. @param timeMs the maximum wait, after which
-     * a request gets 408 @param atLeastBytes the amount that suffices, or 0 for the whole body or a
-     * full buffer
+     * Wait for the body, then run the same phase again.
+     *
+     * @param timeMs the maximum wait, after which a request gets 408
+     * @param atLeastBytes the amount that suffices, or 0 for the whole body or a full buffer
      */
     record WaitForBody(long timeMs, long atLeastBytes) implements Verdict {}
 

@@ -29,7 +29,11 @@ final class ChangeOrder {
         return latest;
     }
 
-    /** Records a local change. @return true if the entry became pending, false if it already was */
+    /**
+     * Records a local change.
+     *
+     * @return true if the entry became pending, false if it already was
+     */
     boolean changed(StickEntry entry) {
         if (entry.changeNumber() > latestSent) {
             return false;

@@ -281,8 +281,10 @@ public final class StickTable implements TrackingTable {
 
     /**
      * Returns entries in order of their last change. Entries received from peers have negative
-     * numbers, local changes positive ones. @param after exclusive lower bound; {@link
-     * Long#MIN_VALUE} to include all @param upTo inclusive upper bound
+     * numbers, local changes positive ones.
+     *
+     * @param after exclusive lower bound; {@link Long#MIN_VALUE} to include all
+     * @param upTo inclusive upper bound
      */
     public List<EntryState> changes(long after, long upTo, int limit) {
         List<EntryState> states =
@@ -302,9 +304,10 @@ public final class StickTable implements TrackingTable {
     }
 
     /**
-     * Source of a replicated entry. @param snapshot true if it is part of a full resync, which may
-     * lack changes in flight; false if it is the peer's own change, which that peer sends to all
-     * others too
+     * Source of a replicated entry.
+     *
+     * @param snapshot true if it is part of a full resync, which may lack changes in flight; false
+     *     if it is the peer's own change, which that peer sends to all others too
      */
     public record Origin(String peer, boolean snapshot) {
         private static final Origin PREVIOUS_TABLE = new Origin("", true);

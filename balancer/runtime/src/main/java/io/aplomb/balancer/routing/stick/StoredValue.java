@@ -25,6 +25,10 @@ public sealed interface StoredValue {
     /** A server name, or null if none is stored. */
     record Name(@Nullable String text) implements StoredValue {}
 
-    /** Snapshot of a {@link RateWindow}. @param ageMs time since the current period started */
+    /**
+     * Snapshot of a {@link RateWindow}.
+     *
+     * @param ageMs time since the current period started
+     */
     record Rate(long ageMs, long current, long previous) {}
 }

@@ -72,8 +72,10 @@ public final class Stream implements SampleContext {
     private @Nullable String section;
 
     /**
-     * Creates a stream. @param request the head that the request parser fills @param response the
-     * head that the response parser fills
+     * Creates a stream.
+     *
+     * @param request the head that the request parser fills
+     * @param response the head that the response parser fills
      */
     public Stream(StreamEnvironment environment, HttpHead request, HttpHead response) {
         this.environment = environment;
@@ -94,8 +96,10 @@ public final class Stream implements SampleContext {
     }
 
     /**
-     * Switches to another client between requests. @param next a session of the same environment
-     * that is new, or idle since some stream's {@link #resetForNextRequest}
+     * Switches to another client between requests.
+     *
+     * @param next a session of the same environment that is new, or idle since some stream's {@link
+     *     #resetForNextRequest}
      */
     public void serve(ClientSession next) {
         session = next;
@@ -129,7 +133,9 @@ public final class Stream implements SampleContext {
 
     /**
      * Opens the stream on a multiplexed connection, sharing its details, session variables and
-     * tracked counters. @param parent the connection's own stream, which is closed after this one
+     * tracked counters.
+     *
+     * @param parent the connection's own stream, which is closed after this one
      */
     public void openWithin(ListenerRuntime accepting, Stream parent) {
         open(accepting);
@@ -139,7 +145,9 @@ public final class Stream implements SampleContext {
 
     /**
      * Opens the stream for a keep-alive connection that a reload has moved, keeping its session
-     * state. @param previous the previous session, between requests; this method closes it
+     * state.
+     *
+     * @param previous the previous session, between requests; this method closes it
      */
     public void continueFrom(ListenerRuntime accepting, ClientSession previous) {
         open(accepting);

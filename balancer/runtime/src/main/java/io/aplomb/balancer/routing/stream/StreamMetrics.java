@@ -194,8 +194,10 @@ public final class StreamMetrics implements LogFacts {
     }
 
     /**
-     * Records that the stream left a server or backend queue. @param position the number of
-     * requests dispatched from that queue while it waited, including itself
+     * Records that the stream left a server or backend queue.
+     *
+     * @param position the number of requests dispatched from that queue while it waited, including
+     *     itself
      */
     public void queued(boolean inServer, int position) {
         if (inServer) {

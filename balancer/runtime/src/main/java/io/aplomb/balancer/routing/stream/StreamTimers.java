@@ -25,8 +25,9 @@ public final class StreamTimers {
     private long endNs = UNSET;
 
     /**
-     * Records the accept or, on a keep-alive connection, the end of the previous exchange. @param
-     * wallUs microseconds since the epoch
+     * Records the accept or, on a keep-alive connection, the end of the previous exchange.
+     *
+     * @param wallUs microseconds since the epoch
      */
     public void accepted(long wallUs, long nowNs) {
         clear();

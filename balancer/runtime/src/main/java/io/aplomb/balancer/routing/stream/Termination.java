@@ -159,8 +159,9 @@ public final class Termination {
     }
 
     /**
-     * Returns the four characters. @param cookies whether the backend has cookie persistence;
-     * otherwise the last two are dashes
+     * Returns the four characters.
+     *
+     * @param cookies whether the backend has cookie persistence; otherwise the last two are dashes
      */
     String text(boolean cookies) {
         char[] letters = {cause.letter, phase.letter, '-', '-'};

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 public interface TrackingTable extends TableView {
 
     /**
-     * Returns the entry for a key, creating it if needed, and pins it until released. @return null
-     * if the key cannot be converted to the table's type, or the table is full
+     * Returns the entry for a key, creating it if needed, and pins it until released.
+     *
+     * @return null if the key cannot be converted to the table's type, or the table is full
      */
     @Nullable TableEntry track(Value key);
 

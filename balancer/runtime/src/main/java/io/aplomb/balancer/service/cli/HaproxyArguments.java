@@ -6,13 +6,18 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * The parsed HAProxy command line. @param files the arguments of {@code -f} and those after {@code
- * --}, in order, with directories not yet expanded @param flags the options given without an
- * argument @param debugFlags other options that start with {@code -d}; those that tune HAProxy's
- * internals have no effect @param masterSockets the argument of each {@code -S}: an address and
- * bind options, separated by commas @param formerSocket the argument of {@code -x}: the runtime
- * socket of the process whose listening sockets are taken over @param formerPids the PIDs after
- * {@code -sf} or {@code -st}
+ * The parsed HAProxy command line.
+ *
+ * @param files the arguments of {@code -f} and those after {@code --}, in order, with directories
+ *     not yet expanded
+ * @param flags the options given without an argument
+ * @param debugFlags other options that start with {@code -d}; those that tune HAProxy's internals
+ *     have no effect
+ * @param masterSockets the argument of each {@code -S}: an address and bind options, separated by
+ *     commas
+ * @param formerSocket the argument of {@code -x}: the runtime socket of the process whose listening
+ *     sockets are taken over
+ * @param formerPids the PIDs after {@code -sf} or {@code -st}
  */
 record HaproxyArguments(
         List<String> files,

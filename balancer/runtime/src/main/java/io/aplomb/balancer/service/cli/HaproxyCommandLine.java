@@ -37,8 +37,9 @@ final class HaproxyCommandLine {
     }
 
     /**
-     * Parses the arguments after {@code aplomb proxy}. @throws UsageException for an unknown
-     * option, or a missing or non-numeric argument
+     * Parses the arguments after {@code aplomb proxy}.
+     *
+     * @throws UsageException for an unknown option, or a missing or non-numeric argument
      */
     static HaproxyArguments parse(List<String> tokens) throws UsageException {
         var line = new HaproxyCommandLine(List.copyOf(tokens));

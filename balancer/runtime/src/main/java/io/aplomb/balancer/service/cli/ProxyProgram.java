@@ -23,16 +23,22 @@ public interface ProxyProgram {
     Loaded load(Setup setup);
 
     /**
-     * The command-line settings of one run. @param files the arguments of {@code -f} in reading
-     * order; a directory is expanded on each load ({@link ConfigurationFiles#current}) @param
-     * directory the absolute base for relative paths ({@code -C}) @param environment the variables
-     * for {@code ${NAME}} in the configuration @param maxConnections {@code -n}; overrides {@code
-     * global maxconn} @param defaultProxyMaxConnections {@code -N}; the maxconn of proxies that set
-     * none @param memoryLimitMb {@code -m} @param localPeer {@code -L}; defaults to the host
-     * name @param debug {@code -d}: print the traffic on standard output @param debugFlags the
-     * other options that start with {@code -d} @param master {@code -W} or {@code -Ws} @param
-     * masterSockets each {@code -S} @param formerSocket {@code -x}: the runtime socket of the
-     * process that holds the listening sockets
+     * The command-line settings of one run.
+     *
+     * @param files the arguments of {@code -f} in reading order; a directory is expanded on each
+     *     load ({@link ConfigurationFiles#current})
+     * @param directory the absolute base for relative paths ({@code -C})
+     * @param environment the variables for {@code ${NAME}} in the configuration
+     * @param maxConnections {@code -n}; overrides {@code global maxconn}
+     * @param defaultProxyMaxConnections {@code -N}; the maxconn of proxies that set none
+     * @param memoryLimitMb {@code -m}
+     * @param localPeer {@code -L}; defaults to the host name
+     * @param debug {@code -d}: print the traffic on standard output
+     * @param debugFlags the other options that start with {@code -d}
+     * @param master {@code -W} or {@code -Ws}
+     * @param masterSockets each {@code -S}
+     * @param formerSocket {@code -x}: the runtime socket of the process that holds the listening
+     *     sockets
      */
     record Setup(
             List<Path> files,
@@ -88,7 +94,9 @@ public interface ProxyProgram {
 
         /**
          * Opens the listeners and starts serving. Call at most once, and only on a valid
-         * configuration. @throws StartException if a listener or another resource is unavailable
+         * configuration.
+         *
+         * @throws StartException if a listener or another resource is unavailable
          */
         Running start() throws StartException;
     }
@@ -103,15 +111,18 @@ public interface ProxyProgram {
 
         /**
          * Drops the privileges that only startup needed ({@code user}, {@code group}), then starts
-         * the programs. Call once, after the pid file is written. @return warnings for the
-         * operator @throws StartException if the user or group cannot be changed
+         * the programs. Call once, after the pid file is written.
+         *
+         * @return warnings for the operator
+         * @throws StartException if the user or group cannot be changed
          */
         List<Notice> finishStartup() throws StartException;
 
         /**
-         * Opens the master socket, which reloads do not affect. Call before {@link
-         * #finishStartup}. @param bind an address and bind options, separated by commas @throws
-         * StartException if it is invalid or cannot be opened
+         * Opens the master socket, which reloads do not affect. Call before {@link #finishStartup}.
+         *
+         * @param bind an address and bind options, separated by commas
+         * @throws StartException if it is invalid or cannot be opened
          */
         void listenForMaster(String bind, MasterControl control) throws StartException;
 

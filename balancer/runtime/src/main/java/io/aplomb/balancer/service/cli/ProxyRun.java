@@ -49,9 +49,9 @@ public final class ProxyRun {
     private final String version;
 
     /**
-     * @param engine the proxy implementation; empty in a build without one @param signals installs
-     *     the signal handlers; called once, before anything is opened @param version the Aplomb
-     *     version, for {@code -v}
+     * @param engine the proxy implementation; empty in a build without one
+     * @param signals installs the signal handlers; called once, before anything is opened
+     * @param version the Aplomb version, for {@code -v}
      */
     public ProxyRun(
             Optional<ProxyProgram> engine,

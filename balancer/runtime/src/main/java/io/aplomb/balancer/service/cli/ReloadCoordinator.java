@@ -28,8 +28,8 @@ final class ReloadCoordinator implements MasterControl {
     private volatile Outcome last;
 
     /**
-     * @param systemd present if the proxy was started with {@code -Ws} @param start the notices
-     *     from startup
+     * @param systemd present if the proxy was started with {@code -Ws}
+     * @param start the notices from startup
      */
     ReloadCoordinator(
             Running running,

@@ -102,10 +102,12 @@ public final class PrivilegedClient implements PrivilegedFileRefresh.Source {
 
     /**
      * Starts the privileged process without waiting for it. Must be called while this process is
-     * root. @param user the user that this process is about to switch to @param main the class
-     * whose {@code main} calls {@link PrivilegedRequestHandler} @param arguments its arguments,
-     * which precede the request @throws IOException also if that user could modify what root would
-     * run
+     * root.
+     *
+     * @param user the user that this process is about to switch to
+     * @param main the class whose {@code main} calls {@link PrivilegedRequestHandler}
+     * @param arguments its arguments, which precede the request
+     * @throws IOException also if that user could modify what root would run
      */
     public static PrivilegedClient start(int user, Class<?> main, List<String> arguments)
             throws IOException {
@@ -177,7 +179,9 @@ public final class PrivilegedClient implements PrivilegedFileRefresh.Source {
 
     /**
      * Returns sockets for those bind lines that the privileged process finds in the configuration
-     * and can bind. @param warnings receives the reasons for the others
+     * and can bind.
+     *
+     * @param warnings receives the reasons for the others
      */
     public InheritedSockets sockets(List<Bind> binds, Consumer<String> warnings) {
         List<String> names =

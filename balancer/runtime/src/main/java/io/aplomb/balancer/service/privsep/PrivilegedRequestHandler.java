@@ -29,9 +29,12 @@ import java.util.function.Supplier;
 /**
  * Handles one request of the {@link PrivilegedClient}, as root, in a short-lived process. The
  * configuration determines what may be returned; the request, which a compromised proxy may have
- * written, only selects from that. @param trustCheck checks that the proxy's user cannot alter a
- * path @param loops the number of the proxy's event loops @param names the configuration's files
- * and directories @param configuration loads them; empty if they have errors
+ * written, only selects from that.
+ *
+ * @param trustCheck checks that the proxy's user cannot alter a path
+ * @param loops the number of the proxy's event loops
+ * @param names the configuration's files and directories
+ * @param configuration loads them; empty if they have errors
  */
 public record PrivilegedRequestHandler(
         PathTrustCheck trustCheck,
@@ -45,8 +48,9 @@ public record PrivilegedRequestHandler(
     private static final int TIMED_OUT = 124;
 
     /**
-     * Writes the response to standard output. @throws IOException with the reason, if the request
-     * is refused
+     * Writes the response to standard output.
+     *
+     * @throws IOException with the reason, if the request is refused
      */
     public void run(String request) throws IOException {
         CompletableFuture.delayedExecutor(

@@ -19,8 +19,9 @@ public final class ConfiguredNames {
     private ConfiguredNames() {}
 
     /**
-     * Returns the field name in lower case. @throws IllegalArgumentException if the name is not a
-     * token
+     * Returns the field name in lower case.
+     *
+     * @throws IllegalArgumentException if the name is not a token
      */
     public static FieldName field(String name) {
         FieldName known = FIELDS.get(name);

@@ -65,8 +65,9 @@ final class CertificateOrder {
     }
 
     /**
-     * Places the order and returns the certificate, its chain and a new private key as PEM
-     * text. @throws AcmeException if the authority rejects the order or is unreachable
+     * Places the order and returns the certificate, its chain and a new private key as PEM text.
+     *
+     * @throws AcmeException if the authority rejects the order or is unreachable
      */
     String place()
             throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
@@ -101,7 +102,9 @@ final class CertificateOrder {
 
     /**
      * Polls a resource with exponential backoff, or at the {@code Retry-After} time if the
-     * authority sends one. @return the expected status, or the current status on failure or timeout
+     * authority sends one.
+     *
+     * @return the expected status, or the current status on failure or timeout
      */
     private static Status await(PollableResource step, Status wanted)
             throws AcmeException, InterruptedException {

@@ -33,8 +33,9 @@ final class CertificateRenewal {
     private boolean running;
 
     /**
-     * Creates a renewal that has not started yet. @param orderPermits limits the number of
-     * concurrent orders
+     * Creates a renewal that has not started yet.
+     *
+     * @param orderPermits limits the number of concurrent orders
      */
     CertificateRenewal(
             AcmeCertificate certificate,
@@ -51,7 +52,11 @@ final class CertificateRenewal {
         this.thread = Thread.ofVirtual().name("acme " + certificate.file()).unstarted(this::run);
     }
 
-    /** Snapshot for {@code acme status}. @param expires null if there is no certificate yet */
+    /**
+     * Snapshot for {@code acme status}.
+     *
+     * @param expires null if there is no certificate yet
+     */
     record State(
             AcmeCertificate certificate, boolean running, @Nullable Instant expires, Instant due) {}
 

@@ -32,8 +32,9 @@ public final class CertificateRenewals implements AutoCloseable {
 
     /**
      * Starts ordering the certificates that are missing or about to expire. Renewals that the
-     * previous configuration also required continue uninterrupted. @param contexts the TLS contexts
-     * in which new certificates are installed
+     * previous configuration also required continue uninterrupted.
+     *
+     * @param contexts the TLS contexts in which new certificates are installed
      */
     public synchronized void use(List<AcmeCertificate> certificates, LoadedTlsContexts contexts) {
         List<CertificateRenewal> previous = new ArrayList<>(renewals);

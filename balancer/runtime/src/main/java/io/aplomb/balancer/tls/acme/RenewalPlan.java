@@ -5,10 +5,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable schedule for the next order of a certificate. @param from start of the current
- * certificate's validity; null if there is none yet @param until end of its validity @param
- * failures number of consecutive failed attempts @param notBefore earliest time of the next
- * attempt, set by backoff or by the authority
+ * Immutable schedule for the next order of a certificate.
+ *
+ * @param from start of the current certificate's validity; null if there is none yet
+ * @param until end of its validity
+ * @param failures number of consecutive failed attempts
+ * @param notBefore earliest time of the next attempt, set by backoff or by the authority
  */
 record RenewalPlan(
         @Nullable Instant from, Instant until, int failures, @Nullable Instant notBefore) {
@@ -50,7 +52,9 @@ record RenewalPlan(
 
     /**
      * Returns the schedule after a failed attempt. The backoff doubles from 5 minutes up to one
-     * day. @param retryAfter the retry time that the authority requested, or null
+     * day.
+     *
+     * @param retryAfter the retry time that the authority requested, or null
      */
     RenewalPlan failed(Instant now, @Nullable Instant retryAfter) {
         Duration doubled = FIRST_PAUSE.multipliedBy(1L << Math.min(failures, DOUBLINGS));

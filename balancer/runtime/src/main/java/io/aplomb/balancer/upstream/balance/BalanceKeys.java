@@ -19,9 +19,12 @@ public final class BalanceKeys {
     private BalanceKeys() {}
 
     /**
-     * The part of a URI that {@code balance uri} hashes. @param whole whether to include the query
-     * string @param maxLength {@code len}, in bytes; 0 for no limit @param maxDepth {@code depth},
-     * in slashes; 0 for no limit @param pathOnly whether to skip the scheme and authority
+     * The part of a URI that {@code balance uri} hashes.
+     *
+     * @param whole whether to include the query string
+     * @param maxLength {@code len}, in bytes; 0 for no limit
+     * @param maxDepth {@code depth}, in slashes; 0 for no limit
+     * @param pathOnly whether to skip the scheme and authority
      */
     public record UriPart(boolean whole, int maxLength, int maxDepth, boolean pathOnly) {
 
@@ -55,8 +58,10 @@ public final class BalanceKeys {
     }
 
     /**
-     * Returns the value of a parameter for {@code balance url_param}. @param bytes the query string
-     * without its question mark, or a posted form ({@code check_post})
+     * Returns the value of a parameter for {@code balance url_param}.
+     *
+     * @param bytes the query string without its question mark, or a posted form ({@code
+     *     check_post})
      */
     public static KeyRange parameter(byte[] bytes, int offset, int length, byte[] name) {
         int limit = offset + length;
@@ -99,8 +104,9 @@ public final class BalanceKeys {
     }
 
     /**
-     * Returns the value of a cookie in an RDP client's first bytes, for {@code balance
-     * rdp-cookie}. @param name the case-insensitive cookie name, for example mstshash
+     * Returns the value of a cookie in an RDP client's first bytes, for {@code balance rdp-cookie}.
+     *
+     * @param name the case-insensitive cookie name, for example mstshash
      */
     public static KeyRange rdpCookie(byte[] bytes, int offset, int length, byte[] name) {
         int limit = offset + length;

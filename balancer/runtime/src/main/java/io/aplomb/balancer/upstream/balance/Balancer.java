@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
  * A load-balancing algorithm and its state (HAProxy manual, keyword {@code balance}).
  *
  * <p>Not thread-safe: the owner calls all methods under one lock. The owner also decides whether
- * the active or the backup servers are the candidates. @param <C> the owner's server type
+ * the active or the backup servers are the candidates.
+ *
+ * @param <C> the owner's server type
  */
 public interface Balancer<C extends Candidate> {
 

@@ -76,8 +76,9 @@ public final class Balancers {
     }
 
     /**
-     * Creates the {@code hash-type consistent} algorithm. @param balanceFactorPercent {@code
-     * hash-balance-factor}: above 100, or 0 for no bound
+     * Creates the {@code hash-type consistent} algorithm.
+     *
+     * @param balanceFactorPercent {@code hash-balance-factor}: above 100, or 0 for no bound
      */
     public static <C extends Candidate> Balancer<C> consistentHash(
             KeyHash keyHash, int balanceFactorPercent) {
@@ -100,8 +101,9 @@ public final class Balancers {
     }
 
     /**
-     * Creates the {@code random(draws)} algorithm. @param balanceFactorPercent {@code
-     * hash-balance-factor}: above 100, or 0 for no bound
+     * Creates the {@code random(draws)} algorithm.
+     *
+     * @param balanceFactorPercent {@code hash-balance-factor}: above 100, or 0 for no bound
      */
     public static <C extends Candidate> Balancer<C> random(int draws, int balanceFactorPercent) {
         if (draws < 1) {

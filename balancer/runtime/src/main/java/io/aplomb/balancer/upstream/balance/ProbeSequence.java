@@ -11,7 +11,11 @@ interface ProbeSequence {
     /** Returns the position of a key before its first step. */
     long initialPosition(Selection selection);
 
-    /** Returns the next position. @param step the step number, starting at 0 */
+    /**
+     * Returns the next position.
+     *
+     * @param step the step number, starting at 0
+     */
     long step(long position, int step, Selection selection);
 
     /** Returns the index of the server at a position. */

@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One agent check, which connects, sends the {@code agent-send} string and reads one line (manual
- * 5.2, "agent-check"). Never uses TLS. Blocks, so it is meant for a virtual thread. @param
- * connectTimeoutMs timeout for connecting @param answerTimeoutMs timeout for the exchange after
- * connecting
+ * 5.2, "agent-check"). Never uses TLS. Blocks, so it is meant for a virtual thread.
+ *
+ * @param connectTimeoutMs timeout for connecting
+ * @param answerTimeoutMs timeout for the exchange after connecting
  */
 record AgentCheck(
         EndpointSpec target,
@@ -51,8 +52,10 @@ record AgentCheck(
     }
 
     /**
-     * Runs the check. @param onResult receives the result before the connection closes, so that the
-     * reply is in effect when the agent sees the close
+     * Runs the check.
+     *
+     * @param onResult receives the result before the connection closes, so that the reply is in
+     *     effect when the agent sees the close
      */
     void run(BlockingDialer dialer, Consumer<AgentReply> onResult) {
         long startNs = System.nanoTime();

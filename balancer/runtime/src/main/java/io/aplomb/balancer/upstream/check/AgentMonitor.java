@@ -22,7 +22,11 @@ final class AgentMonitor implements AutoCloseable {
     private final int spreadPercent;
     private final PeriodicTask task = new PeriodicTask(this::checkIfDue, this::delayMs);
 
-    /** Creates the monitor. @param interMs the {@code agent-inter} interval */
+    /**
+     * Creates the monitor.
+     *
+     * @param interMs the {@code agent-inter} interval
+     */
     AgentMonitor(HealthChecks checks, ServerRuntime server, long interMs, int spreadPercent) {
         this.checks = checks;
         this.server = server;

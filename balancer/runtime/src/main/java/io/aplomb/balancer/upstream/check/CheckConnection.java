@@ -73,8 +73,10 @@ final class CheckConnection implements AutoCloseable {
     }
 
     /**
-     * Connects to the target. @param dialer handles connections that the JDK's sockets do not
-     * support @throws CheckFailure with status L4CON, L4TOUT or SOCKERR
+     * Connects to the target.
+     *
+     * @param dialer handles connections that the JDK's sockets do not support
+     * @throws CheckFailure with status L4CON, L4TOUT or SOCKERR
      */
     void open(long timeoutMs, BlockingDialer dialer) throws CheckFailure {
         try {
@@ -184,8 +186,9 @@ final class CheckConnection implements AutoCloseable {
     }
 
     /**
-     * Performs the TLS handshake, running the setup action only once the ClientHello is
-     * ready. @throws CheckFailure if the setup fails, or with status L6RSP or L6TOUT
+     * Performs the TLS handshake, running the setup action only once the ClientHello is ready.
+     *
+     * @throws CheckFailure if the setup fails, or with status L6RSP or L6TOUT
      */
     void startTls(Setup setup, CheckTls settings, @Nullable String serverName, List<String> alpn)
             throws CheckFailure {
@@ -219,7 +222,11 @@ final class CheckConnection implements AutoCloseable {
         }
     }
 
-    /** Sends all the data. @throws CheckFailure with status SOCKERR or L7TOUT */
+    /**
+     * Sends all the data.
+     *
+     * @throws CheckFailure with status SOCKERR or L7TOUT
+     */
     void send(byte[] data) throws CheckFailure {
         try {
             Check.present(socket, "open connection").setSoTimeout(remainingMs());
@@ -234,8 +241,10 @@ final class CheckConnection implements AutoCloseable {
     }
 
     /**
-     * Reads the available data, waiting for at least one byte. @return the number of bytes read, or
-     * -1 at end of stream @throws SocketTimeoutException if the timeout expires first
+     * Reads the available data, waiting for at least one byte.
+     *
+     * @return the number of bytes read, or -1 at end of stream
+     * @throws SocketTimeoutException if the timeout expires first
      */
     int read(byte[] into, int offset) throws IOException {
 

@@ -14,13 +14,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Target, script and timeouts for checking one server. @param application the backend's FastCGI
- * application, or null @param defaultConnect the connection settings from the server line @param
- * proxyVersion version of the PROXY header, if one is sent @param connectTimeoutMs timeout for
- * connecting @param answerTimeoutMs timeout for the exchange after connecting @param bufferBytes
- * maximum number of response bytes to inspect @param stateHeader value of {@code
- * X-Haproxy-Server-State}, or null if it is not sent @param stopsOn404 whether a 404 passes and
- * marks the server as stopping; a server that is down must meet the expectations first
+ * Target, script and timeouts for checking one server.
+ *
+ * @param application the backend's FastCGI application, or null
+ * @param defaultConnect the connection settings from the server line
+ * @param proxyVersion version of the PROXY header, if one is sent
+ * @param connectTimeoutMs timeout for connecting
+ * @param answerTimeoutMs timeout for the exchange after connecting
+ * @param bufferBytes maximum number of response bytes to inspect
+ * @param stateHeader value of {@code X-Haproxy-Server-State}, or null if it is not sent
+ * @param stopsOn404 whether a 404 passes and marks the server as stopping; a server that is down
+ *     must meet the expectations first
  */
 record CheckPlan(
         EndpointSpec target,
@@ -73,8 +77,10 @@ record CheckPlan(
     }
 
     /**
-     * Returns the endpoint to connect to. @param address null for the server's address @param port
-     * 0 for the port of that address, or else the server's port
+     * Returns the endpoint to connect to.
+     *
+     * @param address null for the server's address
+     * @param port 0 for the port of that address, or else the server's port
      */
     static EndpointSpec endpointFor(
             ServerRuntime server, @Nullable EndpointSpec address, int port) {

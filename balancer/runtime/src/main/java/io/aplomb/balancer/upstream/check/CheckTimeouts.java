@@ -25,8 +25,9 @@ record CheckTimeouts(long connectMs, long answerMs) {
     }
 
     /**
-     * Returns the timeouts for the given interval. @param metrics selects the metrics of the health
-     * check or of the agent check
+     * Returns the timeouts for the given interval.
+     *
+     * @param metrics selects the metrics of the health check or of the agent check
      */
     static CheckTimeouts of(
             ServerRuntime server, long interMs, Function<ServerHealth, CheckMetrics> metrics) {

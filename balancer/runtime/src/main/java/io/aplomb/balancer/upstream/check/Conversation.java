@@ -8,8 +8,10 @@ import java.io.IOException;
 sealed interface Conversation extends AutoCloseable permits HttpConversation, TcpConversation {
     /**
      * Result of comparing a response with an expectation, before the rule's own status and messages
-     * apply. @param status {@code L7OK} if the expectation is met @param code the server's status
-     * code, or 0
+     * apply.
+     *
+     * @param status {@code L7OK} if the expectation is met
+     * @param code the server's status code, or 0
      */
     record MatchResult(CheckStatus status, int code, String info) {}
 
@@ -17,8 +19,9 @@ sealed interface Conversation extends AutoCloseable permits HttpConversation, Tc
     void send(CheckStep step) throws CheckFailure;
 
     /**
-     * Reads until the expectation is met or fails. @throws CheckFailure if there is no response to
-     * compare
+     * Reads until the expectation is met or fails.
+     *
+     * @throws CheckFailure if there is no response to compare
      */
     MatchResult expect(CheckStep.Expect step, StepText text) throws IOException, CheckFailure;
 

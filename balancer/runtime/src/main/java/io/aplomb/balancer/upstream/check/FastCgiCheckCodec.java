@@ -20,7 +20,11 @@ final class FastCgiCheckCodec implements CheckCodec {
     private int deliveredBytes;
     private boolean read;
 
-    /** Creates the codec. @param bufferBytes maximum number of response bytes to inspect */
+    /**
+     * Creates the codec.
+     *
+     * @param bufferBytes maximum number of response bytes to inspect
+     */
     FastCgiCheckCodec(FastCgiApp app, SampleContext context, int bufferBytes) {
         this.app = app;
         this.context = context;

@@ -71,8 +71,9 @@ public final class HealthChecks implements AutoCloseable {
     }
 
     /**
-     * Starts the checks. As in HAProxy, the first checks are spread over their intervals. @param
-     * tls supplies the TLS settings for a server's checks
+     * Starts the checks. As in HAProxy, the first checks are spread over their intervals.
+     *
+     * @param tls supplies the TLS settings for a server's checks
      */
     public static HealthChecks start(
             RunningProxies proxies,
@@ -89,8 +90,9 @@ public final class HealthChecks implements AutoCloseable {
     }
 
     /**
-     * Applies an event, such as an operator command or an agent reply, to a server. @return whether
-     * anything changed
+     * Applies an event, such as an operator command or an agent reply, to a server.
+     *
+     * @return whether anything changed
      */
     public boolean change(ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
         HealthOutcome outcome = changeWithFollowers(server, () -> applyAndLog(server, event));

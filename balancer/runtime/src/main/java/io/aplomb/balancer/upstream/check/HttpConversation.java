@@ -57,8 +57,9 @@ final class HttpConversation implements Conversation {
     private boolean ended;
 
     /**
-     * Creates the conversation. @param protocol null for the protocol negotiated by ALPN, or else
-     * HTTP/1
+     * Creates the conversation.
+     *
+     * @param protocol null for the protocol negotiated by ALPN, or else HTTP/1
      */
     HttpConversation(
             CheckConnection connection,

@@ -23,8 +23,10 @@ record MySqlResponse(byte[] bytes, int length) {
     private static final int VERSION_AT = HEADER_BYTES + 1;
 
     /**
-     * Returns whether the given number of packets has arrived completely. @throws CheckFailure with
-     * status L7STS and the server's message if the last of them is an error
+     * Returns whether the given number of packets has arrived completely.
+     *
+     * @throws CheckFailure with status L7STS and the server's message if the last of them is an
+     *     error
      */
     boolean has(int packets) throws CheckFailure {
         int start = 0;

@@ -15,7 +15,11 @@ final class PeriodicTask implements AutoCloseable {
     private volatile boolean closed;
     private final AtomicLong dueNs = new AtomicLong();
 
-    /** Creates the task. @param delayMs supplies the delay after each run */
+    /**
+     * Creates the task.
+     *
+     * @param delayMs supplies the delay after each run
+     */
     PeriodicTask(Runnable work, LongSupplier delayMs) {
         this.work = work;
         this.delayMs = delayMs;

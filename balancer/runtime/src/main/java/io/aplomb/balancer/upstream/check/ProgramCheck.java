@@ -167,7 +167,11 @@ final class ProgramCheck {
     /** An address and a port as separate strings. */
     private record HostPort(String address, String port) {
 
-        /** Splits an endpoint. @param noPort the port text for endpoints without a port */
+        /**
+         * Splits an endpoint.
+         *
+         * @param noPort the port text for endpoints without a port
+         */
         static HostPort of(EndpointSpec endpoint, String noPort) {
             return switch (endpoint) {
                 case EndpointSpec.Inet(IpAddress address, int port) ->

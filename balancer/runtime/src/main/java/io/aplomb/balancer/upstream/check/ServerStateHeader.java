@@ -16,7 +16,11 @@ final class ServerStateHeader {
 
     private ServerStateHeader() {}
 
-    /** Returns the current field value. @param node the local node name */
+    /**
+     * Returns the current field value.
+     *
+     * @param node the local node name
+     */
     static String of(ServerRuntime server, String node) {
         BackendRuntime backend = server.backendRuntime();
         String value =

@@ -7,9 +7,11 @@ import io.aplomb.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formatter for the description of a step in check results, in HAProxy's wording. @param number the
- * step number from 1, or 0 for the implicit connection of a script without {@code connect} @param
- * scripted whether the steps are {@code tcp-check} rules; other steps are rarely described
+ * Formatter for the description of a step in check results, in HAProxy's wording.
+ *
+ * @param number the step number from 1, or 0 for the implicit connection of a script without {@code
+ *     connect}
+ * @param scripted whether the steps are {@code tcp-check} rules; other steps are rarely described
  */
 record StepText(int number, @Nullable String comment, boolean scripted) {
     /** Describes the step at which the connection failed or timed out. */

@@ -20,8 +20,10 @@ final class AddressAssignment {
     private static final int OWN = 1;
 
     /**
-     * A server that needs an address. @param current its current address, or null @param shares
-     * whether it accepts an address that another server has
+     * A server that needs an address.
+     *
+     * @param current its current address, or null
+     * @param shares whether it accepts an address that another server has
      */
     record Request(
             @Nullable ResolvedEndpoint current, AddressPreference preference, boolean shares) {}

@@ -73,8 +73,9 @@ public final class NameWatch implements AutoCloseable {
     }
 
     /**
-     * Starts resolving if any server or rule uses {@code resolvers}. @param previous the previous
-     * instance, whose counters carry over for unchanged sections
+     * Starts resolving if any server or rule uses {@code resolvers}.
+     *
+     * @param previous the previous instance, whose counters carry over for unchanged sections
      */
     public static NameWatch start(
             RunningProxies proxies, ServerControl control, @Nullable NameWatch previous) {
@@ -104,9 +105,10 @@ public final class NameWatch implements AutoCloseable {
     }
 
     /**
-     * Resolves a host name asynchronously. @param section the section that a rule of this
-     * configuration names @param callback receives the address, or null if there is none, normally
-     * on another thread
+     * Resolves a host name asynchronously.
+     *
+     * @param section the section that a rule of this configuration names
+     * @param callback receives the address, or null if there is none, normally on another thread
      */
     public void lookUp(
             Resolvers section,

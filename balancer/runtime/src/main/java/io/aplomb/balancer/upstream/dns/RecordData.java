@@ -20,8 +20,10 @@ sealed interface RecordData {
     }
 
     /**
-     * An SRV record. @param weight 0 to 65535 @param additional the target's addresses from the
-     * additional section
+     * An SRV record.
+     *
+     * @param weight 0 to 65535
+     * @param additional the target's addresses from the additional section
      */
     record Service(String target, int port, int weight, List<IpAddress> additional)
             implements RecordData {

@@ -74,8 +74,9 @@ final class ResolutionState {
 
     /**
      * Returns the addresses available to the servers of a name, each with the record that it came
-     * from. @return an empty optional while the result is unknown; an empty map once the name is
-     * lost
+     * from.
+     *
+     * @return an empty optional while the result is unknown; an empty map once the name is lost
      */
     Optional<Map<ResolvedEndpoint, RecordData>> endpoints(
             String name, AddressPreference preference, long nowMs) {

@@ -47,7 +47,9 @@ final class ServerGroup {
 
     /**
      * Moves the servers to the name's current addresses. Servers left without an address enter
-     * maintenance. @param from the name server that just responded
+     * maintenance.
+     *
+     * @param from the name server that just responded
      */
     void update(ResolutionState names, NameServerMetrics from, long nowMs) {
         String missing =

@@ -5,10 +5,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parsed agent reply: tokens separated by spaces, tabs or commas, in any order. The last token of
- * each kind wins (manual 5.2, "agent-check"). @param health "up", "down", "stopped" or "fail", in
- * its original case @param admin "ready", "drain" or "maint", in lower case @param weight a
- * percentage @param maxConn the value after "maxconn:" @param error the first unrecognized
- * token @param description the text after '#', or empty
+ * each kind wins (manual 5.2, "agent-check").
+ *
+ * @param health "up", "down", "stopped" or "fail", in its original case
+ * @param admin "ready", "drain" or "maint", in lower case
+ * @param weight a percentage
+ * @param maxConn the value after "maxconn:"
+ * @param error the first unrecognized token
+ * @param description the text after '#', or empty
  */
 record AgentLine(
         @Nullable String health,
@@ -84,8 +88,9 @@ record AgentLine(
     }
 
     /**
-     * Returns the check result shown in the statistics. @param warning the reason why a weight or
-     * limit was rejected, or null
+     * Returns the check result shown in the statistics.
+     *
+     * @param warning the reason why a weight or limit was rejected, or null
      */
     CheckResult result(@Nullable String warning, long durationMs) {
         String problem = error == null ? warning : error;

@@ -3,7 +3,11 @@ package io.aplomb.balancer.upstream.health;
 /** Outcome of an agent check. */
 public sealed interface AgentReply {
 
-    /** A complete line was read. @param text the line without its terminator */
+    /**
+     * A complete line was read.
+     *
+     * @param text the line without its terminator
+     */
     record Line(String text, long durationMs) implements AgentReply {}
 
     /** The connection closed in the middle of a line. */

@@ -1,9 +1,11 @@
 package io.aplomb.balancer.upstream.health;
 
 /**
- * Server and session counts of a backend after a state change, for the end of a log line. @param
- * sessions sessions in progress on the server @param requeued requests moved from or to the
- * server's queue @param queued requests still waiting for this server
+ * Server and session counts of a backend after a state change, for the end of a log line.
+ *
+ * @param sessions sessions in progress on the server
+ * @param requeued requests moved from or to the server's queue
+ * @param queued requests still waiting for this server
  */
 public record BackendCounts(int active, int backup, int sessions, int requeued, int queued) {
 

@@ -41,8 +41,10 @@ final class CheckMeter {
     }
 
     /**
-     * Enables or disables the check according to a state file. @return false, without any change,
-     * if the check has since been added to or removed from the configuration
+     * Enables or disables the check according to a state file.
+     *
+     * @return false, without any change, if the check has since been added to or removed from the
+     *     configuration
      */
     boolean restore(int stateBits) {
         if (configured != ((stateBits & CheckMetrics.CONFIGURED) != 0)) {

@@ -1,11 +1,13 @@
 package io.aplomb.balancer.upstream.health;
 
 /**
- * Immutable snapshot of a server's health check or agent check. @param configured whether the
- * configuration defines the check @param enabled whether it is administratively enabled @param
- * paused whether maintenance has paused it @param health counter from 0 to rise + fall - 1; the
- * server is up at rise and above @param last the last result, without its info text while the next
- * check is in progress
+ * Immutable snapshot of a server's health check or agent check.
+ *
+ * @param configured whether the configuration defines the check
+ * @param enabled whether it is administratively enabled
+ * @param paused whether maintenance has paused it
+ * @param health counter from 0 to rise + fall - 1; the server is up at rise and above
+ * @param last the last result, without its info text while the next check is in progress
  */
 public record CheckMetrics(
         boolean agent,

@@ -1,9 +1,11 @@
 package io.aplomb.balancer.upstream.health;
 
 /**
- * Result of one check. @param code the HTTP status, or 0 @param durationMs duration of the check,
- * or -1 if unknown @param info message from the peer or the system ("Connection refused", "Not
- * Found"), or empty
+ * Result of one check.
+ *
+ * @param code the HTTP status, or 0
+ * @param durationMs duration of the check, or -1 if unknown
+ * @param info message from the peer or the system ("Connection refused", "Not Found"), or empty
  */
 public record CheckResult(CheckStatus status, int code, long durationMs, String info) {
 

@@ -61,7 +61,11 @@ public sealed interface HealthEffect {
     /** Passes the server's new usability and weight to the balancer. */
     record Republish() implements HealthEffect {}
 
-    /** Limits the server's concurrent requests. @param maxConn 0 for no limit */
+    /**
+     * Limits the server's concurrent requests.
+     *
+     * @param maxConn 0 for no limit
+     */
     record LimitConnections(int maxConn) implements HealthEffect {}
 
     /** Closes the server's sessions ({@code on-marked-down shutdown-sessions}). */

@@ -5,9 +5,12 @@ import io.aplomb.balancer.model.Server;
 import io.aplomb.balancer.model.ServerCheck;
 
 /**
- * Configuration of one server's health state machine. @param backend the backend name used in log
- * lines @param weight the configured weight @param fixedWeights whether the balancing algorithm
- * cannot change weights at run time @param logChecks {@code option log-health-checks}
+ * Configuration of one server's health state machine.
+ *
+ * @param backend the backend name used in log lines
+ * @param weight the configured weight
+ * @param fixedWeights whether the balancing algorithm cannot change weights at run time
+ * @param logChecks {@code option log-health-checks}
  */
 public record HealthSettings(
         String backend,

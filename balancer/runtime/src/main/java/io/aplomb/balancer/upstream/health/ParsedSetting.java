@@ -3,9 +3,10 @@ package io.aplomb.balancer.upstream.health;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A weight or connection limit from an operator or an agent, parsed with HAProxy's rules. @param
- * value the parsed value, if it is valid @param error HAProxy's error message, or null if the value
- * is valid
+ * A weight or connection limit from an operator or an agent, parsed with HAProxy's rules.
+ *
+ * @param value the parsed value, if it is valid
+ * @param error HAProxy's error message, or null if the value is valid
  */
 public record ParsedSetting(int value, @Nullable String error) {
 
@@ -22,9 +23,10 @@ public record ParsedSetting(int value, @Nullable String error) {
     }
 
     /**
-     * Parses a weight, either absolute or as a percentage of the initial weight. @param initial the
-     * configured weight @param fixed whether the algorithm supports only the configured weight and
-     * zero
+     * Parses a weight, either absolute or as a percentage of the initial weight.
+     *
+     * @param initial the configured weight
+     * @param fixed whether the algorithm supports only the configured weight and zero
      */
     public static ParsedSetting weight(String text, int initial, boolean fixed) {
         int end = endOfNumber(text);

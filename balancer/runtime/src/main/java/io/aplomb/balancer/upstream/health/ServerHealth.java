@@ -173,8 +173,10 @@ public final class ServerHealth {
 
     /**
      * Returns the delay until the next check: {@code inter}, {@code fastinter} during a transition,
-     * or {@code downinter} while down. @param spreadPercent {@code spread-checks}, 0 to 50 @param
-     * random a value from 0 to 1 that determines the jitter
+     * or {@code downinter} while down.
+     *
+     * @param spreadPercent {@code spread-checks}, 0 to 50
+     * @param random a value from 0 to 1 that determines the jitter
      */
     public long nextCheckDelayMs(int spreadPercent, double random) {
         ServerCheck checks = settings.check();
@@ -420,7 +422,9 @@ public final class ServerHealth {
 
     /**
      * Records a failed connection or response in live traffic ({@code observe}, {@code
-     * error-limit}, {@code on-error}). @param cause text for the log, such as "connection refused"
+     * error-limit}, {@code on-error}).
+     *
+     * @param cause text for the log, such as "connection refused"
      */
     public List<HealthEffect> trafficFailed(String cause, long nowMs) {
         ServerCheck checks = settings.check();
@@ -483,8 +487,9 @@ public final class ServerHealth {
     }
 
     /**
-     * Implements {@code enable health} and {@code disable health}, without changing the
-     * state. @return an effect that updates tracking servers, if the check is configured
+     * Implements {@code enable health} and {@code disable health}, without changing the state.
+     *
+     * @return an effect that updates tracking servers, if the check is configured
      */
     public List<HealthEffect> enableCheck(boolean on) {
         check.enable(on);
@@ -527,8 +532,9 @@ public final class ServerHealth {
     }
 
     /**
-     * Records that the server's name no longer resolves. @param reason text for the log, such as
-     * "DNS NX status"
+     * Records that the server's name no longer resolves.
+     *
+     * @param reason text for the log, such as "DNS NX status"
      */
     public List<HealthEffect> nameLost(String reason, long nowMs) {
         return machine.nameLost(reason, nowMs);
@@ -549,8 +555,10 @@ public final class ServerHealth {
 
     /**
      * Adopts the state of the server named by {@code track}. Must be called after each change of
-     * that server. @param leader its snapshot; one older than the last applied is ignored, so
-     * threads may deliver them in any order
+     * that server.
+     *
+     * @param leader its snapshot; one older than the last applied is ignored, so threads may
+     *     deliver them in any order
      */
     public List<HealthEffect> follow(TrackedState leader, long nowMs) {
         return machine.follow(leader, nowMs);

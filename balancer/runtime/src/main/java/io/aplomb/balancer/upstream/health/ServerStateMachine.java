@@ -417,8 +417,10 @@ final class ServerStateMachine {
 
     /**
      * Adopts the state of the server named by {@code track}. Must be called after each change of
-     * that server. @param leader its snapshot; one older than the last applied is ignored, so
-     * threads may deliver them in any order
+     * that server.
+     *
+     * @param leader its snapshot; one older than the last applied is ignored, so threads may
+     *     deliver them in any order
      */
     List<HealthEffect> follow(TrackedState leader, long nowMs) {
         if (tracked != null && leader.number() <= tracked.number()) {

@@ -3,9 +3,10 @@ package io.aplomb.balancer.upstream.health;
 import java.util.Set;
 
 /**
- * Text of the Status column of the statistics page, identical to HAProxy's. @param check the health
- * check of the server, or of the server that it tracks @param agent the agent check of the same
- * server
+ * Text of the Status column of the statistics page, identical to HAProxy's.
+ *
+ * @param check the health check of the server, or of the server that it tracks
+ * @param agent the agent check of the same server
  */
 record StatusText(
         ServerState state,

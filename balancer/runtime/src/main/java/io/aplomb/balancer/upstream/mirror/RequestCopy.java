@@ -41,9 +41,10 @@ public final class RequestCopy {
     }
 
     /**
-     * Starts the copies that the rules request, except those that exceed their limits. @param
-     * request the request as it is sent to its own server @return the copies that wait for the
-     * body; mutable unless empty
+     * Starts the copies that the rules request, except those that exceed their limits.
+     *
+     * @param request the request as it is sent to its own server
+     * @return the copies that wait for the body; mutable unless empty
      */
     public static List<RequestCopy> start(
             SessionContext session, Stream original, HttpHead request) {

@@ -10,8 +10,10 @@ public final class ScriptedMain {
     private ScriptedMain() {}
 
     /**
-     * Runs {@code aplomb proxy}. @param arguments the engine's behaviour ({@code serve}, {@code
-     * daemon} or {@code fail}), then the proxy's arguments
+     * Runs {@code aplomb proxy}.
+     *
+     * @param arguments the engine's behaviour ({@code serve}, {@code daemon} or {@code fail}), then
+     *     the proxy's arguments
      */
     public static void main(String[] arguments) {
         ScriptedProgram program = new ScriptedProgram();

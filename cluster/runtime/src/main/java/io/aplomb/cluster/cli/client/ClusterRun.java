@@ -36,7 +36,11 @@ public final class ClusterRun {
     private final PrintStream err;
     private final AgentCatalog agents;
 
-    /** Creates an instance. @param agents the agents installed on this machine */
+    /**
+     * Creates an instance.
+     *
+     * @param agents the agents installed on this machine
+     */
     public ClusterRun(
             Map<String, String> environment,
             InputStream in,
@@ -51,8 +55,10 @@ public final class ClusterRun {
     }
 
     /**
-     * Runs a command. @param program the program name, such as {@code pcs} or {@code
-     * crm_mon} @return the exit code
+     * Runs a command.
+     *
+     * @param program the program name, such as {@code pcs} or {@code crm_mon}
+     * @return the exit code
      */
     public int run(String program, List<String> arguments) {
         try {

@@ -28,7 +28,11 @@ public final class ClusterPrograms {
         return of(MachineOperations.none(), agents, InstantSource.system());
     }
 
-    /** Returns all programs. @param machines executes the machine-level requests */
+    /**
+     * Returns all programs.
+     *
+     * @param machines executes the machine-level requests
+     */
     public static ClusterPrograms of(
             MachineOperations machines, AgentCatalog agents, InstantSource clock) {
         Map<String, Tool> tools = new LinkedHashMap<>();

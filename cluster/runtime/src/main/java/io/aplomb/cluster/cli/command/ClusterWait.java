@@ -19,8 +19,10 @@ public final class ClusterWait {
     private ClusterWait() {}
 
     /**
-     * Waits until the cluster is idle. @param seconds the timeout, or 0 for the default @throws
-     * CommandFailure on timeout
+     * Waits until the cluster is idle.
+     *
+     * @param seconds the timeout, or 0 for the default
+     * @throws CommandFailure on timeout
      */
     public static void untilIdle(ClusterNode node, long seconds)
             throws CommandFailure, InterruptedException {

@@ -42,7 +42,11 @@ public final class ConfigurationCommandRunner {
 
     private final InstantSource clock;
 
-    /** Creates an instance. @param clock the time at which the effect of a change is simulated */
+    /**
+     * Creates an instance.
+     *
+     * @param clock the time at which the effect of a change is simulated
+     */
     public ConfigurationCommandRunner(InstantSource clock) {
         this.clock = clock;
     }

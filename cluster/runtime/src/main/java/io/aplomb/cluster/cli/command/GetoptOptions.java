@@ -22,9 +22,11 @@ final class GetoptOptions {
     private GetoptOptions() {}
 
     /**
-     * Parses a command line. @param program the program name, for messages @param known the options
-     * as short and long name, such as {@code x:xml-file=}; a trailing {@code =} means that it takes
-     * a value
+     * Parses a command line.
+     *
+     * @param program the program name, for messages
+     * @param known the options as short and long name, such as {@code x:xml-file=}; a trailing
+     *     {@code =} means that it takes a value
      */
     static GetoptOptions parse(String program, List<String> line, String... known)
             throws CommandFailure {

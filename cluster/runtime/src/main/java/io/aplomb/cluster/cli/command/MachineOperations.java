@@ -28,6 +28,10 @@ public interface MachineOperations {
         return new BootSettings(false, false);
     }
 
-    /** Executes a machine-level request. @return the exit code */
+    /**
+     * Executes a machine-level request.
+     *
+     * @return the exit code
+     */
     int execute(ClusterRequest request, ToolCall call) throws CommandFailure, InterruptedException;
 }

@@ -48,7 +48,11 @@ public final class PcsTool implements Tool {
     private final InstantSource clock;
     private final RuntimeRequestExecutor runtimeRequests;
 
-    /** Creates the command. @param machines executes the machine-level requests */
+    /**
+     * Creates the command.
+     *
+     * @param machines executes the machine-level requests
+     */
     public PcsTool(MachineOperations machines, AgentCatalog agents, InstantSource clock) {
         StatusCommandRunner status = new StatusCommandRunner(clock, machines::bootSettings);
         ConfigurationCommandRunner configurations = new ConfigurationCommandRunner(clock);

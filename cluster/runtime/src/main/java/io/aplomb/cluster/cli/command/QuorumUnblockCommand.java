@@ -24,8 +24,10 @@ final class QuorumUnblockCommand {
     private QuorumUnblockCommand() {}
 
     /**
-     * Executes the command. @param force whether the operator has confirmed that the nodes are
-     * off @param nowMs the current time in milliseconds since the epoch
+     * Executes the command.
+     *
+     * @param force whether the operator has confirmed that the nodes are off
+     * @param nowMs the current time in milliseconds since the epoch
      */
     static void run(boolean force, long nowMs, ToolCall call)
             throws CommandFailure, InterruptedException {

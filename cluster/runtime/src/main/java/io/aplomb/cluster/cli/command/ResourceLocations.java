@@ -9,8 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The nodes on which a resource runs, formatted as pcs does. @param running the nodes by role:
- * {@code running}, {@code promoted} or {@code unpromoted}
+ * The nodes on which a resource runs, formatted as pcs does.
+ *
+ * @param running the nodes by role: {@code running}, {@code promoted} or {@code unpromoted}
  */
 record ResourceLocations(Map<String, TreeSet<String>> running) {
 

@@ -20,7 +20,11 @@ public final class ResourceTool {
 
     private final InstantSource clock;
 
-    /** Creates the programs. @param clock the time for evaluating date rules */
+    /**
+     * Creates the programs.
+     *
+     * @param clock the time for evaluating date rules
+     */
     public ResourceTool(InstantSource clock) {
         this.clock = clock;
     }

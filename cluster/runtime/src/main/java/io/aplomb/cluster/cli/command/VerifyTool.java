@@ -23,7 +23,11 @@ public final class VerifyTool implements Tool {
 
     private final InstantSource clock;
 
-    /** Creates the program. @param clock the time for evaluating date rules */
+    /**
+     * Creates the program.
+     *
+     * @param clock the time for evaluating date rules
+     */
     public VerifyTool(InstantSource clock) {
         this.clock = clock;
     }

@@ -34,7 +34,11 @@ public final class ExplainCommand {
         Optional<byte[]> read();
     }
 
-    /** Creates the command. @param live the source of the CIB if no file is given */
+    /**
+     * Creates the command.
+     *
+     * @param live the source of the CIB if no file is given
+     */
     public ExplainCommand(PrintStream out, PrintStream err, LiveCibSource live) {
         this.out = out;
         this.err = err;

@@ -25,8 +25,10 @@ public final class SimulateRun {
     private final Supplier<Instant> clock;
 
     /**
-     * Creates the command. @param environment determines the language of {@code --plan} @param
-     * clock the time to use for states without an execution date
+     * Creates the command.
+     *
+     * @param environment determines the language of {@code --plan}
+     * @param clock the time to use for states without an execution date
      */
     public SimulateRun(
             Map<String, String> environment,

@@ -38,8 +38,10 @@ final class Simulator {
     private final Supplier<Instant> clock;
 
     /**
-     * Creates a simulator. @param in the input for {@code -p} @param clock the time to use for
-     * states without an execution date
+     * Creates a simulator.
+     *
+     * @param in the input for {@code -p}
+     * @param clock the time to use for states without an execution date
      */
     Simulator(InputStream in, Supplier<Instant> clock) {
         this.in = in;
@@ -59,8 +61,10 @@ final class Simulator {
     record State(Element cib, WhatIf.Time time, String warnings) {}
 
     /**
-     * Output of a simulation. @param text the text for standard output @param warnings the text for
-     * standard error
+     * Output of a simulation.
+     *
+     * @param text the text for standard output
+     * @param warnings the text for standard error
      */
     record Output(String text, String warnings) {}
 

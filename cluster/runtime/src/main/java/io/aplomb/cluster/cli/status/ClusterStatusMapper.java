@@ -24,8 +24,10 @@ public final class ClusterStatusMapper {
     private ClusterStatusMapper() {}
 
     /**
-     * Returns the cluster status as one node sees it. @param state the replicated state @param view
-     * the status of that node and its links
+     * Returns the cluster status as one node sees it.
+     *
+     * @param state the replicated state
+     * @param view the status of that node and its links
      */
     public static ClusterOverview of(ClusterState state, NodeView view, Instant now) {
         StatusReport report = StatusSnapshot.of(state, view.hasQuorum(), now).report();

@@ -5,8 +5,10 @@ final class MonitorHtml {
     private MonitorHtml() {}
 
     /**
-     * Returns the page. @param text the output of {@link MonitorText} @param stylesheet the
-     * stylesheet's URI, or empty for none
+     * Returns the page.
+     *
+     * @param text the output of {@link MonitorText}
+     * @param stylesheet the stylesheet's URI, or empty for none
      */
     static String of(String text, String title, String stylesheet) {
         StringBuilder page = new StringBuilder();

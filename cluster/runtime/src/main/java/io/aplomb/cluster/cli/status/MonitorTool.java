@@ -49,7 +49,11 @@ public final class MonitorTool implements Tool {
     private final InstantSource clock;
     private final Tool live;
 
-    /** Creates the command. @param live the continuously updating view */
+    /**
+     * Creates the command.
+     *
+     * @param live the continuously updating view
+     */
     public MonitorTool(InstantSource clock, Tool live) {
         this.clock = clock;
         this.live = live;

@@ -3,11 +3,14 @@ package io.aplomb.cluster.cli.status;
 import java.util.Set;
 
 /**
- * Immutable selection of what crm_mon shows. @param byNode whether to group resources by
- * node @param inactive whether to include inactive resources @param detail whether to show node IDs
- * and each clone instance on its own line @param timing whether to show operation timings @param
- * brief whether to count resources by agent @param bans the ID prefix of the negative location
- * constraints to show
+ * Immutable selection of what crm_mon shows.
+ *
+ * @param byNode whether to group resources by node
+ * @param inactive whether to include inactive resources
+ * @param detail whether to show node IDs and each clone instance on its own line
+ * @param timing whether to show operation timings
+ * @param brief whether to count resources by agent
+ * @param bans the ID prefix of the negative location constraints to show
  */
 record MonitorView(
         Set<Section> sections,

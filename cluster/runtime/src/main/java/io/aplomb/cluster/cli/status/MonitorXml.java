@@ -21,7 +21,11 @@ final class MonitorXml {
         return of(snapshot, request, MonitorView.everything());
     }
 
-    /** Returns the document for a view. @param request the command line */
+    /**
+     * Returns the document for a view.
+     *
+     * @param request the command line
+     */
     static Element of(StatusSnapshot snapshot, String request, MonitorView view) {
         List<Element> parts = parts(snapshot, view);
         parts.add(of("status").with("code", "0").with("message", "OK"));

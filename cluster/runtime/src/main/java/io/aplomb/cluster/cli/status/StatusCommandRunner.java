@@ -29,8 +29,10 @@ public final class StatusCommandRunner {
     private final Supplier<BootSettings> bootSettings;
 
     /**
-     * Creates an instance. @param clock the source of the current time @param bootSettings supplies
-     * the boot settings of this machine
+     * Creates an instance.
+     *
+     * @param clock the source of the current time
+     * @param bootSettings supplies the boot settings of this machine
      */
     public StatusCommandRunner(InstantSource clock, Supplier<BootSettings> bootSettings) {
         this.clock = clock;

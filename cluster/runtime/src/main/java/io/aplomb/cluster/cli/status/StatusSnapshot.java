@@ -12,8 +12,10 @@ import java.time.ZonedDateTime;
 import java.util.List;
 
 /**
- * Immutable input of the status output. @param cib the CIB, whose root attributes identify the last
- * change @param fencings the fencing history, oldest first
+ * Immutable input of the status output.
+ *
+ * @param cib the CIB, whose root attributes identify the last change
+ * @param fencings the fencing history, oldest first
  */
 record StatusSnapshot(
         Element cib, ZonedDateTime now, StatusReport report, List<FencingRecord> fencings) {

@@ -45,7 +45,11 @@ public final class TopTool implements Tool {
 
     private final InstantSource clock;
 
-    /** Creates the command. @param clock the source of the current time */
+    /**
+     * Creates the command.
+     *
+     * @param clock the source of the current time
+     */
     public TopTool(InstantSource clock) {
         this.clock = clock;
     }

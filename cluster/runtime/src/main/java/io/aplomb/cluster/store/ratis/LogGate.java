@@ -18,15 +18,20 @@ final class LogGate {
     private final Semaphore turn = new Semaphore(1, true);
     private final Duration timeout;
 
-    /** Creates a gate. @param timeout how long a write waits for the earlier ones */
+    /**
+     * Creates a gate.
+     *
+     * @param timeout how long a write waits for the earlier ones
+     */
     LogGate(Duration timeout) {
         this.timeout = timeout;
     }
 
     /**
-     * Blocks until the previous write has succeeded or failed, and then starts this one. @throws
-     * IOException if the timeout expires, in which case the write was not started @throws Exception
-     * any exception thrown while starting the write
+     * Blocks until the previous write has succeeded or failed, and then starts this one.
+     *
+     * @throws IOException if the timeout expires, in which case the write was not started
+     * @throws Exception any exception thrown while starting the write
      */
     <T> CompletableFuture<T> pass(Callable<CompletableFuture<T>> write) throws Exception {
         awaitTurn();

@@ -21,10 +21,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
  *
  * <p>The format is that of Ratis: the header {@code RaftLog1}, followed by entries. Each consists
  * of a varint length, the body and a four-byte big-endian CRC-32C of both. After the last entry,
- * the file ends or is padded with zeros to its preallocated size. @param open whether the segment
- * was still being written when the node stopped @param firstIndex the first index according to the
- * file name @param lastIndex the last index according to the file name, or empty for an open
- * segment @param damage empty if the file is readable to its end
+ * the file ends or is padded with zeros to its preallocated size.
+ *
+ * @param open whether the segment was still being written when the node stopped
+ * @param firstIndex the first index according to the file name
+ * @param lastIndex the last index according to the file name, or empty for an open segment
+ * @param damage empty if the file is readable to its end
  */
 public record SegmentFile(
         Path file,
@@ -46,10 +48,12 @@ public record SegmentFile(
     private static final byte FIRST_TAG = 1 << 3;
 
     /**
-     * The position at which reading failed. @param offset the offset of the first byte that is not
-     * part of a valid entry @param torn whether this looks like an incomplete write: the entry is
-     * truncated and nothing follows it. This node never acknowledged such an entry, because it
-     * acknowledges only what is on disk.
+     * The position at which reading failed.
+     *
+     * @param offset the offset of the first byte that is not part of a valid entry
+     * @param torn whether this looks like an incomplete write: the entry is truncated and nothing
+     *     follows it. This node never acknowledged such an entry, because it acknowledges only what
+     *     is on disk.
      */
     public record Damage(long offset, boolean torn) {}
 

@@ -3,16 +3,18 @@ package io.aplomb.vip.keepalived.compile;
 import io.aplomb.base.config.InvalidLineException;
 
 /**
- * Parser for one statement, which stores the result in a draft. @param <D> the draft type of the
- * enclosing block
+ * Parser for one statement, which stores the result in a draft.
+ *
+ * @param <D> the draft type of the enclosing block
  */
 @FunctionalInterface
 interface Handler<D> {
 
     /**
-     * Parses the arguments. The keyword has already been consumed. @throws InvalidLineException if
-     * the statement is invalid; the draft may then be partly modified, which is harmless because
-     * the whole configuration is rejected
+     * Parses the arguments. The keyword has already been consumed.
+     *
+     * @throws InvalidLineException if the statement is invalid; the draft may then be partly
+     *     modified, which is harmless because the whole configuration is rejected
      */
     void read(Line line, D draft) throws InvalidLineException;
 }

@@ -19,8 +19,10 @@ public final class KeepalivedConfig {
 
     /**
      * Reads, compiles and validates a file and its includes. Invalid input never causes an
-     * exception: all errors are in the result. @param path the file's path, as given to {@code
-     * -f} @param files access to the file and to those it references
+     * exception: all errors are in the result.
+     *
+     * @param path the file's path, as given to {@code -f}
+     * @param files access to the file and to those it references
      */
     public static LoadResult load(String path, KeepalivedFiles files, LoadOptions options) {
         Diagnostics diagnostics = new Diagnostics();

@@ -37,8 +37,9 @@ final class NotifyScriptCheck {
     }
 
     /**
-     * Checks the scripts of an instance or sync group. @param type the first argument that {@code
-     * notify} passes: INSTANCE or GROUP
+     * Checks the scripts of an instance or sync group.
+     *
+     * @param type the first argument that {@code notify} passes: INSTANCE or GROUP
      */
     void check(String type, String name, Map<Trigger, Script> scripts) {
         scripts.forEach((trigger, script) -> check(type, name, trigger, script));

@@ -7,7 +7,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Keyword handlers for one type of block. @param <D> the draft type that the handlers populate */
+/**
+ * Keyword handlers for one type of block.
+ *
+ * @param <D> the draft type that the handlers populate
+ */
 final class Registry<D> {
 
     private final Scope scope;

@@ -40,7 +40,11 @@ final class TrackDraft {
         }
     }
 
-    /** Reference to a tracked item. @param weight null for the item's default */
+    /**
+     * Reference to a tracked item.
+     *
+     * @param weight null for the item's default
+     */
     record Item(ConfigToken name, @Nullable Integer weight, @Nullable Boolean reverse) {}
 
     /** Draft that has tracked items. */

@@ -3,7 +3,8 @@ package io.aplomb.vip.keepalived.keyword;
 import io.aplomb.base.config.Status;
 
 /**
- * Row of the keyword table. @param note the reason for the status or an alternative to use; may be
- * empty
+ * Row of the keyword table.
+ *
+ * @param note the reason for the status or an alternative to use; may be empty
  */
 public record Keyword(Scope scope, String name, Status status, String note) {}

@@ -37,7 +37,11 @@ public final class ConfigReader {
         this.expander = new LineExpander(options, diagnostics, tree::add);
     }
 
-    /** Result of parsing. @param files the file names in the order opened */
+    /**
+     * Result of parsing.
+     *
+     * @param files the file names in the order opened
+     */
     public record Tree(Block root, List<String> files) {
         public Tree {
             files = List.copyOf(files);

@@ -7,9 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Conditions that make an include fail, as set by {@code include_check} and the variants of {@code
- * include}. @param readable a matching file is unreadable @param match a name without wildcards has
- * no match @param wildcardMatch a name with wildcards has no match @param braceMatch a name with
- * braces has no match
+ * include}.
+ *
+ * @param readable a matching file is unreadable
+ * @param match a name without wildcards has no match
+ * @param wildcardMatch a name with wildcards has no match
+ * @param braceMatch a name with braces has no match
  */
 record IncludeChecks(boolean readable, boolean match, boolean wildcardMatch, boolean braceMatch) {
 

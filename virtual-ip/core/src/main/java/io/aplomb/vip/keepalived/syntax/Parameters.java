@@ -19,8 +19,9 @@ final class Parameters {
     private Random random;
 
     /**
-     * Parameter reference in a line, from the dollar sign up to {@code to} (exclusive). @param
-     * value the lines of its definition
+     * Parameter reference in a line, from the dollar sign up to {@code to} (exclusive).
+     *
+     * @param value the lines of its definition
      */
     record Use(int from, int to, List<SourceText> value) {}
 
@@ -52,8 +53,9 @@ final class Parameters {
 
     /**
      * Returns the first reference to a defined parameter, or null. <code>${NAME}</code> is
-     * recognized anywhere, {@code $NAME} only before whitespace or the end of the line. @param
-     * directory the directory of the file that contains the line
+     * recognized anywhere, {@code $NAME} only before whitespace or the end of the line.
+     *
+     * @param directory the directory of the file that contains the line
      */
     @Nullable Use firstUse(SourceText line, String directory) {
         String text = line.text();

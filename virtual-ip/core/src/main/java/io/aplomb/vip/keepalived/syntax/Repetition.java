@@ -7,8 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parsed {@code ~SEQ(var, start, step, end)}, {@code ~SEQx(...)} or {@code ~LST(var, value, ...)},
- * which repeats the rest of the line. @param names the parameters that it sets @param iterations
- * their values for each iteration @param end the index at which the rest of the line starts
+ * which repeats the rest of the line.
+ *
+ * @param names the parameters that it sets
+ * @param iterations their values for each iteration
+ * @param end the index at which the rest of the line starts
  */
 record Repetition(List<String> names, List<List<String>> iterations, int end) {
 

@@ -7,9 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plan for distributing the new connections of one service with nftables. The kernel's connection
- * tracking sends later packets to the same destination and restores the service address in
- * replies. @param destinations by slot; persistent clients keep any of these, while new clients
- * only get those in the picker @param persistence null for none
+ * tracking sends later packets to the same destination and restores the service address in replies.
+ *
+ * @param destinations by slot; persistent clients keep any of these, while new clients only get
+ *     those in the picker
+ * @param persistence null for none
  */
 public record Balancer(
         Match match,
@@ -22,8 +24,9 @@ public record Balancer(
     }
 
     /**
-     * Server to which connections are forwarded. @param port 0 to keep the original destination
-     * port
+     * Server to which connections are forwarded.
+     *
+     * @param port 0 to keep the original destination port
      */
     public record Destination(int slot, IpAddress address, int port) {}
 

@@ -54,8 +54,10 @@ final class Buckets {
     }
 
     /**
-     * Returns the slot for each hash bucket. @param all all configured servers @param live the
-     * servers that are currently alive; not empty
+     * Returns the slot for each hash bucket.
+     *
+     * @param all all configured servers
+     * @param live the servers that are currently alive; not empty
      */
     static List<Integer> hashed(List<Weighted> all, List<Weighted> live) {
         List<Integer> buckets = shares(all, size(all.size()));

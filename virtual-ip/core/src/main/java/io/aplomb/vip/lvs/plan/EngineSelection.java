@@ -36,8 +36,9 @@ public sealed interface EngineSelection {
     }
 
     /**
-     * Selects IPVS if available, because it supports all options, and otherwise nftables. @param
-     * engines the engines that this kernel has
+     * Selects IPVS if available, because it supports all options, and otherwise nftables.
+     *
+     * @param engines the engines that this kernel has
      */
     static EngineSelection of(VirtualServer server, Set<Engine> engines, Fallback fallback) {
         List<UnsupportedSetting> refusals = new ArrayList<>(duplicateServices(server));

@@ -8,8 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * IPVS service with its real servers. @param match a single address or a firewall mark @param
- * targets the real servers, with the ports to configure in IPVS
+ * IPVS service with its real servers.
+ *
+ * @param match a single address or a firewall mark
+ * @param targets the real servers, with the ports to configure in IPVS
  */
 public record IpvsEntry(
         Match match,

@@ -15,7 +15,11 @@ public sealed interface Match {
      */
     String name();
 
-    /** Inclusive range of addresses. @param port 0 for all ports */
+    /**
+     * Inclusive range of addresses.
+     *
+     * @param port 0 for all ports
+     */
     record Addresses(Protocol protocol, IpAddress first, IpAddress last, int port)
             implements Match {
 

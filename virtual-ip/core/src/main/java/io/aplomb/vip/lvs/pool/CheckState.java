@@ -33,9 +33,11 @@ public final class CheckState {
     }
 
     /**
-     * Outcome of recording a check result. @param changed whether the state changed between up and
-     * down @param retrying whether the next check is a retry @param waitNs delay until the next
-     * check
+     * Outcome of recording a check result.
+     *
+     * @param changed whether the state changed between up and down
+     * @param retrying whether the next check is a retry
+     * @param waitNs delay until the next check
      */
     public record Step(boolean changed, boolean retrying, long waitNs) {}
 

@@ -12,10 +12,13 @@ public record Pool(List<Target> targets) {
     }
 
     /**
-     * One server of the pool. @param slot its index among the real servers; the sorry server
-     * follows the last @param port 0 for the service's port @param weight 0 for no new
-     * connections @param failed whether the weight is 0 because a check failed ({@code
-     * inhibit_on_failure}), in which case persistent clients are also reassigned
+     * One server of the pool.
+     *
+     * @param slot its index among the real servers; the sorry server follows the last
+     * @param port 0 for the service's port
+     * @param weight 0 for no new connections
+     * @param failed whether the weight is 0 because a check failed ({@code inhibit_on_failure}), in
+     *     which case persistent clients are also reassigned
      */
     public record Target(
             int slot,

@@ -12,7 +12,11 @@ public sealed interface PoolEffect {
     /** A real server went down, and its notify script must run. */
     record ServerDown(int server) implements PoolEffect {}
 
-    /** The quorum was gained. @param weight total weight of the live real servers */
+    /**
+     * The quorum was gained.
+     *
+     * @param weight total weight of the live real servers
+     */
     record QuorumGained(long weight) implements PoolEffect {}
 
     /** The quorum was lost. */

@@ -88,8 +88,10 @@ public final class VirtualServerState {
     }
 
     /**
-     * Returns the initial effects. @param notifyServers {@code rs_init_notifies}: run the notify
-     * scripts for each real server's initial state
+     * Returns the initial effects.
+     *
+     * @param notifyServers {@code rs_init_notifies}: run the notify scripts for each real server's
+     *     initial state
      */
     public List<PoolEffect> start(boolean notifyServers) {
         List<PoolEffect> effects = new ArrayList<>();
@@ -107,8 +109,9 @@ public final class VirtualServerState {
     }
 
     /**
-     * Records a change in a check's state or weight. @param weightChange the amount that the check
-     * adds to the configured weight
+     * Records a change in a check's state or weight.
+     *
+     * @param weightChange the amount that the check adds to the configured weight
      */
     public List<PoolEffect> onCheckChanged(int server, int check, boolean up, int weightChange) {
         Member member = members.get(server);
@@ -208,8 +211,9 @@ public final class VirtualServerState {
 
     /**
      * Returns the amount that the exit status of a {@code misc_dynamic} program adds to the
-     * configured weight. Statuses 0 and 1 leave the weight unchanged (keepalived.conf(5)). @param
-     * before the check's previous adjustment
+     * configured weight. Statuses 0 and 1 leave the weight unchanged (keepalived.conf(5)).
+     *
+     * @param before the check's previous adjustment
      */
     public static int weightChange(Checker.Misc check, RealServer server, int status, int before) {
         if (!check.dynamic() || status < 2) {

@@ -3,9 +3,11 @@ package io.aplomb.vip.vrrp.advice;
 import io.aplomb.base.Severity;
 
 /**
- * Advisory message about a configuration, in English and French. @param topic the category, for
- * tests and filtering @param router the name of the virtual router @param item the name of the
- * tracked item, or empty if the advice concerns the router
+ * Advisory message about a configuration, in English and French.
+ *
+ * @param topic the category, for tests and filtering
+ * @param router the name of the virtual router
+ * @param item the name of the tracked item, or empty if the advice concerns the router
  */
 public record Advice(
         Topic topic, Severity severity, String router, String item, String english, String french) {

@@ -37,9 +37,11 @@ public final class WeightAdvice {
     }
 
     /**
-     * Returns the advice for a virtual router. @param groupIgnoresWeights whether it is a member of
-     * a sync group that has neither {@code sync_group_tracking_weight} nor {@code
-     * global_tracking} @param peers the peers' priorities, or null if unknown
+     * Returns the advice for a virtual router.
+     *
+     * @param groupIgnoresWeights whether it is a member of a sync group that has neither {@code
+     *     sync_group_tracking_weight} nor {@code global_tracking}
+     * @param peers the peers' priorities, or null if unknown
      */
     public static List<Advice> analyze(
             RouterConfig config, boolean groupIgnoresWeights, @Nullable PeerPriorities peers) {

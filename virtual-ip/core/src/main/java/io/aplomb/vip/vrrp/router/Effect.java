@@ -15,9 +15,10 @@ public sealed interface Effect {
     record SendAdvert(Advert advert, IpAddress source) implements Effect {}
 
     /**
-     * Adds the addresses to their interfaces. @param accept whether this machine accepts packets
-     * for them (Accept_Mode, RFC 9568 section 6.1); if false, all except neighbour discovery are
-     * dropped
+     * Adds the addresses to their interfaces.
+     *
+     * @param accept whether this machine accepts packets for them (Accept_Mode, RFC 9568 section
+     *     6.1); if false, all except neighbour discovery are dropped
      */
     record AddAddresses(List<VirtualAddress> addresses, boolean accept) implements Effect {}
 
@@ -26,7 +27,9 @@ public sealed interface Effect {
 
     /**
      * Announces the addresses by gratuitous ARP (IPv4) or unsolicited neighbour advertisement
-     * (IPv6). @param repeat number of announcements per address, at least 1
+     * (IPv6).
+     *
+     * @param repeat number of announcements per address, at least 1
      */
     record Announce(List<VirtualAddress> addresses, int repeat) implements Effect {}
 
@@ -58,8 +61,10 @@ public sealed interface Effect {
     record NotifyPriority(State state, int from, int to) implements Effect {}
 
     /**
-     * Logs an incident, which has already been counted. @param sender the sender of the advert
-     * concerned, or this router's address if no advert was received
+     * Logs an incident, which has already been counted.
+     *
+     * @param sender the sender of the advert concerned, or this router's address if no advert was
+     *     received
      */
     record Report(Incident incident, IpAddress sender, int priority) implements Effect {}
 }

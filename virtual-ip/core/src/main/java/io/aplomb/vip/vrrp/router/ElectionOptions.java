@@ -4,14 +4,19 @@ import io.aplomb.base.Check;
 import io.aplomb.vip.vrrp.wire.Vrrp;
 
 /**
- * Election settings of a virtual router. @param priority 1 to 254, or 255 for the address
- * owner @param startAsMaster keepalived's {@code state MASTER}; the address owner then becomes
- * Master immediately, while other routers still wait as Backup @param preempt whether to take over
- * from a lower-priority Master (Preempt_Mode) @param preemptDelayNs how long to wait before
- * preempting @param downAdverts number of missed adverts after which the Master is considered down,
- * 1 to 100; 3 in the RFCs @param lowerPriorityNoAdvert do not answer a lower-priority Master, as in
- * RFC 3768 but not RFC 9568 @param higherPrioritySendAdvert send a last advert before yielding to a
- * higher-priority Master, so that it refreshes the neighbours' caches
+ * Election settings of a virtual router.
+ *
+ * @param priority 1 to 254, or 255 for the address owner
+ * @param startAsMaster keepalived's {@code state MASTER}; the address owner then becomes Master
+ *     immediately, while other routers still wait as Backup
+ * @param preempt whether to take over from a lower-priority Master (Preempt_Mode)
+ * @param preemptDelayNs how long to wait before preempting
+ * @param downAdverts number of missed adverts after which the Master is considered down, 1 to 100;
+ *     3 in the RFCs
+ * @param lowerPriorityNoAdvert do not answer a lower-priority Master, as in RFC 3768 but not RFC
+ *     9568
+ * @param higherPrioritySendAdvert send a last advert before yielding to a higher-priority Master,
+ *     so that it refreshes the neighbours' caches
  */
 public record ElectionOptions(
         int priority,

@@ -19,9 +19,10 @@ public sealed interface Event {
     record Shutdown() implements Event {}
 
     /**
-     * An advert passed validation. @param receivedNs its arrival time on the event clock. The
-     * caller must deliver received adverts before expired timers, so that a timely advert prevents
-     * a takeover.
+     * An advert passed validation.
+     *
+     * @param receivedNs its arrival time on the event clock. The caller must deliver received
+     *     adverts before expired timers, so that a timely advert prevents a takeover.
      */
     record AdvertReceived(Advert advert, IpAddress sender, long receivedNs) implements Event {}
 

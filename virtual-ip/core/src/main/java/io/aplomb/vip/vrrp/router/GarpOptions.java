@@ -4,12 +4,15 @@ import io.aplomb.base.Check;
 
 /**
  * Settings for announcing virtual addresses by gratuitous ARP (RFC 5944 section 4.6) or unsolicited
- * neighbour advertisement (RFC 4861 section 7.2.6): keepalived's {@code garp_*}. @param
- * masterRepeat number per address on becoming Master @param masterDelayNs delay before a second
- * burst, or 0 for none @param lowerPriorityRepeat number sent after an advert from a lower-priority
- * Master, to correct the neighbours' caches; 0 for none @param lowerPriorityDelayNs delay before a
- * second burst in that case, or 0 for none @param refreshNs interval between refreshes while
- * Master, or 0 for none @param refreshRepeat number sent at each refresh
+ * neighbour advertisement (RFC 4861 section 7.2.6): keepalived's {@code garp_*}.
+ *
+ * @param masterRepeat number per address on becoming Master
+ * @param masterDelayNs delay before a second burst, or 0 for none
+ * @param lowerPriorityRepeat number sent after an advert from a lower-priority Master, to correct
+ *     the neighbours' caches; 0 for none
+ * @param lowerPriorityDelayNs delay before a second burst in that case, or 0 for none
+ * @param refreshNs interval between refreshes while Master, or 0 for none
+ * @param refreshRepeat number sent at each refresh
  */
 public record GarpOptions(
         int masterRepeat,

@@ -13,8 +13,10 @@ public final class Intervals {
     /**
      * Returns Skew_Time, which lets a Backup of higher priority take over sooner. It is (256 -
      * priority) / 256 of one second in version 2 (RFC 3768 section 6.1), or of the Master's
-     * interval in version 3 (RFC 9568 section 6.1). @param priority the effective priority, 1 to
-     * 255 @param masterIntervalNs the interval learned from the Master (Active_Adver_Interval)
+     * interval in version 3 (RFC 9568 section 6.1).
+     *
+     * @param priority the effective priority, 1 to 255
+     * @param masterIntervalNs the interval learned from the Master (Active_Adver_Interval)
      */
     public static long skewNs(VrrpVersion version, int priority, long masterIntervalNs) {
         long unitNs =
@@ -27,8 +29,9 @@ public final class Intervals {
 
     /**
      * Returns Master_Down_Interval (Active_Down_Interval in RFC 9568): the time without adverts
-     * after which the Master is considered down. @param adverts number of adverts that may be
-     * missed; 3 in the RFCs
+     * after which the Master is considered down.
+     *
+     * @param adverts number of adverts that may be missed; 3 in the RFCs
      */
     public static long masterDownNs(
             VrrpVersion version, int priority, long masterIntervalNs, int adverts) {

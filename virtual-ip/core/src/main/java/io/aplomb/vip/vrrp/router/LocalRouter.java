@@ -5,8 +5,10 @@ import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Current configuration, priority and source address of the local router. @param priority the
- * effective priority @param source null while the interface has no address
+ * Current configuration, priority and source address of the local router.
+ *
+ * @param priority the effective priority
+ * @param source null while the interface has no address
  */
 record LocalRouter(RouterConfig config, int priority, @Nullable IpAddress source) {
 

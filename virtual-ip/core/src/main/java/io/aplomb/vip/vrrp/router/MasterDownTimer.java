@@ -62,8 +62,9 @@ final class MasterDownTimer {
     }
 
     /**
-     * Accepts the advert's sender as Master and restarts the timer. @param deadlineNs the current
-     * deadline for the previous Master
+     * Accepts the advert's sender as Master and restarts the timer.
+     *
+     * @param deadlineNs the current deadline for the previous Master
      */
     void follow(Advert advert, IpAddress sender, long nowNs, long deadlineNs) {
         boolean worse =

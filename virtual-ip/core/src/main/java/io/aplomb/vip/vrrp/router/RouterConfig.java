@@ -13,12 +13,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable configuration of a virtual router. @param name the instance name, for display @param
- * vrid 1 to 255, unique per link and address family @param v6 the address family of the
- * adverts @param addresses the advertised addresses, all of that family @param excluded addresses
- * of any family that the Master holds but does not advertise @param accept whether a Master that is
- * not the address owner accepts packets for the addresses (Accept_Mode) @param tracked the tracked
- * items, with unique names
+ * Immutable configuration of a virtual router.
+ *
+ * @param name the instance name, for display
+ * @param vrid 1 to 255, unique per link and address family
+ * @param v6 the address family of the adverts
+ * @param addresses the advertised addresses, all of that family
+ * @param excluded addresses of any family that the Master holds but does not advertise
+ * @param accept whether a Master that is not the address owner accepts packets for the addresses
+ *     (Accept_Mode)
+ * @param tracked the tracked items, with unique names
  */
 public record RouterConfig(
         String name,

@@ -6,11 +6,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable snapshot of a virtual router, for display and monitoring. @param sinceNs the time at
- * which it entered the state @param priority the effective priority @param master the last known
- * Master, or null if none was seen since startup @param masterPriority the priority of that Master,
- * or 0 if none @param masterDownNs time without adverts after which the Master is considered
- * down @param faults the causes of the fault state; {@code sync group} if another member caused it
+ * Immutable snapshot of a virtual router, for display and monitoring.
+ *
+ * @param sinceNs the time at which it entered the state
+ * @param priority the effective priority
+ * @param master the last known Master, or null if none was seen since startup
+ * @param masterPriority the priority of that Master, or 0 if none
+ * @param masterDownNs time without adverts after which the Master is considered down
+ * @param faults the causes of the fault state; {@code sync group} if another member caused it
  */
 public record RouterStatus(
         String name,

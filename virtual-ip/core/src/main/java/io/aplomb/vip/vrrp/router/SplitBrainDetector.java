@@ -19,9 +19,11 @@ final class SplitBrainDetector {
     }
 
     /**
-     * Records an advert from a lower-priority Master. @param masterForNs how long this router has
-     * been Master @param silenceNs gap after which a further advert counts as a new episode @return
-     * whether a split-brain episode starts
+     * Records an advert from a lower-priority Master.
+     *
+     * @param masterForNs how long this router has been Master
+     * @param silenceNs gap after which a further advert counts as a new episode
+     * @return whether a split-brain episode starts
      */
     boolean startsEpisode(long nowNs, long masterForNs, long intervalNs, long silenceNs) {
         if (masterForNs <= intervalNs) {

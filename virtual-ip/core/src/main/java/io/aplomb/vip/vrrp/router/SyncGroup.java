@@ -39,7 +39,9 @@ public final class SyncGroup {
 
     /**
      * Creates a group of routers that have not started. Their events must go through the group from
-     * now on. @param routers at least one, with unique names
+     * now on.
+     *
+     * @param routers at least one, with unique names
      */
     public SyncGroup(List<VirtualRouter> routers) {
         this(routers, State.INITIALIZE);
@@ -47,7 +49,9 @@ public final class SyncGroup {
 
     /**
      * Creates a group after a reload, when some routers may be running; {@link #start} starts the
-     * others. @param former the state of the group that this one replaces
+     * others.
+     *
+     * @param former the state of the group that this one replaces
      */
     public SyncGroup(List<VirtualRouter> routers, State former) {
         state = former;
@@ -59,8 +63,9 @@ public final class SyncGroup {
     }
 
     /**
-     * Handles an event for one member. @throws IllegalArgumentException for startup and shutdown,
-     * which apply to the whole group
+     * Handles an event for one member.
+     *
+     * @throws IllegalArgumentException for startup and shutdown, which apply to the whole group
      */
     public List<GroupEffect> on(String member, Event event, long nowNs) {
         VirtualRouter router = members.get(member);

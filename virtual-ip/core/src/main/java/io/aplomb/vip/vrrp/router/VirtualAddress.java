@@ -4,8 +4,10 @@ import io.aplomb.base.Check;
 import io.aplomb.base.net.IpAddress;
 
 /**
- * Virtual IP address that the Master holds. @param prefixBits the prefix length; 32 or 128 if not
- * configured @param device the interface name, or empty for the virtual router's interface
+ * Virtual IP address that the Master holds.
+ *
+ * @param prefixBits the prefix length; 32 or 128 if not configured
+ * @param device the interface name, or empty for the virtual router's interface
  */
 public record VirtualAddress(IpAddress address, int prefixBits, String device) {
     public VirtualAddress {

@@ -83,9 +83,10 @@ public final class VirtualRouter {
     }
 
     /**
-     * Handles an event and returns the resulting effects. @param nowNs the time on a monotonic
-     * clock @throws IllegalStateException for a member of a sync group, whose events must go to the
-     * group
+     * Handles an event and returns the resulting effects.
+     *
+     * @param nowNs the time on a monotonic clock
+     * @throws IllegalStateException for a member of a sync group, whose events must go to the group
      */
     public List<Effect> on(Event event, long nowNs) {
         Check.state(!grouped, "events for a member must go to its sync group");

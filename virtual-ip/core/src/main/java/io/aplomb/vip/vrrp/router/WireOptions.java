@@ -13,10 +13,13 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Format, delivery and validation options for a virtual router's adverts. @param interval must be
- * representable in the version @param authentication must be none in version 3 @param sendChecksum
- * the checksum style sent in version 3 over IPv4 @param acceptChecksums the checksum styles
- * accepted in version 3 over IPv4; not empty @param strict keepalived's {@code vrrp_strict}
+ * Format, delivery and validation options for a virtual router's adverts.
+ *
+ * @param interval must be representable in the version
+ * @param authentication must be none in version 3
+ * @param sendChecksum the checksum style sent in version 3 over IPv4
+ * @param acceptChecksums the checksum styles accepted in version 3 over IPv4; not empty
+ * @param strict keepalived's {@code vrrp_strict}
  */
 public record WireOptions(
         VrrpVersion version,

@@ -23,8 +23,10 @@ public final class ProcessQuorum {
     private long dueNs = Long.MAX_VALUE;
 
     /**
-     * Creates a quorum with unknown status. @param min minimum process count, at least 0 @param max
-     * maximum process count, not less than the minimum
+     * Creates a quorum with unknown status.
+     *
+     * @param min minimum process count, at least 0
+     * @param max maximum process count, not less than the minimum
      */
     public ProcessQuorum(int min, int max, long forkDelayNs, long terminateDelayNs) {
         Check.argument(min >= 0 && min <= max, "quorum must satisfy 0 <= minimum <= maximum");
@@ -35,7 +37,11 @@ public final class ProcessQuorum {
         this.terminateDelayNs = terminateDelayNs;
     }
 
-    /** Records the current number of processes. @return whether the status changed */
+    /**
+     * Records the current number of processes.
+     *
+     * @return whether the status changed
+     */
     public boolean count(int processes, long nowNs) {
         boolean more = processes > count;
         count = processes;
@@ -53,7 +59,11 @@ public final class ProcessQuorum {
         return expire(nowNs);
     }
 
-    /** Applies a pending change if its delay has elapsed. @return whether the status changed */
+    /**
+     * Applies a pending change if its delay has elapsed.
+     *
+     * @return whether the status changed
+     */
     public boolean expire(long nowNs) {
         if (dueNs == Long.MAX_VALUE || nowNs - dueNs < 0) {
             return false;

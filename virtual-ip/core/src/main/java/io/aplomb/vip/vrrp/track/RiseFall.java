@@ -19,9 +19,12 @@ public final class RiseFall {
     private int streak;
 
     /**
-     * Creates a tracker that has no result yet. @param rise at least 1 @param fall at least
-     * 1 @param initFail whether the status is down until the first result (keepalived's {@code
-     * init_fail})
+     * Creates a tracker that has no result yet.
+     *
+     * @param rise at least 1
+     * @param fall at least 1
+     * @param initFail whether the status is down until the first result (keepalived's {@code
+     *     init_fail})
      */
     public RiseFall(int rise, int fall, boolean initFail) {
         Check.argument(rise >= 1 && fall >= 1, "rise and fall are at least 1");
@@ -42,8 +45,9 @@ public final class RiseFall {
     }
 
     /**
-     * Records a result. The caller reports a timeout as a failure. @return whether the status
-     * changed
+     * Records a result. The caller reports a timeout as a failure.
+     *
+     * @return whether the status changed
      */
     public boolean report(boolean success) {
         TrackStatus result = TrackStatus.of(success);

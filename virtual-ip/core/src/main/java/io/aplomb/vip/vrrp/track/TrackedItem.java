@@ -4,11 +4,14 @@ import io.aplomb.base.Check;
 
 /**
  * Item that a virtual router tracks, with its weight: keepalived's {@code track_script}, {@code
- * track_interface}, {@code track_process}, {@code track_file} or {@code track_bfd}. @param name
- * unique among the items of one router @param weight if 0, the router is in the fault state while
- * the item is down; a positive weight is added to the priority while it is up, a negative one while
- * it is down; for a file, the multiplier of its value @param reverse inverts the sign of the
- * weight's effect or, with weight 0, makes up the fault condition
+ * track_interface}, {@code track_process}, {@code track_file} or {@code track_bfd}.
+ *
+ * @param name unique among the items of one router
+ * @param weight if 0, the router is in the fault state while the item is down; a positive weight is
+ *     added to the priority while it is up, a negative one while it is down; for a file, the
+ *     multiplier of its value
+ * @param reverse inverts the sign of the weight's effect or, with weight 0, makes up the fault
+ *     condition
  */
 public record TrackedItem(Kind kind, String name, int weight, boolean reverse) {
 

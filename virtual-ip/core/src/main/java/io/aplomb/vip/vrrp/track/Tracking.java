@@ -33,8 +33,10 @@ public final class Tracking {
     private Tracking() {}
 
     /**
-     * Computes the effective priority and the faults. @param basePriority the configured priority,
-     * 1 to 255 @param status returns the status of the named item
+     * Computes the effective priority and the faults.
+     *
+     * @param basePriority the configured priority, 1 to 255
+     * @param status returns the status of the named item
      */
     public static TrackingResult evaluate(
             int basePriority, List<TrackedItem> items, Function<String, TrackStatus> status) {

@@ -5,11 +5,13 @@ import io.aplomb.base.net.IpAddress;
 import java.util.List;
 
 /**
- * Immutable VRRP advertisement. The constructor rejects values that cannot be encoded. @param vrid
- * the virtual router ID, 1 to 255 @param priority 0 if the Master resigns, 255 for the address
- * owner, otherwise 1 to 254 @param interval the sender's interval; must be representable in the
- * version @param authentication none except in version 2 @param addresses at most 255, all of one
- * family; may be empty, as keepalived allows
+ * Immutable VRRP advertisement. The constructor rejects values that cannot be encoded.
+ *
+ * @param vrid the virtual router ID, 1 to 255
+ * @param priority 0 if the Master resigns, 255 for the address owner, otherwise 1 to 254
+ * @param interval the sender's interval; must be representable in the version
+ * @param authentication none except in version 2
+ * @param addresses at most 255, all of one family; may be empty, as keepalived allows
  */
 public record Advert(
         VrrpVersion version,

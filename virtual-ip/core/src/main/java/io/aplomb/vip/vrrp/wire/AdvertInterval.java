@@ -4,8 +4,9 @@ import io.aplomb.base.Check;
 import java.util.Locale;
 
 /**
- * Immutable interval between a Master's adverts. @param centiseconds 1 to 25500; the representable
- * values depend on the version
+ * Immutable interval between a Master's adverts.
+ *
+ * @param centiseconds 1 to 25500; the representable values depend on the version
  */
 public record AdvertInterval(int centiseconds) {
 

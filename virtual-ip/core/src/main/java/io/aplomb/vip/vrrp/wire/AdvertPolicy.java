@@ -6,11 +6,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rules by which a virtual router validates incoming adverts. @param interval the configured
- * interval @param addresses the configured addresses, in any order @param checksums the styles
- * accepted in version 3 over IPv4 @param strict keepalived's {@code vrrp_strict}: also apply the
- * RFC checks that can prolong a conflict @param addressOwner whether this router has priority
- * 255 @param ownAddress this router's source address, or null if it has none
+ * Rules by which a virtual router validates incoming adverts.
+ *
+ * @param interval the configured interval
+ * @param addresses the configured addresses, in any order
+ * @param checksums the styles accepted in version 3 over IPv4
+ * @param strict keepalived's {@code vrrp_strict}: also apply the RFC checks that can prolong a
+ *     conflict
+ * @param addressOwner whether this router has priority 255
+ * @param ownAddress this router's source address, or null if it has none
  */
 public record AdvertPolicy(
         VrrpVersion version,

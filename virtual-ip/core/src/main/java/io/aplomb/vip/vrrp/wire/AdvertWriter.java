@@ -23,10 +23,12 @@ public final class AdvertWriter {
     private AdvertWriter() {}
 
     /**
-     * Returns the IP payload, including the checksum. @param source the source address, which the
-     * version 3 checksum may cover @param destination the destination address, which the version 3
-     * checksum may cover @param style the checksum style for version 3 over IPv4 @throws
-     * IllegalArgumentException if source, destination and addresses differ in family
+     * Returns the IP payload, including the checksum.
+     *
+     * @param source the source address, which the version 3 checksum may cover
+     * @param destination the destination address, which the version 3 checksum may cover
+     * @param style the checksum style for version 3 over IPv4
+     * @throws IllegalArgumentException if source, destination and addresses differ in family
      */
     public static byte[] write(
             Advert advert, IpAddress source, IpAddress destination, ChecksumStyle style) {

@@ -32,8 +32,9 @@ public sealed interface Authentication {
     }
 
     /**
-     * Clear-text password, keepalived's {@code auth_type PASS}; type 1. @param data the password
-     * bytes, padded with trailing zeros
+     * Clear-text password, keepalived's {@code auth_type PASS}; type 1.
+     *
+     * @param data the password bytes, padded with trailing zeros
      */
     record Password(long data) implements Authentication {
         @Override

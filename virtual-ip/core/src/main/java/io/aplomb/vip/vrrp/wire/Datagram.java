@@ -7,8 +7,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Received packet of IP protocol 112. @param hopLimit the TTL or hop limit on arrival, 0 to
- * 255 @param payload the data after the IP header, which must not be modified afterwards
+ * Received packet of IP protocol 112.
+ *
+ * @param hopLimit the TTL or hop limit on arrival, 0 to 255
+ * @param payload the data after the IP header, which must not be modified afterwards
  */
 public record Datagram(IpAddress source, IpAddress destination, int hopLimit, byte[] payload) {
 
@@ -23,8 +25,10 @@ public record Datagram(IpAddress source, IpAddress destination, int hopLimit, by
 
     /**
      * Parses a complete IPv4 packet as delivered by a raw socket (RFC 791 section 3.1). Returns
-     * null if it is truncated, padded, a fragment or not VRRP. @param bytes buffer that holds the
-     * packet at offset 0 @param length number of bytes received
+     * null if it is truncated, padded, a fragment or not VRRP.
+     *
+     * @param bytes buffer that holds the packet at offset 0
+     * @param length number of bytes received
      */
     public static @Nullable Datagram ofIpv4Packet(byte[] bytes, int length) {
         Check.index(length, bytes.length + 1);

@@ -8,15 +8,18 @@ import java.util.List;
 public sealed interface Delivery {
 
     /**
-     * Multicast, as the RFCs specify. @param group {@link Vrrp#group} unless overridden by
-     * keepalived's {@code mcast_dst_ip}
+     * Multicast, as the RFCs specify.
+     *
+     * @param group {@link Vrrp#group} unless overridden by keepalived's {@code mcast_dst_ip}
      */
     record Multicast(IpAddress group) implements Delivery {}
 
     /**
-     * Unicast to each peer: keepalived's {@code unicast_peer}. @param peers at least one @param
-     * checkSource whether to reject adverts from other sources (keepalived's {@code
-     * check_unicast_src})
+     * Unicast to each peer: keepalived's {@code unicast_peer}.
+     *
+     * @param peers at least one
+     * @param checkSource whether to reject adverts from other sources (keepalived's {@code
+     *     check_unicast_src})
      */
     record Unicast(List<Peer> peers, boolean checkSource) implements Delivery {
         public Unicast {
@@ -26,8 +29,9 @@ public sealed interface Delivery {
     }
 
     /**
-     * Unicast peer, with the accepted range of hop limits for its adverts; 0 to 255 accepts
-     * all. @param maxHopLimit not less than the minimum
+     * Unicast peer, with the accepted range of hop limits for its adverts; 0 to 255 accepts all.
+     *
+     * @param maxHopLimit not less than the minimum
      */
     record Peer(IpAddress address, int minHopLimit, int maxHopLimit) {
         public Peer {

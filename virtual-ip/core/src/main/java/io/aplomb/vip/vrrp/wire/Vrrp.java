@@ -43,7 +43,9 @@ public final class Vrrp {
 
     /**
      * Returns the virtual router's MAC address (RFC 9568 section 7.3): 00-00-5E-00-01-{VRID} for
-     * IPv4, 00-00-5E-00-02-{VRID} for IPv6. @param vrid 1 to 255
+     * IPv4, 00-00-5E-00-02-{VRID} for IPv6.
+     *
+     * @param vrid 1 to 255
      */
     public static byte[] virtualMac(boolean v6, int vrid) {
         Check.argument(vrid >= 1 && vrid <= 255, "virtual router ID must be 1 to 255");
