@@ -15,6 +15,10 @@
     <dependencies>
         <dependency>
             <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-base</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
             <artifactId>aplomb-testkit</artifactId>
             <scope>test</scope>
         </dependency>

@@ -1,6 +1,7 @@
 package io.aplomb.cluster.alert;
 
 import io.aplomb.api.notify.Notification.Status;
+import io.aplomb.api.notify.NotificationFormatter;
 import io.aplomb.base.text.Messages;
 import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
 import io.aplomb.cluster.alert.AlertEvent.AttributeChanged;
@@ -9,10 +10,7 @@ import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
 import io.aplomb.cluster.alert.AlertEvent.NodeChanged;
 import io.aplomb.cluster.alert.AlertEvent.OperationFinished;
 import io.aplomb.cluster.explain.Language;
-import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -21,16 +19,8 @@ import java.util.TreeSet;
  * not translated. Immutable.
  */
 public final class AlertFormatter {
-    private static final DateTimeFormatter DAY =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd", Locale.ROOT);
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
-    private static final long SECOND_MS = 1000;
-    private static final long MINUTE_MS = 60 * SECOND_MS;
-    private static final long HOUR_MS = 60 * MINUTE_MS;
-
     private final Messages messages;
-    private final ZoneId zone;
+    private final NotificationFormatter shared;
 
     /**
      * Creates a formatter.
@@ -39,7 +29,7 @@ public final class AlertFormatter {
      */
     public AlertFormatter(Language language, ZoneId zone) {
         this.messages = Messages.of(AlertFormatter.class, language == Language.FRENCH);
-        this.zone = zone;
+        this.shared = new NotificationFormatter(language == Language.FRENCH, zone);
     }
 
     /**
@@ -47,9 +37,7 @@ public final class AlertFormatter {
      * otherwise English.
      */
     public static Language language(String option) {
-        return option.toLowerCase(Locale.ROOT).startsWith("fr")
-                ? Language.FRENCH
-                : Language.ENGLISH;
+        return NotificationFormatter.isFrench(option) ? Language.FRENCH : Language.ENGLISH;
     }
 
     /** Returns the one-line summary of a message. */
@@ -57,14 +45,8 @@ public final class AlertFormatter {
         String line = line(message.mainRecord());
         long more = message.records().size() - 1L;
         boolean several = message.status() == Status.NOTICE && more > 0;
-        return labelled(
-                status(message.status()),
-                several ? messages.format("subject.more", line, more) : line);
-    }
-
-    /** Returns the localized label of a status. */
-    String status(Status status) {
-        return messages.get("status." + status);
+        return shared.subject(
+                message.status(), several ? messages.format("subject.more", line, more) : line);
     }
 
     /**
@@ -75,14 +57,12 @@ public final class AlertFormatter {
      */
     public String text(AlertMessage message, String cluster, String by) {
         StringBuilder text = new StringBuilder();
-        Instant first = Instant.ofEpochMilli(message.records().getFirst().atMs());
-        text.append(DAY.format(first.atZone(zone))).append('\n');
+        text.append(shared.dateLine(message.records().getFirst().atMs()));
         for (AlertRecord alert : message.records()) {
             if (isCoveredByMainRecord(alert, message.mainRecord())) {
                 continue;
             }
-            Instant at = Instant.ofEpochMilli(alert.atMs());
-            text.append(TIME.format(at.atZone(zone))).append("  ").append(line(alert)).append('\n');
+            text.append(shared.eventLine(alert.atMs(), line(alert)));
         }
         Set<ActiveResource> exclusiveResources =
                 exclusiveResources(message.records().getFirst().event());
@@ -91,12 +71,7 @@ public final class AlertFormatter {
                     .append(messages.format("exclusiveResources", names(exclusiveResources)))
                     .append('\n');
         }
-        text.append('\n');
-        if (message.incident() > 0) {
-            text.append(messages.format("incident", message.incident())).append(' ');
-        }
-        text.append(messages.format("footer", cluster, by)).append('\n');
-        return text.toString();
+        return text.append(shared.footer(message.incident(), cluster, by)).toString();
     }
 
     /**
@@ -162,7 +137,9 @@ public final class AlertFormatter {
     private String fencing(Fenced fenced) {
         if (!fenced.succeeded()) {
             String failure = messages.format("fencing.failed", fenced.target(), fenced.action());
-            return fenced.detail().isEmpty() ? failure : labelled(failure, fenced.detail());
+            return fenced.detail().isEmpty()
+                    ? failure
+                    : messages.format("labelled", failure, fenced.detail());
         }
         return fenced.device().equals(Fenced.HUMAN)
                 ? messages.format("fencing.confirmed", fenced.target())
@@ -175,36 +152,31 @@ public final class AlertFormatter {
     }
 
     private String operation(OperationFinished operated) {
-        String where = labelled(operated.resource(), operated.operation());
-        if (operated.succeeded()) {
-            return messages.format("operation.done", where, operated.node(), operated.executedMs());
-        }
-        return messages.format(
-                        "operation.failed", where, operated.node(), EventFields.outcome(operated))
-                + (operated.reason().isEmpty() ? "" : " (" + operated.reason() + ')');
+        return operated.succeeded()
+                ? shared.succeeded(
+                        operated.resource(),
+                        operated.operation(),
+                        operated.node(),
+                        operated.executedMs())
+                : shared.failed(
+                        operated.resource(),
+                        operated.operation(),
+                        operated.node(),
+                        EventFields.outcome(operated),
+                        operated.reason());
     }
 
     private String transition(IncidentTransition transition, long atMs) {
-        String after = duration(atMs - transition.sinceMs());
+        long afterMs = atMs - transition.sinceMs();
+        String after = shared.duration(afterMs);
         String subject = transition.subject();
         return switch (transition.outcome()) {
             case RESTORED -> messages.format("restored", subject, after);
-            case RECOVERED -> messages.format("recovered." + transition.kind(), subject, after);
+            case RECOVERED ->
+                    transition.kind() == Incident.Kind.RESOURCE
+                            ? shared.recovered(subject, afterMs)
+                            : messages.format("recovered." + transition.kind(), subject, after);
             case DROPPED -> messages.format("dropped", subject, after);
         };
-    }
-
-    private String labelled(String label, String text) {
-        return messages.format("labelled", label, text);
-    }
-
-    private String duration(long ms) {
-        long positive = Math.max(0, ms);
-        if (positive < MINUTE_MS) {
-            return String.format(messages.locale(), "%.3f s", (double) positive / SECOND_MS);
-        }
-        return positive < HOUR_MS
-                ? "%d min %d s".formatted(positive / MINUTE_MS, positive % MINUTE_MS / SECOND_MS)
-                : "%d h %d min".formatted(positive / HOUR_MS, positive % HOUR_MS / MINUTE_MS);
     }
 }

@@ -1,10 +1,10 @@
 package io.aplomb.api.notify;
 
+import io.aplomb.base.text.Messages;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import java.util.ResourceBundle;
 
 /**
  * Formats, in English or French, the parts of a notification that are the same for cluster
@@ -19,26 +19,28 @@ public final class NotificationFormatter {
     private static final long MINUTE_MS = 60 * SECOND_MS;
     private static final long HOUR_MS = 60 * MINUTE_MS;
 
-    private final ResourceBundle texts;
+    private final Messages messages;
     private final ZoneId zone;
 
     /**
      * Creates a formatter.
      *
-     * @param language selects French if it starts with {@code fr} in any case, otherwise English
+     * @param french whether to use French instead of English
      * @param zone the time zone for timestamps
      */
-    public NotificationFormatter(String language, ZoneId zone) {
-        boolean french = language.toLowerCase(Locale.ROOT).startsWith("fr");
-        this.texts =
-                ResourceBundle.getBundle(
-                        "io.aplomb.api.notify.notifications", french ? Locale.FRENCH : Locale.ROOT);
+    public NotificationFormatter(boolean french, ZoneId zone) {
+        this.messages = Messages.of(NotificationFormatter.class, french);
         this.zone = zone;
+    }
+
+    /** Returns whether an alert's {@code lang} option selects French. */
+    public static boolean isFrench(String option) {
+        return option.toLowerCase(Locale.ROOT).startsWith("fr");
     }
 
     /** Returns a subject line: the status and the description of the main event. */
     public String subject(Notification.Status status, String description) {
-        return format("subject." + status.label(), description);
+        return messages.format("subject." + status.label(), description);
     }
 
     /** Returns the LF-terminated first line of a text, for milliseconds since the epoch. */
@@ -57,13 +59,13 @@ public final class NotificationFormatter {
      * @param incident the incident ID, or 0 for none
      */
     public String footer(long incident, String system, String node) {
-        String prefix = incident > 0 ? format("footer.incident", incident) + ' ' : "";
-        return '\n' + prefix + format("footer.sender", system, node) + '\n';
+        String prefix = incident > 0 ? messages.format("footer.incident", incident) + ' ' : "";
+        return '\n' + prefix + messages.format("footer.sender", system, node) + '\n';
     }
 
     /** Describes a successful operation. */
     public String succeeded(String resource, String operation, String node, long executedMs) {
-        return format("operation.succeeded", resource, operation, node, executedMs);
+        return messages.format("operation.succeeded", resource, operation, node, executedMs);
     }
 
     /**
@@ -73,27 +75,23 @@ public final class NotificationFormatter {
      */
     public String failed(
             String resource, String operation, String node, String outcome, String reason) {
-        return format("operation.failed", resource, operation, node, outcome)
+        return messages.format("operation.failed", resource, operation, node, outcome)
                 + (reason.isEmpty() ? "" : " (" + reason + ')');
     }
 
     /** Describes the recovery of a resource. */
     public String recovered(String resource, long afterMs) {
-        return format("recovered", resource, duration(afterMs));
+        return messages.format("recovered", resource, duration(afterMs));
     }
 
     /** Formats a duration; a negative one counts as zero. */
     public String duration(long durationMs) {
         long ms = Math.max(0, durationMs);
         if (ms < MINUTE_MS) {
-            return format("seconds", ms / SECOND_MS, ms % SECOND_MS);
+            return messages.format("seconds", ms / SECOND_MS, ms % SECOND_MS);
         }
         return ms < HOUR_MS
                 ? "%d min %d s".formatted(ms / MINUTE_MS, ms % MINUTE_MS / SECOND_MS)
                 : "%d h %d min".formatted(ms / HOUR_MS, ms % HOUR_MS / MINUTE_MS);
-    }
-
-    private String format(String key, Object... values) {
-        return texts.getString(key).formatted(values);
     }
 }

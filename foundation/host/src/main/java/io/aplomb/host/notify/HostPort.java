@@ -8,8 +8,10 @@ record HostPort(String host, int port) {
     private static final int MAX_PORT = 65_535;
 
     /**
-     * Parses an address. @param defaultPort the port to use if the text has none @throws
-     * UndeliveredException if the port is invalid
+     * Parses an address.
+     *
+     * @param defaultPort the port to use if the text has none
+     * @throws UndeliveredException if the port is invalid
      */
     static HostPort parse(String text, int defaultPort) throws UndeliveredException {
         int colon = text.lastIndexOf(':');

@@ -24,8 +24,10 @@ final class TrustFile {
 
     /**
      * Returns a context that trusts the PEM certificates in the file named by the option {@code
-     * ca-file}. The file is read on every call, because certificates get replaced. @throws
-     * UndeliveredException if the file cannot be read on this node or contains no certificate
+     * ca-file}. The file is read on every call, because certificates get replaced.
+     *
+     * @throws UndeliveredException if the file cannot be read on this node or contains no
+     *     certificate
      */
     static Optional<SSLContext> of(Destination destination) throws UndeliveredException {
         Optional<String> file = destination.option(OPTION);

@@ -68,7 +68,8 @@ final class ServiceAlertMessages {
      */
     static Notification notification(Effect.RunAlert alert, String node, String language) {
         ZoneId zone = ZoneId.systemDefault();
-        NotificationFormatter formatter = new NotificationFormatter(language, zone);
+        NotificationFormatter formatter =
+                new NotificationFormatter(NotificationFormatter.isFrench(language), zone);
         String name = alert.service().toString();
         long startS = Long.parseLong(alert.environment().getOrDefault("MON_FIRST_FAILURE", "0"));
         long incident = startS == 0 ? alert.atMs() : startS * SECOND_MS;
