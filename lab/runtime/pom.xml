@@ -31,10 +31,6 @@
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-virtual-ip-core</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.aplomb</groupId>
             <artifactId>aplomb-lab-core</artifactId>
         </dependency>
         <dependency>

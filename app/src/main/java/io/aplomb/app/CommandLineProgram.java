@@ -28,7 +28,6 @@ import io.aplomb.host.text.MessageLanguage;
 import io.aplomb.lab.cli.LabCommand;
 import io.aplomb.lab.cli.LabEvents;
 import io.aplomb.lab.demo.DemoCommand;
-import io.aplomb.lab.udpdemo.DemoCommands;
 import io.aplomb.monitoring.cli.MonUsage;
 import io.aplomb.monitoring.cli.MoncmdRun;
 import io.aplomb.monitoring.report.AvailabilityCommand;
@@ -171,9 +170,8 @@ final class CommandLineProgram {
         root.addSubcommand(LabCommand.NAME, withHelp(LabCommand.spec()));
         root.addSubcommand(LabCommand.SUPERVISOR, withExitCodeOne(LabCommand.supervisorSpec()));
         root.addSubcommand(DemoCommand.NAME, withExitCodeOne(withHelp(DemoCommand.spec())));
-        root.addSubcommand(DemoCommands.SERVER, withExitCodeOne(DemoCommand.serverSpec()));
-        root.addSubcommand(DemoCommands.PLATFORM, withExitCodeOne(DemoCommand.platformSpec()));
-        root.addSubcommand(DemoCommands.LOOPBACK_ROUTER, withExitCodeOne(DemoCommand.routerSpec()));
+        root.addSubcommand(DemoCommand.SERVER, withExitCodeOne(DemoCommand.serverSpec()));
+        root.addSubcommand(DemoCommand.PLATFORM, withExitCodeOne(DemoCommand.platformSpec()));
 
         CommandLine line = new CommandLine(root);
         line.setExecutionStrategy(result -> execute(result, actions));
@@ -225,9 +223,8 @@ final class CommandLineProgram {
                 entry(LabCommand.NAME, lab::run),
                 entry(LabCommand.SUPERVISOR, lab::supervise),
                 entry(DemoCommand.NAME, demo::run),
-                entry(DemoCommands.SERVER, demo::serve),
-                entry(DemoCommands.PLATFORM, demo::runInLab),
-                entry(DemoCommands.LOOPBACK_ROUTER, demo::route));
+                entry(DemoCommand.SERVER, demo::serve),
+                entry(DemoCommand.PLATFORM, demo::runInLab));
     }
 
     private int configuration(ParseResult command) {

@@ -9,7 +9,6 @@ import io.aplomb.daemon.lvs.ProxyTables;
 import io.aplomb.host.process.ProcessName;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
-import io.aplomb.host.process.ParentDeathWatcher;
 import io.aplomb.monitoring.cli.MonRun;
 import io.aplomb.monitoring.cli.MoncmdRun;
 import io.aplomb.vip.cli.VrrpRun;
@@ -32,7 +31,6 @@ public final class Main {
         } else {
             ProcessName.apply();
         }
-        ParentDeathWatcher.watch(System.getenv());
         System.exit(run(arguments, System.getenv(), System.out, System.err));
     }
 

@@ -12,6 +12,8 @@ public final class ScopedDirectory {
     /**
      * The shell discards its own output, because reporting a killed program on a closed pipe could
      * kill it. Exiting processes may still write files, so it retries the removal for ten seconds.
+     * It first waits for the processes of loopback machines, which could create the directory
+     * again.
      */
     private static final String WRAPPER_SCRIPT =
             """
@@ -19,6 +21,11 @@ public final class ScopedDirectory {
             rm -rf -- "$0"
             mkdir -m 700 -- "$0" && (exec "$@" >&3 2>&4 3>&- 4>&-)
             code=$?
+            tries=0
+            while grep -qszF -- "APLOMB_MACHINE=$0/" /proc/[0-9]*/environ && [ "$tries" -lt 100 ]; do
+              tries=$((tries + 1))
+              sleep 0.1
+            done
             tries=0
             until rm -rf -- "$0" || [ "$tries" -ge 100 ]; do
               tries=$((tries + 1))

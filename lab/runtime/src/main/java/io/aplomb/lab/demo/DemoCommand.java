@@ -1,17 +1,10 @@
 package io.aplomb.lab.demo;
 
-import io.aplomb.host.process.SelfCommand;
 import io.aplomb.host.text.CliOptions;
-import io.aplomb.lab.udpdemo.Demo;
-import io.aplomb.lab.udpdemo.DemoCommands;
-import io.aplomb.lab.udpdemo.LoopbackRouterProcess;
-import io.aplomb.lab.udpdemo.Program;
-import io.aplomb.lab.udpdemo.WebServerProcess;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -21,6 +14,12 @@ import picocli.CommandLine.ParseResult;
 public final class DemoCommand {
 
     public static final String NAME = "demo";
+
+    /** The hidden command that runs the web server of the built-in labs. */
+    public static final String SERVER = "demo-server";
+
+    /** The hidden command that runs the demo's lab in a child process. */
+    public static final String PLATFORM = "demo-platform";
 
     private static final int OK = 0;
     private static final int FAILED = 1;
@@ -48,21 +47,15 @@ public final class DemoCommand {
         return command;
     }
 
+    /** Returns the syntax of {@link #SERVER}. */
     public static CommandSpec serverSpec() {
-        return hidden(DemoCommands.SERVER, "NAME ADDRESS:PORT", 2);
+        return hidden(SERVER, "NAME ADDRESS:PORT", 2);
     }
 
     /** Runs the demo. Returns 0 if everything went as expected. */
     public int run(ParseResult command) {
         try {
-            boolean once = command.hasMatchedOption(ONCE);
-            Optional<String> obstacle = PlatformDemo.whyUnavailable();
-            if (obstacle.isEmpty()) {
-                return PlatformDemo.start(once);
-            }
-            out.println("This is the small demonstration, on loopback addresses. The whole one");
-            out.println("has machines of its own, and cannot be played here: " + obstacle.get());
-            return new Demo(thisProgram(), out).run(once) ? OK : FAILED;
+            return PlatformDemo.start(command.hasMatchedOption(ONCE));
         } catch (IOException failure) {
             err.println("aplomb demo: " + failure.getMessage());
             return FAILED;
@@ -72,12 +65,12 @@ public final class DemoCommand {
         }
     }
 
-    /** Returns the syntax of a hidden, internal command. */
+    /** Returns the syntax of {@link #PLATFORM}. */
     public static CommandSpec platformSpec() {
-        return hidden(DemoCommands.PLATFORM, "DIRECTORY ONCE", 2);
+        return hidden(PLATFORM, "DIRECTORY ONCE", 2);
     }
 
-    /** Runs the demo in a lab. This process must have the privileges to create machines. */
+    /** Runs the demo in this process; on loopback addresses if it may not create namespaces. */
     public int runInLab(ParseResult command) {
         List<String> arguments = command.matchedPositionalValue(0, List.of());
         try {
@@ -94,11 +87,6 @@ public final class DemoCommand {
         }
     }
 
-    /** Returns the syntax of a hidden, internal command. */
-    public static CommandSpec routerSpec() {
-        return hidden(DemoCommands.LOOPBACK_ROUTER, "NAME PRIORITY OWN PEER VIRTUAL PORT", 6);
-    }
-
     private static CommandSpec hidden(String name, String arguments, int count) {
         CommandSpec command = CommandSpec.create().name(name);
         command.usageMessage().hidden(true);
@@ -113,31 +101,13 @@ public final class DemoCommand {
         return command;
     }
 
-    /** Runs a virtual router until the process is terminated. */
-    public int route(ParseResult command) {
-        List<String> arguments = command.matchedPositionalValue(0, List.of());
-        try {
-            LoopbackRouterProcess.run(
-                    arguments.get(0),
-                    Integer.parseInt(arguments.get(1)),
-                    arguments.get(2),
-                    arguments.get(3),
-                    arguments.get(4),
-                    Integer.parseInt(arguments.get(5)));
-            return OK;
-        } catch (IOException failure) {
-            err.println("aplomb demo-router: " + failure.getMessage());
-            return FAILED;
-        }
-    }
-
     /** Runs a web server until the process is terminated. */
     public int serve(ParseResult command) {
         List<String> arguments = command.matchedPositionalValue(0, List.of());
         try {
             String endpoint = arguments.get(1);
             int colon = endpoint.lastIndexOf(':');
-            WebServerProcess.serve(
+            DemoWebServer.start(
                     arguments.get(0),
                     endpoint.substring(0, colon),
                     Integer.parseInt(endpoint.substring(colon + 1)));
@@ -150,9 +120,5 @@ public final class DemoCommand {
             Thread.currentThread().interrupt();
             return OK;
         }
-    }
-
-    private static Program thisProgram() throws IOException {
-        return new Program(SelfCommand.command());
     }
 }

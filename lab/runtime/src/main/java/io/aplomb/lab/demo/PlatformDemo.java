@@ -13,11 +13,10 @@ import io.aplomb.lab.cli.LabEvents;
 import io.aplomb.lab.cli.PublishedPorts;
 import io.aplomb.lab.cli.ScopedDirectory;
 import io.aplomb.lab.machine.LabProcess;
+import io.aplomb.lab.progres.DemoOutput;
 import io.aplomb.lab.progres.ProgresDemo;
 import io.aplomb.lab.topology.Topologies;
 import io.aplomb.lab.topology.Topology;
-import io.aplomb.lab.udpdemo.DemoCommands;
-import io.aplomb.lab.udpdemo.Story;
 import io.aplomb.monitoring.timeline.Timelines;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -32,8 +31,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The full demo: the PROGRES platform in a lab. It runs in a child process, which can have the
- * namespace privileges that this one lacks, and which exits whenever this one does.
+ * The demo: the PROGRES platform in a lab. It runs in a child process, which can have the namespace
+ * privileges that this one lacks, and which exits whenever this one does.
  */
 final class PlatformDemo {
 
@@ -51,14 +50,6 @@ final class PlatformDemo {
 
     private PlatformDemo() {}
 
-    /** Returns why the demo cannot run here; empty if it can. */
-    static Optional<String> whyUnavailable() {
-        if (!Files.isDirectory(example().resolve("target/progres"))) {
-            return Optional.of("its application is not built (" + example() + ")");
-        }
-        return IsolationMode.whyNoNetworks();
-    }
-
     private static Path launcher() {
         return Path.of(System.getProperty(LAUNCHER, "aplomb")).toAbsolutePath();
     }
@@ -71,16 +62,21 @@ final class PlatformDemo {
      * Runs the demo in a child process and returns its exit code.
      *
      * @param once whether to exit after the last scenario
+     * @throws IOException if the example application is not built
      */
     static int start(boolean once) throws IOException, InterruptedException {
+        if (!Files.isDirectory(example().resolve("target/progres"))) {
+            throw new IOException(
+                    "the example application is not built (%s); build it with `./mvnw -Pjar -pl examples/progres package`"
+                            .formatted(example()));
+        }
         Path directory = Files.createTempDirectory("aplomb-demo-");
         List<String> program = new ArrayList<>(SelfCommand.command());
-        program.addAll(
-                List.of(DemoCommands.PLATFORM, directory.toString(), Boolean.toString(once)));
+        program.addAll(List.of(DemoCommand.PLATFORM, directory.toString(), Boolean.toString(once)));
         // Use a separate session: Ctrl-C reaches only this process, which then stops the child
         // gracefully.
         List<String> command = new ArrayList<>(List.of("setsid", "--wait"));
-        command.addAll(IsolationMode.find().command(ScopedDirectory.command(directory, program)));
+        command.addAll(IsolationMode.best().command(ScopedDirectory.command(directory, program)));
         Process demo =
                 new ProcessBuilder(command)
                         .redirectOutput(ProcessBuilder.Redirect.INHERIT)
@@ -109,15 +105,15 @@ final class PlatformDemo {
     static boolean run(Path directory, boolean once, PrintStream out)
             throws IOException, InterruptedException {
         ParentDeathWatcher.watch();
-        Story story = new Story(out, System.nanoTime());
+        DemoOutput output = new DemoOutput(out, System.nanoTime());
         Topology topology = Topologies.load(TOPOLOGY);
-        story.chapter(topology.about());
+        output.heading(topology.about());
         topology.leftOut()
-                .forEach(each -> story.note("left out: " + each.part() + ": " + each.reason()));
-        Settings settings = new Settings(directory, launcher(), List.of(), story::event);
+                .forEach(each -> output.note("left out: " + each.part() + ": " + each.reason()));
+        Settings settings = new Settings(directory, launcher(), List.of(), output::event);
         Map<String, String> journalHere =
                 Map.of(EventDirectory.VARIABLE, LabEvents.ofSupervisor(directory).toString());
-        try (Lab lab = Lab.up(topology, settings);
+        try (Lab lab = startLab(topology, settings, output);
                 PublishedPorts ports = PublishedPorts.open(lab);
                 LabConsole console = LabConsole.open(lab, directory);
                 EventJournal journal = EventJournal.open(journalHere, "demo")) {
@@ -125,33 +121,52 @@ final class PlatformDemo {
                     new ProgresDemo(
                             lab,
                             example(),
-                            story,
+                            output,
                             title -> journal.emit(EventKind.ACT, "", title, Map.of()));
             demo.awaitHealthy();
-            story.event("The platform is up. For your browser, while it lasts:");
-            console.statusLines().forEach(story::note);
-            ports.describe().forEach(story::note);
+            output.event("The platform is up. For your browser, while it lasts:");
+            console.statusLines().forEach(output::note);
+            ports.describe().forEach(output::note);
             long startMs = System.currentTimeMillis();
             // The students report how long they waited but not when, so run a probe as well.
             LabProcess probe = lab.machine("student").start(PROBE);
             boolean good = demo.run();
             probe.stop(PROBE_LIMIT);
-            story.chapter(
+            output.heading(
                     "The most severe incidents, across all layers and machines (aplomb timeline)");
             Timelines.worstIncident(LabEvents.directories(directory), startMs, false)
                     .lines()
-                    .forEach(story::note);
-            story.chapter(
-                    good
-                            ? "Done: everything failed once, and no registration was lost"
-                            : "NOT as it must be: see the lines marked WRONG above");
+                    .forEach(output::note);
+            output.heading(conclusion(good, lab));
             if (!once) {
-                console.statusLines().forEach(story::note);
-                ports.describe().forEach(story::note);
-                story.note("The platform stays up for you to try. Ctrl-C ends it.");
+                console.statusLines().forEach(output::note);
+                ports.describe().forEach(output::note);
+                output.note("The platform stays up for you to try. Ctrl-C ends it.");
                 new CountDownLatch(1).await();
             }
             return good;
         }
+    }
+
+    /** Starts the lab with networks if possible, otherwise on loopback addresses. */
+    private static Lab startLab(Topology topology, Settings settings, DemoOutput output)
+            throws IOException {
+        Optional<String> whyNoNetworks = IsolationMode.whyNoNetworks();
+        if (whyNoNetworks.isEmpty()) {
+            return Lab.up(topology, settings);
+        }
+        output.heading("The demo runs on loopback addresses, without VRRP and the cluster");
+        output.note("reason: " + whyNoNetworks.get());
+        ProgresDemo.LEFT_OUT_ON_LOOPBACK.forEach(each -> output.note("left out: " + each));
+        return Lab.onLoopback(topology, settings, whyNoNetworks.get());
+    }
+
+    private static String conclusion(boolean good, Lab lab) {
+        if (!good) {
+            return "NOT as it must be: see the lines marked WRONG above";
+        }
+        return lab.hasNetworks()
+                ? "Done: everything failed once, and no registration was lost"
+                : "Done: no registration was lost; VRRP and the cluster were left out (see above)";
     }
 }

@@ -2,14 +2,13 @@ package io.aplomb.lab.progres;
 
 import io.aplomb.lab.machine.LabMachine;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Minimal HTTP client for a server on a lab machine's loopback address. */
+/** Minimal HTTP client for a server on a lab machine, called from that machine. */
 final class LocalHttp {
 
     private static final int TIMEOUT_MS = 1_000;
@@ -21,8 +20,7 @@ final class LocalHttp {
         try (SocketChannel channel = machine.call(SocketChannel::open);
                 Socket socket = channel.socket()) {
             socket.setSoTimeout(TIMEOUT_MS);
-            socket.connect(
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MS);
+            socket.connect(new InetSocketAddress(machine.address(), port), TIMEOUT_MS);
             String request = "GET %s HTTP/1.0\r\n\r\n".formatted(path);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             String response =

@@ -3,9 +3,9 @@ package io.aplomb.lab.progres;
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.progres.StudentLoad.LoadStatistics;
 import io.aplomb.lab.progres.StudentLoad.Verification;
-import io.aplomb.lab.udpdemo.Story;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -14,6 +14,18 @@ import java.util.function.Consumer;
  * each.
  */
 public final class ProgresDemo {
+
+    /** The parts of the demo that a loopback lab cannot show, each with the reason. */
+    public static final List<String> LEFT_OUT_ON_LOOPBACK =
+            List.of(
+                    "VRRP: it needs a network; the lab forwards the site's address to the first"
+                            + " balancer that responds",
+                    "automatic restarts: the cluster needs a network; the demo restarts the Tomcat"
+                            + " and the database itself",
+                    "moving the database after a power cut: that needs the cluster; the machine"
+                            + " without the database loses power instead",
+                    "pulling a cable: there are no cables; the balancer is suspended instead",
+                    "the console and availability monitoring: their daemons need a network");
 
     /** Generous even for a busy host; only failures take this long. */
     private static final long TIMEOUT_MS = 90_000;
@@ -25,7 +37,7 @@ public final class ProgresDemo {
 
     private final ProgresLab stage;
     private final Path example;
-    private final Story story;
+    private final DemoOutput output;
     private final Consumer<String> faultListener;
 
     /**
@@ -33,10 +45,10 @@ public final class ProgresDemo {
      * @param example the directory of the built example application
      * @param faultListener notified of each fault immediately before it is injected
      */
-    public ProgresDemo(Lab lab, Path example, Story story, Consumer<String> faultListener) {
+    public ProgresDemo(Lab lab, Path example, DemoOutput output, Consumer<String> faultListener) {
         this.stage = new ProgresLab(lab);
         this.example = example;
-        this.story = story;
+        this.output = output;
         this.faultListener = faultListener;
     }
 
@@ -61,33 +73,33 @@ public final class ProgresDemo {
             students.resetStatistics();
             awaitRecovery(students);
             boolean good = true;
-            for (DemoScenario scene : DemoScenarios.ALL) {
+            for (DemoScenario scene : DemoScenarios.of(stage.lab())) {
                 good &= run(scene, students);
             }
-            story.chapter("Is every student who was given a number in the database, once?");
+            output.heading("Is every student who was given a number in the database, once?");
             Verification proof = students.finish();
-            story.event((proof.isGood() ? "Yes: " : "WRONG: ") + proof.text());
+            output.event((proof.isGood() ? "Yes: " : "WRONG: ") + proof.text());
             return good && proof.isGood();
         }
     }
 
     private boolean run(DemoScenario scene, StudentLoad students)
             throws IOException, InterruptedException {
-        story.chapter(scene.title());
+        output.heading(scene.title());
         students.resetStatistics();
         faultListener.accept(scene.title());
         long startNs = System.nanoTime();
         DemoScenario.Condition handled = scene.trigger().perform(stage);
         boolean good = await(handled);
         double tookS = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) / 1000.0;
-        story.event(
+        output.event(
                 good
                         ? "After %.2f s %s.".formatted(tookS, scene.outcome())
                         : "WRONG: not within %d s: %s."
                                 .formatted(TIMEOUT_MS / 1000, scene.outcome()));
         good &= awaitRecovery(students);
         LoadStatistics statistics = students.statistics();
-        story.event(
+        output.event(
                 "Students waited %.2f s at most; %d of %d requests were made again; %d registered."
                         .formatted(
                                 statistics.longestWaitMs() / 1000.0,
@@ -108,7 +120,7 @@ public final class ProgresDemo {
                                     && now.registered() >= before + REGISTRATIONS_FOR_RECOVERY;
                         });
         if (!recovered) {
-            story.event("WRONG: students are not served.");
+            output.event("WRONG: students are not served.");
         }
         return recovered;
     }

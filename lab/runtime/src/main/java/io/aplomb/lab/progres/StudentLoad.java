@@ -53,7 +53,8 @@ final class StudentLoad implements AutoCloseable {
 
     static StudentLoad start(LabMachine machine, Path example) throws IOException {
         List<String> command = new ArrayList<>(machine.enterCommand(List.of()));
-        command.addAll(List.of(example.resolve("load").toString(), SITE, DATABASE));
+        command.add(example.resolve("load").toString());
+        command.addAll(machine.adaptArguments(List.of(SITE, DATABASE)));
         Path errorLog = machine.directory().resolve("students.log");
         return new StudentLoad(
                 new ProcessBuilder(command).redirectError(errorLog.toFile()).start());

@@ -1,7 +1,7 @@
 /**
  * The scenario of {@code aplomb demo}: the PROGRES platform in a lab, under student load, with
- * injected failures. {@link io.aplomb.lab.progres.Scenes} lists the failures, and {@link
- * io.aplomb.lab.progres.Students} measures their impact on users.
+ * injected failures. {@link io.aplomb.lab.progres.DemoScenarios} lists the failures, and {@link
+ * io.aplomb.lab.progres.StudentLoad} measures their impact on users.
  */
 @NullMarked
 package io.aplomb.lab.progres;

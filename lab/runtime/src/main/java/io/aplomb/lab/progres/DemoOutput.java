@@ -1,35 +1,35 @@
-package io.aplomb.lab.udpdemo;
+package io.aplomb.lab.progres;
 
 import java.io.PrintStream;
 import java.util.Locale;
 
-/** Tells on the terminal what happens, each line with the seconds since the start. Thread-safe. */
-public final class Story {
+/** The demo's terminal output: headings, timestamped events and notes. Thread-safe. */
+public final class DemoOutput {
 
     private final PrintStream out;
     private final long startNs;
 
     /**
-     * @param startNs when the story began: the monotonic clock is that of all processes
+     * @param startNs the {@link System#nanoTime} from which timestamps are counted
      */
-    public Story(PrintStream out, long startNs) {
+    public DemoOutput(PrintStream out, long startNs) {
         this.out = out;
         this.startNs = startNs;
     }
 
-    /** A heading: what is done now and why. */
-    public synchronized void chapter(String text) {
+    /** Prints a section heading. */
+    public synchronized void heading(String text) {
         out.println();
         out.println("== " + text);
     }
 
-    /** Something that happened. */
+    /** Prints a line with the seconds since the start. */
     public synchronized void event(String text) {
         out.printf(Locale.ROOT, "%8.3f s  %s%n", secondsSinceStart(), text);
         out.flush();
     }
 
-    /** Advice or a result, without a time. */
+    /** Prints a line without a timestamp. */
     public synchronized void note(String text) {
         out.println("            " + text);
         out.flush();

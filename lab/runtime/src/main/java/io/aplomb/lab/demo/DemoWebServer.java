@@ -1,4 +1,4 @@
-package io.aplomb.lab.udpdemo;
+package io.aplomb.lab.demo;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -10,38 +10,33 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executors;
 
 /**
- * The demonstration's application server: says who it is on {@code /}, and that it is well on
- * {@code /health}. Runs in a process of its own, so that it can be killed for real.
+ * The web server of the {@code tp5} and {@code module16} labs. It returns its name and address on
+ * {@code /}, and "ok" on {@code /health}.
  */
-public final class WebServerProcess {
+final class DemoWebServer {
 
     private static final int BACKLOG = 1024;
 
-    private WebServerProcess() {}
+    private DemoWebServer() {}
 
     /**
-     * Serves until the process ends; returns once the port is bound.
+     * Binds the port and serves in the background until the process exits.
      *
-     * @throws IOException when the address cannot be bound
+     * @throws IOException if the address cannot be bound
      */
-    public static void serve(String name, String address, int port) throws IOException {
-        var _ = start(name, address, port);
-    }
-
-    static HttpServer start(String name, String address, int port) throws IOException {
+    static void start(String name, String address, int port) throws IOException {
         HttpServer server =
                 HttpServer.create(
                         new InetSocketAddress(InetAddress.getByName(address), port), BACKLOG);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext(
                 "/",
-                exchange -> answer(exchange, "Hello from %s at %s\n".formatted(name, address)));
-        server.createContext("/health", exchange -> answer(exchange, "ok\n"));
+                exchange -> respond(exchange, "Hello from %s at %s\n".formatted(name, address)));
+        server.createContext("/health", exchange -> respond(exchange, "ok\n"));
         server.start();
-        return server;
     }
 
-    private static void answer(HttpExchange exchange, String text) throws IOException {
+    private static void respond(HttpExchange exchange, String text) throws IOException {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
         exchange.sendResponseHeaders(200, body.length);
