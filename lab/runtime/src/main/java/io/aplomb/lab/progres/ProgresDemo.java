@@ -19,7 +19,7 @@ public final class ProgresDemo {
     public static final List<String> LEFT_OUT_ON_LOOPBACK =
             List.of(
                     "VRRP: it needs a network; the lab forwards the site's address to the first"
-                            + " balancer that responds",
+                            + " balancer that listens, so new connections wait while that one starts",
                     "automatic restarts: the cluster needs a network; the demo restarts the Tomcat"
                             + " and the database itself",
                     "moving the database after a power cut: that needs the cluster; the machine"
