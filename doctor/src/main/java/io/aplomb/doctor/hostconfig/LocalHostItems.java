@@ -8,6 +8,7 @@ import io.aplomb.doctor.gather.SysctlReader;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.AtomicFile.Mode;
 import io.aplomb.host.file.AtomicFile.Option;
+import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** The operating system items of this machine. */
 final class LocalHostItems implements HostItems {
     private static final int TIMEOUT_S = 30;
+    private static final int OUTPUT_BYTES = 1 << 20;
     private static final Path SYSTEMD = Path.of("/run/systemd/system");
     private static final String UNITS = "/etc/systemd/system/";
 
@@ -219,30 +222,19 @@ final class LocalHostItems implements HostItems {
     }
 
     private static void run(String input, String... command) throws IOException {
-        Path output = Files.createTempFile("aplomb-system", ".out");
         try {
-            Process process =
-                    new ProcessBuilder(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(output.toFile())
-                            .start();
-            try (var in = process.getOutputStream()) {
-                in.write(input.getBytes(StandardCharsets.UTF_8));
-            }
-            boolean ended = process.waitFor(TIMEOUT_S, TimeUnit.SECONDS);
-            Process _ = process.destroyForcibly();
-            if (!ended || process.exitValue() != 0) {
-                throw new IOException(
-                        "%s: %s"
-                                .formatted(
-                                        String.join(" ", command),
-                                        ended ? Files.readString(output).strip() : "hangs"));
+            ProcessRunner.Result result =
+                    new ProcessRunner(List.of(command))
+                            .input(input)
+                            .captureMerged(OUTPUT_BYTES)
+                            .run(TIMEOUT_S, TimeUnit.SECONDS);
+            if (result.status() != 0) {
+                String why = result.timedOut() ? "hangs" : result.output().strip();
+                throw new IOException(String.join(" ", command) + ": " + why);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", stopped);
-        } finally {
-            Files.delete(output);
         }
     }
 }

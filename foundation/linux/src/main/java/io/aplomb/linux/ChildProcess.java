@@ -1,5 +1,8 @@
 package io.aplomb.linux;
 
+import java.io.File;
+import java.util.Arrays;
+import java.util.Objects;
 import static io.aplomb.linux.Libc.callState;
 import static io.aplomb.linux.Libc.impossible;
 import static io.aplomb.linux.Libc.intFunction;
@@ -35,6 +38,9 @@ public final class ChildProcess implements Closeable {
     /** Terminates a process unconditionally. */
     public static final int SIGKILL = 9;
 
+    /** Value of a descriptor that does not exist. */
+    public static final int NO_FD = -1;
+
     private static final int POSIX_SPAWN_SETSIGDEF = 0x04;
     private static final int POSIX_SPAWN_SETSIGMASK = 0x08;
     private static final int POSIX_SPAWN_SETSID = 0x80;
@@ -49,7 +55,10 @@ public final class ChildProcess implements Closeable {
     private static final int O_RDONLY = 0;
     private static final int O_WRONLY_CREAT_APPEND = 0x1 | 0x40 | 0x400;
     private static final int LOG_MODE = 0640;
-    private static final int NO_FD = -1;
+    private static final int ENOSYS = 38;
+
+    /** Number of descriptors that other threads may open while a child is being started. */
+    private static final int SPARE_DESCRIPTORS = 256;
 
     private static final MethodHandle POSIX_SPAWN =
             intFunction("posix_spawn", ADDRESS, ADDRESS, ADDRESS, ADDRESS, ADDRESS, ADDRESS);
@@ -74,30 +83,58 @@ public final class ChildProcess implements Closeable {
                     JAVA_INT);
     private static final MethodHandle ACTIONS_DUP2 =
             intFunction("posix_spawn_file_actions_adddup2", ADDRESS, JAVA_INT, JAVA_INT);
+    private static final MethodHandle ACTIONS_CLOSE =
+            intFunction("posix_spawn_file_actions_addclose", ADDRESS, JAVA_INT);
     private static final MethodHandle ACTIONS_DESTROY =
             intFunction("posix_spawn_file_actions_destroy", ADDRESS);
 
     /** Requires glibc 2.29. */
-    private static final MethodHandle ACTIONS_CHDIR =
-            intFunction("posix_spawn_file_actions_addchdir_np", ADDRESS, ADDRESS);
+    private static final Optional<MethodHandle> ACTIONS_CHDIR =
+            Libc.optionalIntFunction("posix_spawn_file_actions_addchdir_np", ADDRESS, ADDRESS);
 
-    /**
-     * Requires glibc 2.34. Without it, only the close-on-exec flag closes this process's
-     * descriptors in the child.
-     */
+    /** Requires glibc 2.34. */
     private static final Optional<MethodHandle> ACTIONS_CLOSE_FROM =
             Libc.optionalIntFunction("posix_spawn_file_actions_addclosefrom_np", ADDRESS, JAVA_INT);
 
-    private final ProcessDescriptor process;
+    private final int pid;
+    private final int processFd;
     private final int outputFd;
     private final int errorFd;
+    private int inputFd;
     private boolean reaped;
     private boolean closed;
 
-    private ChildProcess(ProcessDescriptor process, int outputFd, int errorFd) {
-        this.process = process;
-        this.outputFd = outputFd;
-        this.errorFd = errorFd;
+    private ChildProcess(int pid, int processFd, Streams streams) {
+        this.pid = pid;
+        this.processFd = processFd;
+        this.inputFd = streams.input.writeFd();
+        this.outputFd = streams.output.readFd();
+        this.errorFd = streams.error.readFd();
+    }
+
+    /** Pipes for the child's standard streams. Both ends of an unused pipe are {@link #NO_FD}. */
+    private static final class Streams {
+        private static final Descriptors.Pipe UNUSED = new Descriptors.Pipe(NO_FD, NO_FD);
+
+        private Descriptors.Pipe input = UNUSED;
+        private Descriptors.Pipe output = UNUSED;
+        private Descriptors.Pipe error = UNUSED;
+
+        void open(boolean hasInput, boolean hasOutput, boolean hasError)
+                throws SystemCallException {
+            if (hasInput) {
+                input = Descriptors.pipe();
+                Descriptors.makeNonBlocking(input.writeFd());
+            }
+            if (hasOutput) {
+                output = Descriptors.pipe();
+                Descriptors.makeNonBlocking(output.readFd());
+            }
+            if (hasError) {
+                error = Descriptors.pipe();
+                Descriptors.makeNonBlocking(error.readFd());
+            }
+        }
     }
 
     /**
@@ -116,6 +153,9 @@ public final class ChildProcess implements Closeable {
             Map<String, String> environment,
             String directory,
             @Nullable String logFile) {
+
+        /** Value of {@code directory} that keeps the working directory of this process. */
+        public static final String CURRENT_DIRECTORY = ".";
 
         public Command {
             arguments = List.copyOf(arguments);
@@ -139,67 +179,80 @@ public final class ChildProcess implements Closeable {
      * @throws SystemCallException with ENOENT, EACCES, ENOEXEC or EAGAIN, among others
      */
     public static ChildProcess start(Command command) throws SystemCallException {
-        if (command.logFile() != null) {
-            return new ChildProcess(
-                    ProcessDescriptor.open(spawn(command, NO_FD, NO_FD)), NO_FD, NO_FD);
-        }
-        Descriptors.Pipe output = Descriptors.pipe();
-        Descriptors.Pipe error;
+        return start(command, false, false);
+    }
+
+    /**
+     * Starts the program, and returns after the exec.
+     *
+     * @param hasInput whether standard input is a pipe ({@link #inputFd}) instead of empty
+     * @param mergesErrors whether standard error goes to {@link #outputFd}
+     * @throws SystemCallException with ENOENT, EACCES, ENOEXEC or EAGAIN, among others
+     */
+    public static ChildProcess start(Command command, boolean hasInput, boolean mergesErrors)
+            throws SystemCallException {
+        boolean hasOutput = command.logFile() == null;
+        Streams streams = new Streams();
         try {
-            error = Descriptors.pipe();
+            streams.open(hasInput, hasOutput, hasOutput && !mergesErrors);
+            int pid = Children.start(() -> spawnWithFileActions(command, streams));
+            return new ChildProcess(pid, exitDescriptor(pid), streams);
         } catch (SystemCallException e) {
-            closeAll(output.readFd(), output.writeFd());
-            throw e;
-        }
-        try {
-            Descriptors.makeNonBlocking(output.readFd());
-            Descriptors.makeNonBlocking(error.readFd());
-            int pid = spawn(command, output.writeFd(), error.writeFd());
-            return new ChildProcess(ProcessDescriptor.open(pid), output.readFd(), error.readFd());
-        } catch (SystemCallException e) {
-            closeAll(output.readFd(), error.readFd());
+            closeAll(streams.input.writeFd(), streams.output.readFd(), streams.error.readFd());
             throw e;
         } finally {
-            closeAll(output.writeFd(), error.writeFd());
+            closeAll(streams.input.readFd(), streams.output.writeFd(), streams.error.writeFd());
         }
     }
 
-    private static int spawn(Command command, int outputFd, int errorFd)
-            throws SystemCallException {
-        return Children.start(() -> spawnWithFileActions(command, outputFd, errorFd));
+    private static int exitDescriptor(int pid) throws SystemCallException {
+        try {
+            return ProcessDescriptor.open(pid).fd();
+        } catch (SystemCallException unavailable) {
+            return exitPipe(pid);
+        }
     }
 
-    private static int spawnWithFileActions(Command command, int outputFd, int errorFd)
+    /** Returns a pipe that ends when a child exits, for kernels without pidfd_open(2). */
+    static int exitPipe(int pid) throws SystemCallException {
+        Descriptors.Pipe pipe = Descriptors.pipe();
+        Runnable await =
+                () -> {
+                    try {
+                        Children.awaitExit(pid);
+                    } catch (SystemCallException _) {
+                        // The child has already been reaped.
+                    } finally {
+                        close(pipe.writeFd());
+                    }
+                };
+        Thread _ = Thread.ofPlatform().daemon().name("child-exit").start(await);
+        return pipe.readFd();
+    }
+
+    private static int spawnWithFileActions(Command command, Streams streams)
             throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
             MemorySegment actions = arena.allocate(STRUCTURE_BYTES, 16);
             int _ = (int) ACTIONS_INIT.invokeExact(state, actions);
             try {
-                MemorySegment devNull = arena.allocateFrom("/dev/null");
-                int _ = (int) ACTIONS_OPEN.invokeExact(state, actions, 0, devNull, O_RDONLY, 0);
-                String log = command.logFile();
-                if (log == null) {
-                    int _ = (int) ACTIONS_DUP2.invokeExact(state, actions, outputFd, 1);
-                    int _ = (int) ACTIONS_DUP2.invokeExact(state, actions, errorFd, 2);
-                } else {
+                addRedirections(arena, actions, command.logFile(), streams);
+                if (!command.directory().equals(Command.CURRENT_DIRECTORY)) {
+                    MethodHandle chdir =
+                            ACTIONS_CHDIR.orElseThrow(
+                                    () ->
+                                            new SystemCallException(
+                                                    "posix_spawn_file_actions_addchdir_np",
+                                                    ENOSYS));
                     int _ =
                             (int)
-                                    ACTIONS_OPEN.invokeExact(
+                                    chdir.invokeExact(
                                             state,
                                             actions,
-                                            1,
-                                            arena.allocateFrom(log),
-                                            O_WRONLY_CREAT_APPEND,
-                                            LOG_MODE);
-                    int _ = (int) ACTIONS_DUP2.invokeExact(state, actions, 1, 2);
+                                            arena.allocateFrom(command.directory()));
                 }
-                MemorySegment directory = arena.allocateFrom(command.directory());
-                int _ = (int) ACTIONS_CHDIR.invokeExact(state, actions, directory);
-                if (ACTIONS_CLOSE_FROM.isPresent()) {
-                    MethodHandle closeFrom = ACTIONS_CLOSE_FROM.get();
-                    int _ = (int) closeFrom.invokeExact(state, actions, FIRST_NON_STANDARD_FD);
-                }
+                addCloseOthers(state, actions);
                 return spawn(arena, actions, command);
             } finally {
                 int _ = (int) ACTIONS_DESTROY.invokeExact(state, actions);
@@ -208,6 +261,47 @@ public final class ChildProcess implements Closeable {
             throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
+        }
+    }
+
+    private static void addRedirections(
+            Arena arena, MemorySegment actions, @Nullable String log, Streams streams)
+            throws Throwable {
+        MemorySegment state = callState(arena);
+        if (streams.input.readFd() == NO_FD) {
+            MemorySegment devNull = arena.allocateFrom("/dev/null");
+            int _ = (int) ACTIONS_OPEN.invokeExact(state, actions, 0, devNull, O_RDONLY, 0);
+        } else {
+            int _ = (int) ACTIONS_DUP2.invokeExact(state, actions, streams.input.readFd(), 0);
+        }
+        if (log == null) {
+            int _ = (int) ACTIONS_DUP2.invokeExact(state, actions, streams.output.writeFd(), 1);
+        } else {
+            MemorySegment file = arena.allocateFrom(log);
+            int _ =
+                    (int)
+                            ACTIONS_OPEN.invokeExact(
+                                    state, actions, 1, file, O_WRONLY_CREAT_APPEND, LOG_MODE);
+        }
+        int errorFd = streams.error.writeFd() == NO_FD ? 1 : streams.error.writeFd();
+        int _ = (int) ACTIONS_DUP2.invokeExact(state, actions, errorFd, 2);
+    }
+
+    /** Closes all other descriptors in the child. The JDK does not mark its own close-on-exec. */
+    private static void addCloseOthers(MemorySegment state, MemorySegment actions)
+            throws Throwable {
+        if (ACTIONS_CLOSE_FROM.isPresent()) {
+            int _ =
+                    (int)
+                            ACTIONS_CLOSE_FROM
+                                    .get()
+                                    .invokeExact(state, actions, FIRST_NON_STANDARD_FD);
+            return;
+        }
+        String[] open = Objects.requireNonNullElse(new File("/proc/self/fd").list(), new String[0]);
+        int highest = Arrays.stream(open).mapToInt(Integer::parseInt).max().orElse(0);
+        for (int fd = FIRST_NON_STANDARD_FD; fd <= highest + SPARE_DESCRIPTORS; fd++) {
+            int _ = (int) ACTIONS_CLOSE.invokeExact(state, actions, fd);
         }
     }
 
@@ -256,20 +350,31 @@ public final class ChildProcess implements Closeable {
 
     /** Returns the PID, which is also the session ID and the process group ID. */
     public int pid() {
-        return process.pid();
+        return pid;
     }
 
     /** Returns a descriptor for {@link Poller} that becomes readable when the process exits. */
     public int processFd() {
-        return process.fd();
+        return processFd;
     }
 
-    /** Returns the non-blocking descriptor for the child's standard output. */
+    /** Returns the non-blocking descriptor for the child's standard input, or {@link #NO_FD}. */
+    public synchronized int inputFd() {
+        return inputFd;
+    }
+
+    /** Closes the child's standard input, so that it reads end of file. */
+    public synchronized void closeInput() {
+        closeAll(inputFd);
+        inputFd = NO_FD;
+    }
+
+    /** Returns the non-blocking descriptor for the child's standard output, or {@link #NO_FD}. */
     public int outputFd() {
         return outputFd;
     }
 
-    /** Returns the non-blocking descriptor for the child's standard error. */
+    /** Returns the non-blocking descriptor for the child's standard error, or {@link #NO_FD}. */
     public int errorFd() {
         return errorFd;
     }
@@ -306,8 +411,8 @@ public final class ChildProcess implements Closeable {
     public synchronized void close() {
         if (!closed) {
             closed = true;
-            process.close();
-            closeAll(outputFd, errorFd);
+            closeInput();
+            closeAll(processFd, outputFd, errorFd);
         }
     }
 

@@ -1,5 +1,10 @@
 package io.aplomb.linux;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import static io.aplomb.linux.Libc.intFunction;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -10,8 +15,6 @@ import java.lang.invoke.MethodHandle;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
  * Registry of the child processes that this package started, which separates them from other
@@ -35,14 +38,17 @@ public final class Children {
             intFunction("waitid", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT);
     private static final MethodHandle WAITPID = intFunction("waitpid", JAVA_INT, ADDRESS, JAVA_INT);
 
-    /** PIDs of the children that this package started and has not reaped. */
-    private static final Set<Integer> OWNED_PIDS = ConcurrentHashMap.newKeySet();
+    /**
+     * PIDs of the children that this package started and has not reaped. Not a set, because a PID
+     * can be reused and added again between waitpid(2) and its removal.
+     */
+    private static final Queue<Integer> OWNED_PIDS = new ConcurrentLinkedQueue<>();
 
     /**
-     * The read lock covers starting a child and registering its PID. The write lock covers listing
-     * and removing PIDs.
+     * Starts in progress, whose PIDs are not registered yet. There is no lock, so a start that
+     * hangs on an unavailable file system does not delay starting or reaping other children.
      */
-    private static final ReadWriteLock PID_LOCK = new ReentrantReadWriteLock();
+    private static final Map<Thread, CompletableFuture<Void>> STARTING = new ConcurrentHashMap<>();
 
     private Children() {}
 
@@ -53,27 +59,26 @@ public final class Children {
 
     /** Starts a child and registers it until it is reaped. */
     static int start(Spawner start) throws SystemCallException {
-        PID_LOCK.readLock().lock();
+        CompletableFuture<Void> registered = new CompletableFuture<>();
+        STARTING.put(Thread.currentThread(), registered);
         try {
             int pid = start.start();
             OWNED_PIDS.add(pid);
             return pid;
         } finally {
-            PID_LOCK.readLock().unlock();
+            STARTING.remove(Thread.currentThread());
+            registered.complete(null);
         }
     }
 
     /**
      * Returns the PIDs of the children that this package started and has not reaped. Other code
-     * must not reap them, because their owners would lose the exit status.
+     * must not reap them, because their owners would lose the exit status. Waits for the starts
+     * that are in progress, so the result covers every child that existed before the call.
      */
     public static Set<Integer> ownedPids() {
-        PID_LOCK.writeLock().lock();
-        try {
-            return Set.copyOf(OWNED_PIDS);
-        } finally {
-            PID_LOCK.writeLock().unlock();
-        }
+        List.copyOf(STARTING.values()).forEach(CompletableFuture::join);
+        return Set.copyOf(OWNED_PIDS);
     }
 
     /**
@@ -83,7 +88,6 @@ public final class Children {
      * @throws SystemCallException with ECHILD if the PID is not a child of this process
      */
     static OptionalInt reap(int pid) throws SystemCallException {
-        PID_LOCK.writeLock().lock();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment status = arena.allocate(JAVA_INT);
             int found =
@@ -95,8 +99,6 @@ public final class Children {
             }
             OWNED_PIDS.remove(pid);
             return OptionalInt.of(status.get(JAVA_INT, 0));
-        } finally {
-            PID_LOCK.writeLock().unlock();
         }
     }
 

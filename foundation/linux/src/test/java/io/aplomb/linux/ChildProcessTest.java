@@ -39,6 +39,22 @@ class ChildProcessTest {
     }
 
     @Test
+    void exitPipe_becomesReadableWhenTheChildExits() throws Exception {
+        var command =
+                new ChildProcess.Command(
+                        "/bin/sh", List.of("sh", "-c", "read line"), Map.of(), ".", null);
+        try (Poller poller = Poller.open();
+                ChildProcess child = ChildProcess.start(command, true, false)) {
+            int fd = ChildProcess.exitPipe(child.pid());
+            assertThat(poller.await(List.of(fd), 50_000_000)).isEmpty();
+            child.closeInput();
+            assertThat(poller.await(List.of(fd), 30_000_000_000L)).containsExactly(fd);
+            assertThat(child.reap()).contains(new ChildProcess.Termination.Exited(1));
+            Descriptors.close(fd);
+        }
+    }
+
+    @Test
     void start_child_inheritsOnlyWhatWasSpecified() throws Exception {
         // Avoid a pipeline, because the shell would briefly hold its descriptors.
         String script = "echo $A; pwd; cat; echo oops >&2; ls /proc/$$/fd; exit 7";

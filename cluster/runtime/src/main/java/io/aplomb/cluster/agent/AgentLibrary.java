@@ -1,8 +1,8 @@
 package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.controller.AgentName;
+import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.linux.ChildProcess.Command;
-import io.aplomb.linux.ChildProcess.Termination;
 import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -166,17 +166,16 @@ public final class AgentLibrary {
         Command command = ProgramAgent.command(program, environment, arguments);
         Interruption interruption = new Interruption();
         try (TimeLimit limit = new TimeLimit(interruption, TIMEOUT_MS)) {
-            ProgramRun.Completion ended = ProgramRun.run(command, interruption, METADATA_BYTES);
+            ProcessRunner.Result ended =
+                    ProcessRunner.runSupervised(command, interruption, METADATA_BYTES);
             if (limit.isExpired()) {
                 return Metadata.none("the agent timed out");
             }
-            String text = ended.output().text();
-            if (ended.end() instanceof Termination.Exited(int status)
-                    && status == 0
-                    && !text.isBlank()) {
+            String text = ended.output();
+            if (ended.status() == 0 && !text.isBlank()) {
                 return Metadata.of(text);
             }
-            String result = ended.output().error().lines().findFirst().orElse("");
+            String result = ended.errors().lines().findFirst().orElse("");
             return Metadata.none(
                     "the agent exited with code "
                             + ended.status()
@@ -213,8 +212,8 @@ public final class AgentLibrary {
         }
         Interruption interruption = new Interruption();
         try (TimeLimit _ = new TimeLimit(interruption, TIMEOUT_MS)) {
-            ProgramRun.Completion ended =
-                    ProgramRun.run(
+            ProcessRunner.Result ended =
+                    ProcessRunner.runSupervised(
                             ProgramAgent.command(
                                     systemctl.get(),
                                     OcfEnvironment.common(paths, ""),
@@ -226,7 +225,6 @@ public final class AgentLibrary {
                             METADATA_BYTES);
             Set<String> units = new TreeSet<>();
             ended.output()
-                    .text()
                     .lines()
                     .map(line -> line.strip().split("\\s+")[0])
                     .filter(unit -> unit.endsWith(SERVICE))

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.SystemCallException;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe.
  */
-final class Interruption {
+final class Interruption implements ProcessRunner.Supervisor {
 
     private static final Logger LOG = LoggerFactory.getLogger(Interruption.class);
 
@@ -51,7 +52,8 @@ final class Interruption {
     }
 
     /** Registers the child process that the operation is waiting for. */
-    synchronized void attachProcess(ChildProcess program) {
+    @Override
+    public synchronized void attachProcess(ChildProcess program) {
         child = program;
         if (abortRequested) {
             signal(program);
@@ -59,12 +61,14 @@ final class Interruption {
     }
 
     /** Unregisters the child process. */
-    synchronized void detachProcess() {
+    @Override
+    public synchronized void detachProcess() {
         child = null;
     }
 
     /** Returns whether an abort has been requested. */
-    synchronized boolean isAbortRequested() {
+    @Override
+    public synchronized boolean isAbortRequested() {
         return abortRequested;
     }
 

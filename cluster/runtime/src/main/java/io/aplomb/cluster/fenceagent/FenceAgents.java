@@ -1,10 +1,8 @@
 package io.aplomb.cluster.fenceagent;
 
 import io.aplomb.cluster.fence.FenceAgentResult;
+import io.aplomb.host.process.ProcessRunner;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -102,11 +99,20 @@ public final class FenceAgents {
             }
             lines.append(line).append('\n');
         }
-        ProcessBuilder builder = new ProcessBuilder(program.get().toString());
-        builder.environment().clear();
-        builder.environment().putAll(ENVIRONMENT);
         try {
-            return run(builder.start(), lines.toString(), timeoutMs);
+            ProcessRunner.Result result =
+                    new ProcessRunner(List.of(program.get().toString()))
+                            .environment(ENVIRONMENT)
+                            .input(lines.toString())
+                            .capture(OUTPUT_BYTES)
+                            .drainMs(DRAIN_TIMEOUT_MS)
+                            .run(timeoutMs, TimeUnit.MILLISECONDS);
+            int status = result.timedOut() ? 1 : result.status();
+            return new FenceAgentResult(
+                    status,
+                    result.timedOut(),
+                    result.output(),
+                    status == 0 ? "" : reason(result.errors()));
         } catch (IOException refused) {
             return failure(String.valueOf(refused.getMessage()));
         }
@@ -125,68 +131,6 @@ public final class FenceAgents {
 
     private static FenceAgentResult failure(String reason) {
         return new FenceAgentResult(NO_SUCH_PROGRAM, false, "", reason);
-    }
-
-    private static FenceAgentResult run(Process process, String input, long timeoutMs)
-            throws InterruptedException {
-        try {
-            CompletableFuture<String> output = read(process.getInputStream());
-            CompletableFuture<String> errors = read(process.getErrorStream());
-            Thread _ = Thread.ofVirtual().start(() -> write(process, input));
-            boolean ended = process.waitFor(timeoutMs, TimeUnit.MILLISECONDS);
-            if (!ended) {
-                kill(process);
-            }
-            int status = ended ? process.exitValue() : 1;
-            // Background processes of the agent may keep its output open, so wait only briefly.
-            String printed = awaitBriefly(output);
-            String reason = status == 0 ? "" : reason(awaitBriefly(errors));
-            return new FenceAgentResult(status, !ended, printed, reason);
-        } finally {
-            kill(process);
-        }
-    }
-
-    private static void kill(Process process) {
-        if (process.isAlive()) {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-            Process _ =
-                    process.onExit()
-                            .completeOnTimeout(process, DRAIN_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                            .join();
-        }
-    }
-
-    private static String awaitBriefly(CompletableFuture<String> text) {
-        return text.completeOnTimeout("", DRAIN_TIMEOUT_MS, TimeUnit.MILLISECONDS).join();
-    }
-
-    private static CompletableFuture<String> read(InputStream from) {
-        CompletableFuture<String> text = new CompletableFuture<>();
-        Thread _ = Thread.ofVirtual().start(() -> text.complete(readAll(from)));
-        return text;
-    }
-
-    private static String readAll(InputStream from) {
-        try (from) {
-            String text = new String(from.readNBytes(OUTPUT_BYTES), StandardCharsets.UTF_8);
-            // Drain the rest, so that the agent does not block on a full pipe.
-            long _ = from.transferTo(OutputStream.nullOutputStream());
-            return text;
-        } catch (IOException killed) {
-            return "";
-        }
-    }
-
-    private static void write(Process process, String input) {
-        try (OutputStream to = process.getOutputStream()) {
-            to.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException ended) {
-            // The agent did not read its parameters. Its exit status shows whether that is an
-            // error.
-            return;
-        }
     }
 
     /** Joins the last lines of standard error into a single line. */

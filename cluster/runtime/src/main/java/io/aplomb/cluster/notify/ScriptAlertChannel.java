@@ -4,18 +4,15 @@ import io.aplomb.cluster.alert.AlertMessage;
 import io.aplomb.cluster.alert.Recipient;
 import io.aplomb.cluster.alert.ScriptEnvironment;
 import io.aplomb.host.notify.UndeliveredException;
+import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.UserDatabase;
-import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,13 +70,7 @@ final class ScriptAlertChannel {
             throws UndeliveredException, InterruptedException {
         List<String> arguments = new ArrayList<>(switchUserCommand);
         arguments.add(recipient.path());
-        ProcessBuilder builder =
-                new ProcessBuilder(arguments)
-                        .directory(new File("/"))
-                        .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
-                        .redirectErrorStream(true);
-        Map<String, String> environment = builder.environment();
-        environment.clear();
+        Map<String, String> environment = new HashMap<>();
         environment.put("PATH", PATH);
         environment.put("APLOMB_alert_cluster", sender.cluster());
         environment.putAll(
@@ -89,56 +80,29 @@ final class ScriptAlertChannel {
                         VERSION,
                         sender.text(recipient, message),
                         sender.zone()));
+        ProcessRunner.Result result;
         try {
-            await(recipient, builder.start());
+            result =
+                    new ProcessRunner(arguments)
+                            .directory("/")
+                            .environment(environment)
+                            .captureMerged(OUTPUT_BYTES)
+                            .drainMs(OUTPUT_WAIT_MS)
+                            .run(recipient.timeoutMs(), TimeUnit.MILLISECONDS);
         } catch (IOException refused) {
             throw new UndeliveredException(String.valueOf(refused.getMessage()), true);
         }
-    }
-
-    private static void await(Recipient recipient, Process process)
-            throws UndeliveredException, InterruptedException {
-        CompletableFuture<String> output = new CompletableFuture<>();
-        Thread _ =
-                Thread.ofVirtual()
-                        .start(() -> output.complete(readOutput(process.getInputStream())));
-        try {
-            if (!process.waitFor(recipient.timeoutMs(), TimeUnit.MILLISECONDS)) {
-                throw new UndeliveredException(
-                        "killed after " + recipient.timeoutMs() + " ms", true);
-            }
-            // Background processes of the script may keep its output open, so wait only briefly.
-            String outputText =
-                    output.completeOnTimeout("", OUTPUT_WAIT_MS, TimeUnit.MILLISECONDS)
-                            .join()
-                            .strip();
-            if (process.exitValue() != 0) {
-                throw new UndeliveredException(
-                        "exit status %d%s"
-                                .formatted(
-                                        process.exitValue(),
-                                        outputText.isEmpty() ? "" : ": " + outputText),
-                        true);
-            }
-            if (!outputText.isEmpty()) {
-                LOG.info("alert {}: {}", recipient.key(), outputText);
-            }
-        } finally {
-            if (process.isAlive()) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-                process.destroyForcibly();
-            }
+        if (result.timedOut()) {
+            throw new UndeliveredException("killed after " + recipient.timeoutMs() + " ms", true);
         }
-    }
-
-    private static String readOutput(InputStream from) {
-        try (from) {
-            String text = new String(from.readNBytes(OUTPUT_BYTES), StandardCharsets.UTF_8);
-            // Drain the rest, so that the script does not block on a full pipe.
-            long _ = from.transferTo(OutputStream.nullOutputStream());
-            return text;
-        } catch (IOException killed) {
-            return "";
+        String output = result.output().strip();
+        if (result.status() != 0) {
+            throw new UndeliveredException(
+                    "exit status " + result.status() + (output.isEmpty() ? "" : ": " + output),
+                    true);
+        }
+        if (!output.isEmpty()) {
+            LOG.info("alert {}: {}", recipient.key(), output);
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Operating system integration for server processes: signals, pid files, privileges and running in
- * the background.
+ * Operating system integration for server processes: signals, pid files, privileges, running in the
+ * background and running other programs.
  */
 @NullMarked
 package io.aplomb.host.process;

@@ -8,6 +8,7 @@ import io.aplomb.host.notify.MailSender;
 import io.aplomb.host.notify.NotificationService;
 import io.aplomb.host.notify.RetryPolicy;
 import io.aplomb.host.notify.UndeliveredException;
+import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.monitoring.model.Service.Invocation;
 import io.aplomb.monitoring.watch.Effect;
 import java.io.IOException;
@@ -183,8 +184,8 @@ final class BuiltInAlerts implements AutoCloseable {
     private static void log(Effect.RunAlert alert) throws IOException, InterruptedException {
         String level = alert.kind().equals("up") ? "daemon.notice" : "daemon.alert";
         List<String> arguments = List.of("logger", "-t", "mon", "-p", level, "--", line(alert));
-        MonScript.Result result = MonScript.run(arguments, Map.of(), "", LOGGER_MS);
-        if (result.exit() != 0) {
+        ProcessRunner.Result result = MonScript.run(arguments, Map.of(), "", LOGGER_MS);
+        if (result.status() != 0) {
             throw new IOException(result.output().strip());
         }
     }

@@ -1,5 +1,6 @@
 package io.aplomb.monitoring.node;
 
+import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.monitoring.node.MonProgramResolver.Program;
 import io.aplomb.monitoring.probe.Probe;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
@@ -80,7 +81,7 @@ final class MonProgramRunner implements AutoCloseable {
                     List<String> command = new ArrayList<>(List.of(file.toString()));
                     command.addAll(request.monitor().arguments());
                     command.addAll(request.hosts());
-                    MonScript.Result result =
+                    ProcessRunner.Result result =
                             MonScript.run(
                                     command,
                                     environment(request.environment()),
@@ -94,7 +95,7 @@ final class MonProgramRunner implements AutoCloseable {
                                                     name,
                                                     MONITOR_TIMEOUT_MS / SECOND_MS,
                                                     result.output()))
-                            : new Probe.Result(result.exit(), result.output());
+                            : new Probe.Result(result.status(), result.output());
                 }
                 case Program.BuiltInAlert _ -> throw new IllegalStateException(name);
             };
@@ -153,15 +154,16 @@ final class MonProgramRunner implements AutoCloseable {
                                     request.environment(),
                                     request.input()));
             case Program.OnDisk(var file) -> {
-                MonScript.Result result =
+                ProcessRunner.Result result =
                         MonScript.run(
                                 alertCommand(file.toString(), request),
                                 environment(request.environment()),
                                 request.input(),
                                 ALERT_TIMEOUT_MS);
-                if (result.exit() != 0) {
+                if (result.status() != 0) {
                     throw new IOException(
-                            "exit status %d: %s".formatted(result.exit(), result.output().strip()));
+                            "exit status %d: %s"
+                                    .formatted(result.status(), result.output().strip()));
                 }
             }
             case Program.BuiltInMonitor _ ->

@@ -1,14 +1,9 @@
 package io.aplomb.monitoring.node;
 
-import java.io.ByteArrayOutputStream;
-import java.io.File;
+import io.aplomb.host.process.ProcessRunner;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -25,16 +20,7 @@ final class MonScript {
      */
     private static final long OUTPUT_DRAIN_MS = 500;
 
-    private static final int CHUNK = 8192;
-
     private MonScript() {}
-
-    /**
-     * Result of a run.
-     *
-     * @param timedOut whether the process was killed for exceeding the time limit
-     */
-    record Result(int exit, String output, boolean timedOut) {}
 
     /**
      * Runs a program.
@@ -43,64 +29,14 @@ final class MonScript {
      * @param input the program's standard input
      * @throws IOException if it cannot be started
      */
-    static Result run(
+    static ProcessRunner.Result run(
             List<String> command, Map<String, String> environment, String input, long limitMs)
             throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().putAll(environment);
-        if (input.isEmpty()) {
-            builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
-        }
-        Process process = builder.start();
-        CompletableFuture<Void> drained = new CompletableFuture<>();
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        Thread _ =
-                Thread.ofVirtual()
-                        .start(
-                                () -> {
-                                    read(process.getInputStream(), output);
-                                    drained.complete(null);
-                                });
-        try {
-            if (!input.isEmpty()) {
-                Thread _ = Thread.ofVirtual().start(() -> write(process, input));
-            }
-            boolean done = process.waitFor(limitMs, TimeUnit.MILLISECONDS);
-            if (done) {
-                drained.completeOnTimeout(null, OUTPUT_DRAIN_MS, TimeUnit.MILLISECONDS).join();
-            }
-            String text;
-            synchronized (output) {
-                text = output.toString(StandardCharsets.UTF_8);
-            }
-            return new Result(done ? process.exitValue() : -1, text, !done);
-        } finally {
-            if (process.isAlive()) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-                process.destroyForcibly();
-            }
-        }
-    }
-
-    private static void read(InputStream from, ByteArrayOutputStream into) {
-        byte[] chunk = new byte[CHUNK];
-        try (from) {
-            for (int count = from.read(chunk); count >= 0; count = from.read(chunk)) {
-                synchronized (into) {
-                    into.write(chunk, 0, Math.min(count, MAX_OUTPUT_BYTES - into.size()));
-                }
-            }
-        } catch (IOException killed) {
-            return;
-        }
-    }
-
-    /** Writes the input, ignoring errors because the program need not read it. */
-    private static void write(Process process, String input) {
-        try (OutputStream out = process.getOutputStream()) {
-            out.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException notRead) {
-            return;
-        }
+        return new ProcessRunner(command)
+                .addEnvironment(environment)
+                .input(input)
+                .captureMerged(MAX_OUTPUT_BYTES)
+                .drainMs(OUTPUT_DRAIN_MS)
+                .run(limitMs, TimeUnit.MILLISECONDS);
     }
 }

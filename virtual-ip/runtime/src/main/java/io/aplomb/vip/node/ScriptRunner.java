@@ -1,5 +1,6 @@
 package io.aplomb.vip.node;
 
+import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.model.ScriptUser;
 import java.io.IOException;
@@ -89,26 +90,20 @@ public final class ScriptRunner {
      */
     public Outcome run(Script script, long limitNs, String... moreArguments)
             throws InterruptedException {
-        Process process;
         try {
-            process = start(script, moreArguments);
+            ProcessRunner.Result result =
+                    new ProcessRunner(commandLine(script, moreArguments))
+                            .addEnvironment(Map.of("PATH", ScriptPolicy.PATH))
+                            .run(limitNs, TimeUnit.NANOSECONDS);
+            return result.timedOut()
+                    ? new Outcome.TimedOut(limitNs)
+                    : new Outcome.Exited(result.status());
         } catch (IOException e) {
             return new Outcome.NotStarted(String.valueOf(e.getMessage()));
         }
-        try {
-            if (process.waitFor(limitNs, TimeUnit.NANOSECONDS)) {
-                return new Outcome.Exited(process.exitValue());
-            }
-            return new Outcome.TimedOut(limitNs);
-        } finally {
-            if (process.isAlive()) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-                process.destroyForcibly();
-            }
-        }
     }
 
-    private Process start(Script script, String... moreArguments) throws IOException {
+    private List<String> commandLine(Script script, String... moreArguments) throws IOException {
         Optional<ScriptPolicy.Identity> runAs = identity(script);
         Optional<String> rejection = rules.rejectionReason(script, runAs);
         if (rejection.isPresent()) {
@@ -118,13 +113,7 @@ public final class ScriptRunner {
                 new ArrayList<>(runAs.map(ScriptRunner::switchUserCommand).orElse(List.of()));
         command.addAll(script.command());
         command.addAll(List.of(moreArguments));
-        ProcessBuilder builder =
-                new ProcessBuilder(command)
-                        .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().put("PATH", ScriptPolicy.PATH);
-        return builder.start();
+        return command;
     }
 
     private Optional<ScriptPolicy.Identity> identity(Script script) throws IOException {

@@ -7,15 +7,11 @@ import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.upstream.health.CheckResult;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.linux.ProcessFlags;
-import java.io.File;
+import io.aplomb.host.process.ProcessRunner;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -48,87 +44,52 @@ final class ProgramCheck {
     /** Runs the program and blocks until it exits or times out. */
     CheckResult run() {
         long startNs = System.nanoTime();
-        Process process;
+        int code;
         try {
-            process = start();
+            code = runner().run(timeoutMs, TimeUnit.MILLISECONDS).status();
         } catch (IOException e) {
             return new CheckResult(
                     CheckStatus.PROCESS_ERROR, NOT_STARTED, 0, String.valueOf(e.getMessage()));
-        }
-        boolean ended = false;
-        try {
-            ended = process.waitFor(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } finally {
-            process.destroy();
+            code = ProcessRunner.Result.TIMED_OUT;
         }
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-        if (!ended) {
+        if (code == ProcessRunner.Result.TIMED_OUT) {
             return new CheckResult(CheckStatus.PROCESS_TIMEOUT, 0, tookMs, "");
         }
-        int code = process.exitValue();
         return new CheckResult(
                 code == 0 ? CheckStatus.PROCESS_OK : CheckStatus.PROCESS_ERROR, code, tookMs, "");
     }
 
-    private Process start() throws IOException {
+    private ProcessRunner runner() {
         HostPort listener =
                 program.listener() == null
                         ? new HostPort(NOT_USED, NOT_USED)
                         : HostPort.of(program.listener(), NOT_USED);
         HostPort target = HostPort.of(server.endpoint(), "");
-        ProcessBuilder builder =
-                new ProcessBuilder(
+        List<String> arguments =
+                List.of(
                         resolveCommand(),
                         listener.address,
                         listener.port,
                         target.address,
                         target.port);
-        builder.redirectInput(new File("/dev/null"));
-        builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().clear();
-        builder.environment().putAll(variables(listener, target));
-        return allowsSetuid ? builder.start() : startUnprivileged(builder);
+        return new ProcessRunner(arguments)
+                .environment(variables(listener, target))
+                .forbidNewPrivileges(!allowsSetuid)
+                .stopWithSigterm();
     }
 
-    /**
-     * Starts the program from a new platform thread, because no_new_privs is irreversible and
-     * carrier threads are shared.
-     */
-    private static Process startUnprivileged(ProcessBuilder builder) throws IOException {
-        CompletableFuture<Process> started = new CompletableFuture<>();
-        Runnable start =
-                () -> {
-                    try {
-                        ProcessFlags.forbidNewPrivileges();
-                        started.complete(builder.start());
-                    } catch (IOException | RuntimeException refused) {
-                        started.completeExceptionally(refused);
-                    }
-                };
-        Thread.ofPlatform().daemon().name("external-check").start(start);
-        try {
-            return started.join();
-        } catch (CompletionException failed) {
-            throw new IOException(started.exceptionNow().getMessage(), failed);
-        }
-    }
-
-    /** Searches the configured path for the program; the JDK would search this process's PATH. */
+    /** Searches the configured path for the program, instead of this process's PATH. */
     private String resolveCommand() {
         String command = program.command();
         if (command.contains("/")) {
             return command;
         }
-        for (String directory : List.of(program.path().split(":"))) {
-            Path candidate = Path.of(directory, command);
-            if (Files.isExecutable(candidate) && !Files.isDirectory(candidate)) {
-                return candidate.toAbsolutePath().toString();
-            }
-        }
-        return "./" + command;
+        return ProcessRunner.find(command, program.path())
+                .map(Path::toString)
+                .orElse("./" + command);
     }
 
     private Map<String, String> variables(HostPort listener, HostPort target) {
