@@ -186,10 +186,11 @@ final class LiveNode implements ClusterNode {
                 // The operator who started this generation has confirmed that the others are down.
                 membership.members().forEach(each -> loop.submit(new Input.Confirmed(each.name())));
             }
+            LinkListener linkEvents = new LinkEventHandler(self, loop, events, emitter, () -> store);
             this.links =
                     parts.add(
                             Links.start(
-                                    identity, settings.links(), new LinkEventHandler(), leases));
+                                    identity, settings.links(), linkEvents, leases));
             links.setPeers(MembershipConversions.peers(membership));
             this.tuning = new SafetyTuning(settings.links(), links, leaseWatchdog);
             this.store =
@@ -729,57 +730,6 @@ final class LiveNode implements ClusterNode {
             case WatchdogReport.Died died -> {
                 hardwareWatchdog.fed(false);
                 LOG.error("the lease watchdog died: {}", died.cause());
-            }
-        }
-    }
-
-    /** Handles link events on the detector thread. */
-    private final class LinkEventHandler implements LinkListener {
-        @Override
-        public void peerUp(String peer) {
-            loop.submit(new Input.PeerUp(peer));
-        }
-
-        @Override
-        public void peerDown(String peer, DownCause cause, long silentNs) {
-            emitter.peerDown(peer, cause, silentNs);
-            Input.Loss loss =
-                    switch (cause) {
-                        case PROCESS_DEATH -> Input.Loss.PROCESS_DEATH;
-                        case GOODBYE -> Input.Loss.GOODBYE;
-                        case SILENCE, GIVEN_UP, REMOVED -> Input.Loss.SILENCE;
-                    };
-            loop.submit(new Input.PeerDown(peer, loss));
-            Store known = store;
-            if (known != null) {
-                // the links start before the store
-                Thread.ofVirtual().start(() -> known.onPeerDead(peer));
-            }
-        }
-
-        @Override
-        public void linkDown(String peer, int link, LinkLoss reason) {
-            emitter.link(peer, link, false);
-            event(NodeEvent.Kind.LINK, peer, "link " + link + " is lost: " + reason);
-        }
-
-        @Override
-        public void linkUp(String peer, int link) {
-            emitter.link(peer, link, true);
-            event(NodeEvent.Kind.LINK, peer, "link " + link + " works");
-        }
-
-        private void event(NodeEvent.Kind kind, String peer, String text) {
-            long nowMs = System.currentTimeMillis();
-            Thread.ofVirtual()
-                    .start(() -> events.add(new NodeEvent(nowMs, kind, self, peer, text)));
-        }
-
-        @Override
-        public void message(String peer, byte[] bytes) {
-            NodeMessage message = NodeMessage.decode(bytes);
-            if (message != null) {
-                loop.submit(new Input.Received(peer, message));
             }
         }
     }
