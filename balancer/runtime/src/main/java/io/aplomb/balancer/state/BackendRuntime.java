@@ -180,10 +180,7 @@ public final class BackendRuntime implements ProxyFacts {
         return servers.stream().anyMatch(server -> !known.contains(server.config().endpoint()));
     }
 
-    /**
-     * Returns the TLS contexts of this backend's configuration, which also apply to requests
-     * started under an earlier one.
-     */
+    /** Returns this configuration's TLS contexts, which requests begun before it also use. */
     public TlsContexts tls() {
         return tls;
     }
@@ -291,10 +288,7 @@ public final class BackendRuntime implements ProxyFacts {
         return clock;
     }
 
-    /**
-     * Takes over the counters of same-named servers after a reload, and their health if address and
-     * checks are unchanged.
-     */
+    /** Inherits counters by server name, and health if the address and checks are unchanged. */
     void continueFrom(BackendRuntime previous) {
         counters.continueFrom(previous.counters);
         times.continueFrom(previous.times);

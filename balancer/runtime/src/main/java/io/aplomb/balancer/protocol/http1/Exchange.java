@@ -312,10 +312,7 @@ final class Exchange implements Dispatch.Owner {
         reply(kind.recordAndReply(stream, stream.requestHead() != null && mayKeepClient()));
     }
 
-    /**
-     * Replies as a verdict demands. The buffered body is discarded, but the reply can still read
-     * it.
-     */
+    /** Sends the reply of a verdict, which may read the buffered body before it is discarded. */
     private void reply(Verdict verdict) {
         if (!upload.isFinished()) {
             stream.requestBody(stream.requestBody());
@@ -462,10 +459,7 @@ final class Exchange implements Dispatch.Owner {
         client.abort();
     }
 
-    /**
-     * Ends the exchange on an operator command or a server state change, with an error response if
-     * still possible.
-     */
+    /** Ends the exchange on a command or server state change, with an error page if possible. */
     void shutDown(ErrorKind reason) {
         switch (state) {
             case IDLE -> {}
@@ -791,10 +785,7 @@ final class Exchange implements Dispatch.Owner {
         }
     }
 
-    /**
-     * Releases resources when the client connection closes. Any active exchange has already been
-     * ended.
-     */
+    /** Releases resources after the client connection and any active exchange have ended. */
     void dispose() {
         loop.forget(deadline);
         ruleWait.close();

@@ -62,10 +62,7 @@ final class ResponseDownload implements SplicedBody.Source {
     /** Whether the body passes through {@link #compression}. */
     private boolean compressing;
 
-    /**
-     * Whether the body is read but dropped, because rules changed the response to one without a
-     * body.
-     */
+    /** Whether the body is discarded, because rules made this a response without a body. */
     private boolean discarding;
 
     /** The rule that is waiting for the body, or null. */
@@ -80,10 +77,7 @@ final class ResponseDownload implements SplicedBody.Source {
     /** Whether the server was asked to close, or announced it in a 1xx response. */
     private boolean closeRequested;
 
-    /**
-     * Whether the response is fully sent while the upload or the end of the server's stream is
-     * still pending.
-     */
+    /** Whether the response is sent but the upload or the server's stream has not ended. */
     private boolean respondedEarly;
 
     private boolean keepServer;
@@ -173,9 +167,7 @@ final class ResponseDownload implements SplicedBody.Source {
                 };
     }
 
-    /**
-     * Processes buffered input, after a read from the server or when the client becomes writable.
-     */
+    /** Processes buffered input after a server read, or when the client becomes writable. */
     void pump() {
         if (cached != null) {
             cached.pump();
@@ -224,10 +216,7 @@ final class ResponseDownload implements SplicedBody.Source {
         }
     }
 
-    /**
-     * Handles a complete head. Returns true if it was an interim response and more input is
-     * buffered.
-     */
+    /** Handles a complete head. Returns true if it was interim and more input is buffered. */
     private boolean headComplete(ServerConnection server, ByteBuf in) {
         int status = head.status();
         if (status < 200 && status != SWITCHING_PROTOCOLS) {
@@ -334,10 +323,7 @@ final class ResponseDownload implements SplicedBody.Source {
         }
     }
 
-    /**
-     * Makes a waiting content rule decide on the data received so far. Returns false if no rule is
-     * waiting.
-     */
+    /** Makes a waiting content rule decide on the data so far. Returns false if none waits. */
     boolean endInspection() {
         if (!inspecting) {
             return false;
@@ -388,10 +374,7 @@ final class ResponseDownload implements SplicedBody.Source {
         return waiting != null || inspecting;
     }
 
-    /**
-     * Returns the body received so far, before any of it is forwarded, or null if there is no head
-     * yet.
-     */
+    /** Returns the body received but not yet forwarded, or null before the head arrives. */
     @Nullable Payload buffered() {
         if (!headDone || stream.responseHead() == null || !exchange.hasServer()) {
             return null;
@@ -553,10 +536,7 @@ final class ResponseDownload implements SplicedBody.Source {
         bodyForwarded(server, in, from);
     }
 
-    /**
-     * Compresses and forwards the buffered body data, flushing the compressor so that the client
-     * does not wait.
-     */
+    /** Compresses, flushes and forwards the buffered data, so that the client does not wait. */
     private void compressBody(ServerConnection server, ByteBuf in, @Nullable ByteBuf encodedHead) {
         ResponseCompression compressor = Check.present(compression, "compression");
         if (encodedHead != null) {
