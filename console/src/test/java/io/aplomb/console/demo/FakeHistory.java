@@ -75,7 +75,7 @@ final class FakeHistory {
                         "en",
                         List.of("https://www.example.org/ was unavailable for 413 ms."),
                         "fr",
-                        List.of("https://www.example.org/ sans bonne réponse pendant 413 ms.")));
+                        List.of("https://www.example.org/ a été indisponible pendant 413 ms.")));
         incident.put("orderly", false);
         incident.put("goesOn", ongoing);
         incident.put("outageMs", 412.5);

@@ -72,10 +72,10 @@ class AlertFormatterTest {
 
     @Test
     void alarm_inFrench() {
-        assertThat(FRENCH.subject(ALARM)).isEqualTo("ALERTE : le nœud n3 est perdu (il se tait)");
+        assertThat(FRENCH.subject(ALARM)).isEqualTo("ALERTE : le nœud n3 est perdu (il ne répond pas)");
         assertThat(FRENCH.text(ALARM, "shop", "n1"))
-                .contains("Ce qui tournait là et nulle part ailleurs : db (promue), vip")
-                .contains("Grappe shop, annoncé par n1.");
+                .contains("Ressources actives uniquement sur ce nœud : db (promue), vip")
+                .contains("Cluster shop, signalé par n1.");
         assertThat(FRENCH.subject(RESTORED)).contains("après 0,412 s");
     }
 

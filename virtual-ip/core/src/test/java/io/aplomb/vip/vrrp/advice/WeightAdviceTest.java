@@ -92,7 +92,7 @@ class WeightAdviceTest {
 
         assertThat(plain.topic()).isEqualTo(Topic.WEIGHT_ZERO);
         assertThat(plain.english()).startsWith("when 's' fails this router gives");
-        assertThat(plain.french()).startsWith("quand « s » échoue, ce routeur rend");
+        assertThat(plain.french()).startsWith("quand « s » échoue, ce routeur libère");
         assertThat(reversed.english()).startsWith("while 's' is up");
     }
 
