@@ -1,5 +1,7 @@
 package io.aplomb.balancer.engine;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.balancer.model.GlobalSettings;
 import io.aplomb.balancer.model.ProcessLimits;
 import io.aplomb.balancer.observability.stats.ProcessLoad;
@@ -22,8 +24,6 @@ final class ProcessAdmission implements ProcessLoad {
 
     /** About half of a typical file descriptor limit. */
     private static final int DEFAULT_MAX_CONN = 500_000;
-
-    private static final long NS_PER_MS = 1_000_000;
 
     private final Clock clock;
     private final Loops loops;

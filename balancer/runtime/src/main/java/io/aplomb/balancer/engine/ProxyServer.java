@@ -1,5 +1,7 @@
 package io.aplomb.balancer.engine;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.balancer.admin.CommandSession;
 import io.aplomb.balancer.admin.MasterControl;
 import io.aplomb.balancer.admin.dynamic.SavedStates;
@@ -31,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Control methods may be called from any thread except an event loop.
  */
 public final class ProxyServer {
-
-    private static final long NS_PER_MS = 1_000_000;
 
     private static final int WARNING = 4;
 

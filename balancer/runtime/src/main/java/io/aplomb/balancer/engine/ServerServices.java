@@ -1,5 +1,7 @@
 package io.aplomb.balancer.engine;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.balancer.admin.DebugContext;
 import io.aplomb.balancer.admin.MasterControl;
 import io.aplomb.balancer.admin.RuntimeCommands;
@@ -88,7 +90,6 @@ final class ServerServices
                 ServerChanges.Context,
                 AutoCloseable {
 
-    private static final long NS_PER_MS = 1_000_000;
     private static final long US_PER_MS = 1_000;
     private static final int ALERT_LEVEL = 1;
     private static final int ERROR_LEVEL = 3;

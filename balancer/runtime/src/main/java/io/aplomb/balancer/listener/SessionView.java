@@ -1,5 +1,7 @@
 package io.aplomb.balancer.listener;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.StreamConnection;
 import io.aplomb.balancer.state.BackendRuntime;
@@ -41,8 +43,6 @@ public record SessionView(
         @Nullable Http http,
         Side clientSide,
         Side serverSide) {
-
-    private static final long NS_PER_MS = 1_000_000;
 
     /**
      * HTTP details.

@@ -1,5 +1,7 @@
 package io.aplomb.cluster.controller;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.base.time.Intervals;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.schedule.Step;
@@ -24,9 +26,8 @@ import java.util.Set;
  * stonith-watchdog-timeout}).
  */
 final class FencingCoordinator {
-    private static final long MILLISECOND_NS = 1_000_000;
     private static final long TIMEOUT_MS = 60_000;
-    private static final long MAX_BACKOFF_NS = 10_000 * MILLISECOND_NS;
+    private static final long MAX_BACKOFF_NS = 10_000 * NS_PER_MS;
 
     private static final String NO_WATCHDOG =
             "it was not feeding a watchdog when last seen, which"
@@ -100,8 +101,7 @@ final class FencingCoordinator {
                     boolean reliesOnWatchdog =
                             watchdogTimeoutMs.isPresent() && state.session(node) != null;
                     boolean fed = Watchdogs.isFed(state, node);
-                    long waitNs =
-                            reliesOnWatchdog && fed ? watchdogTimeoutMs.get() * MILLISECOND_NS : 0;
+                    long waitNs = reliesOnWatchdog && fed ? watchdogTimeoutMs.get() * NS_PER_MS : 0;
                     if (now.monotonicNs() - expiredNs >= waitNs) {
                         boolean _ = recording.add(node);
                         String detail = reliesOnWatchdog && !fed ? NO_WATCHDOG : "";
@@ -159,7 +159,7 @@ final class FencingCoordinator {
         } else {
             int count = failures.merge(record.target(), 1, Integer::sum);
             long backoffNs =
-                    Math.min(MAX_BACKOFF_NS, (1L << Math.min(count, 10)) * 500 * MILLISECOND_NS);
+                    Math.min(MAX_BACKOFF_NS, (1L << Math.min(count, 10)) * 500 * NS_PER_MS);
             backoffUntilNs = now.monotonicNs() + backoffNs;
         }
     }

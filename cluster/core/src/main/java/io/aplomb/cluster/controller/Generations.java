@@ -1,5 +1,7 @@
 package io.aplomb.cluster.controller;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,12 +26,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe.
  */
 final class Generations {
-    private static final long MILLISECOND_NS = 1_000_000;
 
     /**
      * Time allowed for machines that were powered on together to appear (Pacemaker's dc-deadtime).
      */
-    private static final long STARTUP_TIMEOUT_NS = 20_000 * MILLISECOND_NS;
+    private static final long STARTUP_TIMEOUT_NS = 20_000 * NS_PER_MS;
 
     private final String self;
     private final Set<String> off = new HashSet<>();

@@ -1,5 +1,7 @@
 package io.aplomb.cluster.controller;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.schedule.Decision;
 import io.aplomb.cluster.schedule.Scheduler;
@@ -18,19 +20,18 @@ import org.jspecify.annotations.Nullable;
  * resume at any point. Not thread-safe.
  */
 final class LeaderRole {
-    private static final long MILLISECOND_NS = 1_000_000;
 
     /** Time after which an in-flight command is resubmitted. */
-    private static final long RESUBMIT_NS = 5_000 * MILLISECOND_NS;
+    private static final long RESUBMIT_NS = 5_000 * NS_PER_MS;
 
     /** A node that has not been seen this long after the start of the term is considered lost. */
-    private static final long FIRST_CONTACT_TIMEOUT_NS = 1_000 * MILLISECOND_NS;
+    private static final long FIRST_CONTACT_TIMEOUT_NS = 1_000 * NS_PER_MS;
 
     /** How long to wait for nodes that start at the same time, if there are no fence devices. */
-    private static final long START_GRACE_NS = 2_000 * MILLISECOND_NS;
+    private static final long START_GRACE_NS = 2_000 * NS_PER_MS;
 
     /** Interval for re-evaluating time-based conditions. */
-    private static final long RECHECK_NS = 15_000 * MILLISECOND_NS;
+    private static final long RECHECK_NS = 15_000 * NS_PER_MS;
 
     /**
      * After this many consecutive transitions that do not reach a stable state, the scheduler runs
@@ -38,7 +39,7 @@ final class LeaderRole {
      */
     private static final int THROTTLE_AFTER_DECISIONS = 30;
 
-    private static final long THROTTLE_INTERVAL_NS = 1_000 * MILLISECOND_NS;
+    private static final long THROTTLE_INTERVAL_NS = 1_000 * NS_PER_MS;
 
     /** Time that a node has to report a result, in addition to the operation's timeout. */
     private static final long RESULT_GRACE_MS = 60_000;
@@ -131,7 +132,7 @@ final class LeaderRole {
     void notCommitted(Command command, Now now) {
         // Resubmit soon, if the command is still needed.
         inFlight.computeIfPresent(
-                command, (_, _) -> now.monotonicNs() - RESUBMIT_NS + 100 * MILLISECOND_NS);
+                command, (_, _) -> now.monotonicNs() - RESUBMIT_NS + 100 * NS_PER_MS);
     }
 
     void fencingFinished(FencingRecord record, Now now, List<Effect> effects) {
@@ -390,7 +391,7 @@ final class LeaderRole {
             pending.add(request.id());
             long sinceNs = awaitedNs.computeIfAbsent(request.id(), _ -> now.monotonicNs());
             long waitMs = request.timeoutMs() + request.startDelayMs() + RESULT_GRACE_MS;
-            if (now.monotonicNs() - sinceNs > waitMs * MILLISECOND_NS) {
+            if (now.monotonicNs() - sinceNs > waitMs * NS_PER_MS) {
                 submit(
                         new Command.ExpireOperation(each.node(), request, now.wallMs()),
                         now,
@@ -454,9 +455,9 @@ final class LeaderRole {
     private static long startupGraceNs(ClusterState state) {
         String wanted = state.property("dc-deadtime");
         if (wanted != null) {
-            return Math.max(0, io.aplomb.base.time.Intervals.millis(wanted)) * MILLISECOND_NS;
+            return Math.max(0, io.aplomb.base.time.Intervals.millis(wanted)) * NS_PER_MS;
         }
-        return FencingCoordinator.hasDevices(state) ? 20_000 * MILLISECOND_NS : START_GRACE_NS;
+        return FencingCoordinator.hasDevices(state) ? 20_000 * NS_PER_MS : START_GRACE_NS;
     }
 
     private void decide(ClusterState state, Now now, List<Effect> effects) {

@@ -1,5 +1,7 @@
 package io.aplomb.cluster.controller;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -9,7 +11,6 @@ import java.util.Set;
  * lease has certainly expired. See {@link Leases}. Not thread-safe.
  */
 final class LeaseRevocations {
-    private static final long MILLISECOND_NS = 1_000_000;
 
     /** A time later than any real time. */
     static final long NEVER_NS = Long.MAX_VALUE;
@@ -25,7 +26,7 @@ final class LeaseRevocations {
                 .computeIfAbsent(
                         new Revocation(ack.node(), ack.session(), ack.revocation()),
                         _ -> new HashMap<>())
-                .merge(voter, nowNs + ack.remainingMs() * MILLISECOND_NS, Math::max);
+                .merge(voter, nowNs + ack.remainingMs() * NS_PER_MS, Math::max);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.aplomb.cluster.controller;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.cluster.model.SafetySettings;
 
 /**
@@ -10,7 +12,6 @@ import io.aplomb.cluster.model.SafetySettings;
  *     stopping and for clock drift
  */
 public record LeaseSettings(int leaseMs, int marginMs) {
-    private static final long MILLISECOND_NS = 1_000_000;
 
     /**
      * Defaults that give a takeover well under half a second; see docs/internals/safety.md for
@@ -28,10 +29,10 @@ public record LeaseSettings(int leaseMs, int marginMs) {
     }
 
     long leaseNs() {
-        return leaseMs * MILLISECOND_NS;
+        return leaseMs * NS_PER_MS;
     }
 
     long marginNs() {
-        return marginMs * MILLISECOND_NS;
+        return marginMs * NS_PER_MS;
     }
 }

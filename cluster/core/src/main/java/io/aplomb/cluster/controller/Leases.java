@@ -1,5 +1,7 @@
 package io.aplomb.cluster.controller;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -37,7 +39,6 @@ import java.util.Set;
  * <p>See docs/internals/safety.md. Times are nanoseconds of one monotonic clock. Not thread-safe.
  */
 public final class Leases {
-    private static final long MILLISECOND_NS = 1_000_000;
 
     private final String self;
     private final long previousGrantsExpiryNs;
@@ -70,8 +71,8 @@ public final class Leases {
      */
     public Leases(String self, int leaseMs, int previousLeaseMs, long nowNs) {
         this.self = self;
-        this.leaseNs = leaseMs * MILLISECOND_NS;
-        this.previousGrantsExpiryNs = nowNs + previousLeaseMs * MILLISECOND_NS;
+        this.leaseNs = leaseMs * NS_PER_MS;
+        this.previousGrantsExpiryNs = nowNs + previousLeaseMs * NS_PER_MS;
     }
 
     /**
@@ -82,7 +83,7 @@ public final class Leases {
      * @param leaseMs the duration of this node's future grants
      */
     public void update(Set<String> newVoters, boolean joined, Map<String, Long> open, int leaseMs) {
-        leaseNs = leaseMs * MILLISECOND_NS;
+        leaseNs = leaseMs * NS_PER_MS;
         Map<String, Long> known = joined ? Map.copyOf(open) : Map.of();
         Long ownSession = known.get(self);
         if (ownSession == null || !ownSession.equals(sessions.get(self))) {
@@ -104,7 +105,7 @@ public final class Leases {
             return new LeaseHeartbeat(nowNs, ownSession, 0, 0, 0);
         }
         issuedGrants.merge(peer, request.atNs() + leaseNs, Math::max);
-        int leaseMs = Math.toIntExact(leaseNs / MILLISECOND_NS);
+        int leaseMs = Math.toIntExact(leaseNs / NS_PER_MS);
         return new LeaseHeartbeat(
                 nowNs, ownSession, request.heartbeat().sentNs(), leaseMs, session);
     }
@@ -116,7 +117,7 @@ public final class Leases {
         if (ownSession != null
                 && heartbeat.grantNs() != 0
                 && heartbeat.grantSession() == ownSession) {
-            long until = heartbeat.grantNs() + heartbeat.grantMs() * MILLISECOND_NS;
+            long until = heartbeat.grantNs() + heartbeat.grantMs() * NS_PER_MS;
             receivedGrants.merge(peer, until, Math::max);
         }
     }
@@ -153,6 +154,6 @@ public final class Leases {
                 Math.max(
                         previousGrantsExpiryNs,
                         issuedGrants.getOrDefault(node, previousGrantsExpiryNs));
-        return Math.ceilDiv(until - nowNs, MILLISECOND_NS);
+        return Math.ceilDiv(until - nowNs, NS_PER_MS);
     }
 }

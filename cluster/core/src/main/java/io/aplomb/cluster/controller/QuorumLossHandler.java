@@ -1,5 +1,7 @@
 package io.aplomb.cluster.controller;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,10 +19,9 @@ import org.jspecify.annotations.Nullable;
  * over.
  */
 final class QuorumLossHandler {
-    private static final long MILLISECOND_NS = 1_000_000;
 
     /** Upper bound on the duration of an election that can succeed. */
-    private static final long LEADERLESS_NS = 700 * MILLISECOND_NS;
+    private static final long LEADERLESS_NS = 700 * NS_PER_MS;
 
     private final String self;
     private long leaderlessNs;

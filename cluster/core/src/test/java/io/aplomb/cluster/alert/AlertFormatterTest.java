@@ -72,7 +72,8 @@ class AlertFormatterTest {
 
     @Test
     void alarm_inFrench() {
-        assertThat(FRENCH.subject(ALARM)).isEqualTo("ALERTE : le nœud n3 est perdu (il ne répond pas)");
+        assertThat(FRENCH.subject(ALARM))
+                .isEqualTo("ALERTE : le nœud n3 est perdu (il ne répond pas)");
         assertThat(FRENCH.text(ALARM, "shop", "n1"))
                 .contains("Ressources actives uniquement sur ce nœud : db (promue), vip")
                 .contains("Cluster shop, signalé par n1.");

@@ -1,5 +1,7 @@
 package io.aplomb.monitoring.incident;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.api.event.Event;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,8 +27,6 @@ final class AlignedClocks {
      * consecutive events.
      */
     private static final long JUMP_NS = 500_000_000;
-
-    private static final long NS_PER_MS = 1_000_000;
 
     /** A total order that does not depend on the order of arrival. */
     private static final Comparator<Event> BY_CLOCK =

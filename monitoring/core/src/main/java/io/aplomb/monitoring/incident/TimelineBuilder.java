@@ -1,5 +1,7 @@
 package io.aplomb.monitoring.incident;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
 import io.aplomb.api.event.EventKind.Significance;
@@ -25,8 +27,6 @@ import java.util.stream.Stream;
 
 /** Builds the timeline of one incident. */
 final class TimelineBuilder {
-
-    private static final long NS_PER_MS = 1_000_000;
 
     private final IncidentDetector.Incident incident;
     private final List<AlignedEvent> history;

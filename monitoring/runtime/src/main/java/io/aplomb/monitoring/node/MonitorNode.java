@@ -1,5 +1,7 @@
 package io.aplomb.monitoring.node;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.api.event.EventKind;
 import io.aplomb.api.event.EventSink;
 import io.aplomb.api.platform.ActionOutcome;
@@ -48,7 +50,6 @@ public final class MonitorNode implements AutoCloseable {
      */
     private static final long CHECKPOINT_INTERVAL_MS = 5_000;
 
-    private static final long NS_PER_MS = 1_000_000;
     private static final long CALL_TIMEOUT_MS = 10_000;
 
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();

@@ -1,5 +1,7 @@
 package io.aplomb.monitoring.timeline;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
 import io.aplomb.api.event.Measurement;
@@ -22,8 +24,6 @@ import java.util.stream.Collectors;
 
 /** The localized texts for timelines in one language. */
 final class TimelineMessages {
-
-    private static final long NS_PER_MS = 1_000_000;
 
     /** The possible outcomes of affected requests, worst first. */
     private static final List<Measurement> REQUEST_OUTCOMES =

@@ -1,5 +1,7 @@
 package io.aplomb.balancer.observability.log;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,8 +17,6 @@ final class RingBuffer {
 
     /** Bounds the time for which a reader blocks writers. */
     private static final int MAX_LINES_PER_READ = 1_024;
-
-    private static final long NS_PER_MS = 1_000_000;
 
     private final Deque<byte[]> lines = new ArrayDeque<>();
     private int sizeBytes;

@@ -1,5 +1,7 @@
 package io.aplomb.balancer.observability.log;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.balancer.model.EndpointSpec;
 import java.io.IOException;
 
@@ -14,7 +16,6 @@ final class StreamSink implements LogSink {
     private static final long RETRY_MS = 1_000;
 
     private static final int CONNECT_TIMEOUT_MS = 2_000;
-    private static final long NS_PER_MS = 1_000_000;
 
     private final StreamLink link;
     private long notBeforeNs = System.nanoTime();

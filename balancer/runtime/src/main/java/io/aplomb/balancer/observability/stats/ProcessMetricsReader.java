@@ -1,5 +1,7 @@
 package io.aplomb.balancer.observability.stats;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.balancer.model.GlobalSettings;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
@@ -26,7 +28,6 @@ public final class ProcessMetricsReader implements ProcessMetrics {
 
     private static final long NS_PER_S = 1_000_000_000;
     private static final long MS_PER_S = 1_000;
-    private static final long NS_PER_MS = 1_000_000;
     private static final long BYTES_PER_MB = 1 << 20;
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("yyyy/MM/dd");
 

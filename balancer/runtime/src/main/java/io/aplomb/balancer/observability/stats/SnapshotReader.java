@@ -1,5 +1,7 @@
 package io.aplomb.balancer.observability.stats;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.FrontendRuntime;
@@ -13,8 +15,6 @@ import java.util.List;
  * read.
  */
 public final class SnapshotReader {
-
-    private static final long NS_PER_MS = 1_000_000;
 
     private final Clock clock;
     private final ProcessMetrics process;

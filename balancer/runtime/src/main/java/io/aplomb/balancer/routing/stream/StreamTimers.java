@@ -1,5 +1,7 @@
 package io.aplomb.balancer.routing.stream;
 
+import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
+
 /**
  * Timestamps of the steps of a stream (manual 8.4). The data path records them in monotonic
  * nanoseconds; durations are read in milliseconds, with -1 for a step that did not happen. Confined
@@ -10,7 +12,6 @@ package io.aplomb.balancer.routing.stream;
  */
 public final class StreamTimers {
 
-    private static final long NS_PER_MS = 1_000_000;
     private static final long NS_PER_US = 1_000;
     private static final long UNSET = Long.MIN_VALUE;
 
