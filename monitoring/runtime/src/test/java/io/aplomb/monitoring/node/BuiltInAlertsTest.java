@@ -49,8 +49,8 @@ class BuiltInAlertsTest {
     @Test
     void webhook_recoveryInFrench_givesTheDuration() throws Exception {
         assertThat(post("up", "lang=fr"))
-                .contains("fin d'alerte : web:http est de nouveau en état, après 2,500 s")
-                .contains("Grappe mon1, annoncé par mon1.")
+                .contains("fin d'alerte : web:http est rétabli, après 2,500 s")
+                .contains("Cluster mon1, signalé par mon1.")
                 .endsWith("\"kind\":\"resource\",\"rsc\":\"web:http\",\"desc\":\"recovered\"}]}");
     }
 
