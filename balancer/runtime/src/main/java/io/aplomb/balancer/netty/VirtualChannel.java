@@ -50,6 +50,11 @@ public abstract class VirtualChannel extends AbstractChannel {
         return paused;
     }
 
+    /** Retries the queued writes, without passing a flush through the pipeline. */
+    protected final void flushQueued() {
+        unsafe().flush();
+    }
+
     private void pause(boolean newPaused) {
         if (open && paused != newPaused) {
             paused = newPaused;

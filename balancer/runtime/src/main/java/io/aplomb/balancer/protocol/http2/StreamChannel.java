@@ -109,7 +109,7 @@ public final class StreamChannel extends VirtualChannel {
     }
 
     void resumeWriting() {
-        unsafe().flush();
+        flushQueued();
     }
 
     /** Aborts the handler synchronously. A plain close would notify it only in a later task. */
