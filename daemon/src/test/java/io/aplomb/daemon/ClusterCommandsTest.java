@@ -254,18 +254,18 @@ class ClusterCommandsTest {
                 InstantSource.system());
     }
 
-    private int pcs(String... words) {
-        return run("pcs", words);
+    private int pcs(String... arguments) {
+        return run("pcs", arguments);
     }
 
-    private int run(String program, String... words) {
+    private int run(String program, String... arguments) {
         return new ClusterRun(
                         Map.of("APLOMB_STATE", directory.toString(), "USER", "anna"),
                         InputStream.nullInputStream(),
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8),
                         AgentCatalog.none())
-                .run(program, List.of(words));
+                .run(program, List.of(arguments));
     }
 
     private static String text(ByteArrayOutputStream stream) {

@@ -40,11 +40,11 @@ class AuditLogTest {
         AuditLog one = new AuditLog(directory);
         AuditLog other = new AuditLog(directory);
         for (int i = 0; i < 4; i++) {
-            (i % 2 == 0 ? one : other).record(MARIE, i, "deed " + i, "done");
+            (i % 2 == 0 ? one : other).record(MARIE, i, "action " + i, "done");
         }
         assertThat(one.newest(3))
                 .extracting(AuditEntry::what)
-                .containsExactly("deed 3", "deed 2", "deed 1");
+                .containsExactly("action 3", "action 2", "action 1");
     }
 
     @Test
@@ -66,7 +66,7 @@ class AuditLogTest {
     void fullFile_isRotated() throws IOException {
         AuditLog log = new AuditLog(directory, SMALL_FILE_BYTES);
         for (int i = 0; i < 6; i++) {
-            log.record(MARIE, i, "deed " + i, "done");
+            log.record(MARIE, i, "action " + i, "done");
         }
         assertThat(Files.size(directory.resolve("audit.log")))
                 .isLessThanOrEqualTo(SMALL_FILE_BYTES);

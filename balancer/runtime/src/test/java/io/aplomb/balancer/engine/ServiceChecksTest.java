@@ -128,7 +128,7 @@ class ServiceChecksTest {
     @Test
     void externalCheck_getsTheServerDetails_andDecidesItsState(@TempDir Path directory)
             throws Exception {
-        Path reported = directory.resolve("told");
+        Path reported = directory.resolve("reported");
         program(
                 directory.resolve("judge"),
                 """

@@ -43,11 +43,14 @@ class TimelineEventsTest {
 
     private final List<String> emitted = new ArrayList<>();
     private final EventSink sink =
-            (kind, subject, text, figures) ->
+            (kind, subject, text, measurements) ->
                     emitted.add(
                             "%s %s %s %s"
                                     .formatted(
-                                            kind, subject, text, figures.isEmpty() ? "" : figures)
+                                            kind,
+                                            subject,
+                                            text,
+                                            measurements.isEmpty() ? "" : measurements)
                                     .strip());
     private final BackendRuntime backend =
             Check.present(

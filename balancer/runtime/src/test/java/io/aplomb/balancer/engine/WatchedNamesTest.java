@@ -281,7 +281,7 @@ class WatchedNamesTest {
                 .lines()
                 .filter(line -> line.matches("\\d+ app .*"))
                 .map(line -> Arrays.asList(line.split(" ")))
-                .map(words -> words.get(6).matches("0|64") ? words.get(4) : "MAINT")
+                .map(fields -> fields.get(6).matches("0|64") ? fields.get(4) : "MAINT")
                 .toList();
     }
 }

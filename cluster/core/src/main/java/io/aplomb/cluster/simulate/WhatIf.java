@@ -22,7 +22,7 @@ public final class WhatIf {
         this.request = request;
     }
 
-    /** How far a simulation runs. */
+    /** The last stage that a simulation runs. */
     public enum Depth {
         /** Show the status after the requested changes. */
         STATUS,

@@ -105,10 +105,10 @@ class WebhookAlertsTest {
         return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private void keytool(String... words) throws Exception {
+    private void keytool(String... arguments) throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         command.addAll(
                 List.of("-keystore", "keys.p12", "-storepass", "changeit", "-alias", "server"));
         Process process =

@@ -133,7 +133,9 @@ class StoreDiskTest {
             }
             String value = "x".repeat(3000);
             for (int i = 0;
-                    i < 400 && full.events().stream().noneMatch(told -> told.startsWith("broken"));
+                    i < 400
+                            && full.events().stream()
+                                    .noneMatch(event -> event.startsWith("broken"));
                     i++) {
                 get(others.getFirst().submit("filler=" + value));
             }
@@ -142,8 +144,8 @@ class StoreDiskTest {
                     () ->
                             full.events().stream()
                                     .anyMatch(
-                                            told ->
-                                                    told.startsWith(
+                                            event ->
+                                                    event.startsWith(
                                                             "broken the log could not be written")));
             assertThat(full.store().status().role()).isEqualTo(StoreStatus.Role.STOPPED);
             get(others.getFirst().submit("after=1"));
@@ -157,8 +159,8 @@ class StoreDiskTest {
         }
     }
 
-    private static int run(String... words) throws Exception {
-        Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
+    private static int run(String... arguments) throws Exception {
+        Process process = new ProcessBuilder(arguments).redirectErrorStream(true).start();
         process.getInputStream().readAllBytes();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
         return process.exitValue();

@@ -61,7 +61,7 @@ class StoreElectionTest {
                 leader.open();
                 cluster.settle();
             }
-            assertThat(witness.events()).noneMatch(told -> told.startsWith("leads"));
+            assertThat(witness.events()).noneMatch(event -> event.startsWith("leads"));
             MemberId leader = cluster.leader(List.of(one, other)).id();
             assertThat(failure(cluster.leader().store().transferLeadership(witness.id())))
                     .isPresent();

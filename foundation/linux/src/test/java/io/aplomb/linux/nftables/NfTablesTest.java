@@ -117,9 +117,9 @@ class NfTablesTest {
         assertThat(listed.chars().filter(letter -> letter == 'x').count()).isEqualTo(10_000);
     }
 
-    private static String nft(String... words) throws Exception {
+    private static String nft(String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of("nft"));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();

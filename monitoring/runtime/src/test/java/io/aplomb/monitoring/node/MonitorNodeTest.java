@@ -55,8 +55,8 @@ final class MonitorNodeTest {
                         "",
                         Map.of(),
                         monitor.map(
-                                words -> {
-                                    List<String> all = List.of(words.split(" "));
+                                commandLine -> {
+                                    List<String> all = List.of(commandLine.split(" "));
                                     return new Invocation(
                                             all.getFirst(),
                                             all.subList(1, all.size()),

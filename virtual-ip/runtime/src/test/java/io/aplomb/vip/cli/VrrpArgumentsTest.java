@@ -95,7 +95,7 @@ class VrrpArgumentsTest {
                 .isInstanceOf(UsageException.class);
     }
 
-    private static VrrpArguments parse(String... words) throws UsageException {
-        return VrrpArguments.parse(List.of(words));
+    private static VrrpArguments parse(String... arguments) throws UsageException {
+        return VrrpArguments.parse(List.of(arguments));
     }
 }

@@ -171,9 +171,9 @@ class AcceptFilterTest {
                 .toList();
     }
 
-    private static String nft(String... words) throws Exception {
+    private static String nft(String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of("nft"));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(60, SECONDS)).isTrue();

@@ -54,8 +54,8 @@ final class ProcessPatternTest {
         assertThat(initial.matches(line("/bin/x", "-a"))).isFalse();
     }
 
-    private static RunningProcess line(String... words) {
-        return new RunningProcess(1, "x", List.of(words));
+    private static RunningProcess line(String... arguments) {
+        return new RunningProcess(1, "x", List.of(arguments));
     }
 
     private static TrackProcess named(String name) {

@@ -65,7 +65,7 @@ public final class NameWatch implements AutoCloseable {
                                 section,
                                 new SectionWatch(
                                         section,
-                                        Check.present(metrics.get(section), "figures"),
+                                        Check.present(metrics.get(section), "metrics"),
                                         loop,
                                         members,
                                         control::nowMs)));

@@ -78,9 +78,9 @@ final class LogDispatcherTest {
         try (DatagramSocket receiver = receiver()) {
             LogTarget target = target(udp(receiver), Format.SHORT, 1_024, 5, 4, null);
             log(target, INFO, "too chatty");
-            log(target, ERROR, "told as warning");
+            log(target, ERROR, "sent as warning");
 
-            assertThat(receive(receiver)).isEqualTo("<4>told as warning\n");
+            assertThat(receive(receiver)).isEqualTo("<4>sent as warning\n");
         }
     }
 

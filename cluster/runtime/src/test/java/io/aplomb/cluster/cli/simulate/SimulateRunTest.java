@@ -39,7 +39,7 @@ class SimulateRunTest {
         }
     }
 
-    private int run(String input, String... words) {
+    private int run(String input, String... arguments) {
         out.reset();
         err.reset();
         return new SimulateRun(
@@ -48,7 +48,7 @@ class SimulateRunTest {
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8),
                         () -> Instant.ofEpochSecond(1_750_000_000))
-                .run(List.of(words));
+                .run(List.of(arguments));
     }
 
     private String printed() {
