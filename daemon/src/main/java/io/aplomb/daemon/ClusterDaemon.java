@@ -27,7 +27,7 @@ import java.util.List;
  * The cluster daemon of one state directory, which owns the node, the admin socket and the
  * enrolment server.
  */
-public final class ClusterDaemon implements AutoCloseable {
+final class ClusterDaemon implements AutoCloseable {
     /**
      * Time allowed for resources to stop or move on shutdown. After that, they are stopped locally.
      */

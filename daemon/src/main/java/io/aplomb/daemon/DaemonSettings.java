@@ -17,7 +17,7 @@ import java.util.Map;
  * @param provisioned the file in which a provisioning system places a token shared by all its
  *     machines
  */
-public record DaemonSettings(
+record DaemonSettings(
         StateDirectory state,
         String name,
         String version,

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts and stops this machine's node. Thread-safe; changes are serialized. */
-public final class NodeLifecycle {
+final class NodeLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
     private final StateDirectory state;

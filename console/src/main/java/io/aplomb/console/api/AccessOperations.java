@@ -1,15 +1,15 @@
 package io.aplomb.console.api;
 
 import com.google.gson.reflect.TypeToken;
-import io.aplomb.console.access.Caller;
 import io.aplomb.console.access.Authenticator;
+import io.aplomb.console.access.Caller;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.access.SessionCookie;
 import io.aplomb.console.access.TokenStore;
 import io.aplomb.console.access.TokenStore.Token;
+import io.aplomb.console.api.ApiOperation.AuditMode;
 import io.aplomb.console.api.ApiOperation.Kind;
 import io.aplomb.console.api.ApiOperation.Method;
-import io.aplomb.console.api.ApiOperation.AuditMode;
 import io.aplomb.console.api.ApiOperation.Query;
 import io.aplomb.console.audit.AuditEntry;
 import io.aplomb.console.http.HttpStatusException;

@@ -1,8 +1,8 @@
 package io.aplomb.console.api;
 
 import io.aplomb.base.Clock;
-import io.aplomb.console.access.Caller;
 import io.aplomb.console.access.Authenticator;
+import io.aplomb.console.access.Caller;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.http.HttpStatusException;
 import io.aplomb.console.http.Reply;

@@ -2,9 +2,9 @@ package io.aplomb.console.api;
 
 import com.google.gson.JsonObject;
 import io.aplomb.console.access.Role;
+import io.aplomb.console.api.ApiOperation.AuditMode;
 import io.aplomb.console.api.ApiOperation.Handler;
 import io.aplomb.console.api.ApiOperation.Method;
-import io.aplomb.console.api.ApiOperation.AuditMode;
 import io.aplomb.console.api.ApiOperation.Query;
 import java.lang.reflect.Type;
 import java.util.ArrayList;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Array elements with a {@code name} or {@code id} are matched by it, so deleting a server takes
  * one {@code remove} instead of replacing all later elements.
  */
-public final class JsonPatch {
+final class JsonPatch {
 
     private static final List<String> IDENTITIES = List.of("name", "id", "processId");
 

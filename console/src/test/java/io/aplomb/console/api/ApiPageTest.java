@@ -2,13 +2,13 @@ package io.aplomb.console.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.aplomb.console.RunningConsole;
 import io.aplomb.console.access.Role;
 import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

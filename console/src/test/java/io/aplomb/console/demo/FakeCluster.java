@@ -2,12 +2,12 @@ package io.aplomb.console.demo;
 
 import io.aplomb.api.platform.Action.NodeVerb;
 import io.aplomb.api.platform.Action.ResourceVerb;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.LinkStatus;
-import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
+import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
-import io.aplomb.api.platform.ActionOutcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

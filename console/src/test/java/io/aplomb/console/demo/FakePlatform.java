@@ -2,10 +2,10 @@ package io.aplomb.console.demo;
 
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.Action.MonitorVerb;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.MachineStatus.MonitorStatus;
 import io.aplomb.api.platform.MachineStatus.VirtualIpStatus;
-import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.console.backend.Platform;
 import java.time.Duration;

@@ -2,14 +2,14 @@ package io.aplomb.console.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import com.google.gson.Gson;
 import io.aplomb.console.Console;
-import io.aplomb.console.RunningConsole;
 import io.aplomb.console.ConsoleSettings;
+import io.aplomb.console.RunningConsole;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.demo.FakePlatform;
 import io.aplomb.testkit.Chromium;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

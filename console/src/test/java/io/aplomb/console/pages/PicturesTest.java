@@ -2,12 +2,12 @@ package io.aplomb.console.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.console.RunningConsole;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.demo.FakePlatform;
 import io.aplomb.testkit.Chromium;
 import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.testkit.SystemTest;
 import java.awt.image.BufferedImage;
 import java.awt.image.IndexColorModel;
 import java.io.ByteArrayInputStream;

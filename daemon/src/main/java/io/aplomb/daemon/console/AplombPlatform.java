@@ -1,22 +1,22 @@
 package io.aplomb.daemon.console;
 
 import io.aplomb.api.platform.Action;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.MachineStatus;
-import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.console.backend.Platform;
 import io.aplomb.daemon.config.ConfigDocuments;
-import io.aplomb.daemon.config.MachineDocuments;
 import io.aplomb.daemon.config.ConfigRpc;
+import io.aplomb.daemon.config.MachineDocuments;
 import io.aplomb.doctor.RemoteMachines;
 import io.aplomb.host.control.ControlSocketDirectory;
+import io.aplomb.host.control.LocalStatusCache;
 import io.aplomb.host.control.MachineServices;
+import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.control.RuntimeDirectory;
-import io.aplomb.host.control.LocalStatusCache;
-import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.events.EventHistory;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.monitoring.report.AvailabilityReports;

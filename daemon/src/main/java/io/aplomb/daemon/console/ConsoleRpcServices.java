@@ -1,7 +1,7 @@
 package io.aplomb.daemon.console;
 
-import io.aplomb.daemon.config.ConfiguredProcesses;
 import io.aplomb.daemon.config.ConfigRpc;
+import io.aplomb.daemon.config.ConfiguredProcesses;
 import io.aplomb.doctor.LocalDiagnostics;
 import io.aplomb.doctor.hostconfig.HostConfigurator;
 import io.aplomb.host.control.MachineServices;

@@ -2,9 +2,9 @@ package io.aplomb.daemon.console;
 
 import io.aplomb.console.access.Role;
 import io.aplomb.console.access.TokenStore;
+import io.aplomb.console.audit.AuditEntry;
 import io.aplomb.console.audit.AuditLog;
 import io.aplomb.console.audit.AuditLog.Author;
-import io.aplomb.console.audit.AuditEntry;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.aplomb.doctor.check;
 
 import io.aplomb.doctor.facts.ClusterFile;
 import io.aplomb.doctor.facts.Configurations;
-import io.aplomb.doctor.facts.ReceivedAdvert;
 import io.aplomb.doctor.facts.MachineFacts;
 import io.aplomb.doctor.facts.ProxyFile;
+import io.aplomb.doctor.facts.ReceivedAdvert;
 import io.aplomb.doctor.facts.RouterFile;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.aplomb.doctor.check;
 
 import io.aplomb.doctor.facts.ClockStatus;
 import io.aplomb.doctor.facts.Disk;
+import io.aplomb.doctor.facts.HostEnvironment;
 import io.aplomb.doctor.facts.MemoryInfo;
 import io.aplomb.doctor.facts.ProcessInfo;
 import io.aplomb.doctor.facts.ProcessInfo.Part;
-import io.aplomb.doctor.facts.HostEnvironment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.aplomb.doctor.check;
 
-import io.aplomb.doctor.facts.NodeSummary;
 import io.aplomb.doctor.facts.Lookup;
+import io.aplomb.doctor.facts.NodeSummary;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

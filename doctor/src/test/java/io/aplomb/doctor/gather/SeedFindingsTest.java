@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.haproxy.compile.FileResolver;
 import io.aplomb.base.Bytes;
-import io.aplomb.doctor.check.Examination;
 import io.aplomb.doctor.check.DetectedProblem;
+import io.aplomb.doctor.check.Examination;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import java.io.IOException;
 import java.net.URISyntaxException;

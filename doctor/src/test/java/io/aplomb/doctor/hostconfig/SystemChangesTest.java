@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.doctor.check.NetworkChecks;
-import io.aplomb.doctor.facts.NodeSummary;
 import io.aplomb.doctor.facts.ClockStatus;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.doctor.facts.Firewall;
 import io.aplomb.doctor.facts.Firewall.Chain;
 import io.aplomb.doctor.facts.Firewall.Verdict;
+import io.aplomb.doctor.facts.HostEnvironment;
 import io.aplomb.doctor.facts.KernelSettings;
 import io.aplomb.doctor.facts.MachineFacts;
 import io.aplomb.doctor.facts.MemoryInfo;
-import io.aplomb.doctor.facts.HostEnvironment;
+import io.aplomb.doctor.facts.NodeSummary;
 import io.aplomb.doctor.gather.ConfigurationReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *  FINISHED <- LAST_LF <- TRAILER_FIRST -> TRAILER_NAME -> TRAILER_VALUE -> TRAILER_LF -> TRAILER_FIRST
  * </pre>
  */
-public final class ChunkedDecoder {
+final class ChunkedDecoder {
     /** Position of the next byte in the chunked syntax. */
     private enum State {
         /** The first digit of a chunk size. */

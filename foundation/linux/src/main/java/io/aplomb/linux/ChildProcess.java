@@ -1,8 +1,5 @@
 package io.aplomb.linux;
 
-import java.io.File;
-import java.util.Arrays;
-import java.util.Objects;
 import static io.aplomb.linux.Libc.callState;
 import static io.aplomb.linux.Libc.impossible;
 import static io.aplomb.linux.Libc.intFunction;
@@ -12,13 +9,16 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
 import java.io.Closeable;
+import java.io.File;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;

@@ -3,12 +3,12 @@ package io.aplomb.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.Lab.Settings;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.topology.Topologies;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

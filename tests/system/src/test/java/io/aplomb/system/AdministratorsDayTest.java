@@ -3,13 +3,13 @@ package io.aplomb.system;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import com.google.gson.Gson;
 import io.aplomb.system.machine.Browser;
 import io.aplomb.system.machine.Browser.Page;
 import io.aplomb.system.machine.Origin;
 import io.aplomb.testkit.Chromium;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.SystemTest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;

@@ -2,11 +2,11 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.ClusterLab;
-import io.aplomb.system.cluster.HookReceiver;
 import io.aplomb.system.cluster.ClusterUnderLoad;
+import io.aplomb.system.cluster.HookReceiver;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.aplomb.system;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.ConfiguredCluster;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package io.aplomb.system;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.ClusterUnderLoad;
 import io.aplomb.system.cluster.MachineClock;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

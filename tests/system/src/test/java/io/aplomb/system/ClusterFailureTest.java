@@ -1,10 +1,10 @@
 package io.aplomb.system;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.ClusterUnderLoad;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -2,11 +2,11 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.MarkerLog;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

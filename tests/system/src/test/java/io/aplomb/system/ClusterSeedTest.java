@@ -3,11 +3,11 @@ package io.aplomb.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

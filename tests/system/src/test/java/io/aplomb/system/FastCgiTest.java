@@ -2,8 +2,8 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,11 +2,10 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.MachineStatus;
-import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus.ServerStatus;
 import io.aplomb.base.Check;
@@ -16,6 +15,7 @@ import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.machine.PortForwarder;
 import io.aplomb.testkit.Chromium;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,14 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.aplomb.testkit.SystemTest;
-import io.aplomb.linux.PathTrustCheck;
 import io.aplomb.linux.DescriptorPassing;
 import io.aplomb.linux.Descriptors;
+import io.aplomb.linux.PathTrustCheck;
 import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.machine.Browser.Page;
 import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

@@ -3,10 +3,10 @@ package io.aplomb.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.URI;

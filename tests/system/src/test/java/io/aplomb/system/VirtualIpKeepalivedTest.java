@@ -7,9 +7,9 @@ import static io.aplomb.system.VirtualIp.router;
 import static io.aplomb.system.VirtualIp.routerV6;
 import static io.aplomb.system.VirtualIp.unicast;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -5,9 +5,9 @@ import static io.aplomb.system.VirtualIp.FAST;
 import static io.aplomb.system.VirtualIp.router;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -6,8 +6,8 @@ import static io.aplomb.system.VirtualIp.instance;
 import static io.aplomb.system.VirtualIp.router;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabProcess;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -10,15 +10,15 @@ import static io.aplomb.system.VirtualIp.routerV6;
 import static io.aplomb.system.VirtualIp.unicast;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.vip.vrrp.router.RouterConfig;
 import io.aplomb.vip.vrrp.router.VirtualAddress;
 import io.aplomb.vip.vrrp.wire.AdvertReader;
-import io.aplomb.vip.vrrp.wire.Authentication;
 import io.aplomb.vip.vrrp.wire.AdvertResult;
+import io.aplomb.vip.vrrp.wire.Authentication;
 import io.aplomb.vip.vrrp.wire.VrrpVersion;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

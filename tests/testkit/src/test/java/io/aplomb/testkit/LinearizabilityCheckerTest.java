@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.LinearizabilityChecker.Operation;
 import io.aplomb.testkit.LinearizabilityChecker.Operation.CompareAndSet;
-import io.aplomb.testkit.LinearizabilityChecker.Operation.UnknownCompareAndSet;
 import io.aplomb.testkit.LinearizabilityChecker.Operation.Read;
+import io.aplomb.testkit.LinearizabilityChecker.Operation.UnknownCompareAndSet;
 import io.aplomb.testkit.LinearizabilityChecker.Operation.Write;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.admin;
 
-import io.aplomb.balancer.upstream.dns.NameServerMetrics;
 import io.aplomb.balancer.upstream.dns.NameServerCounter;
+import io.aplomb.balancer.upstream.dns.NameServerMetrics;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe. It has no clock; the caller passes monotonic milliseconds.
  */
-public final class TimerWheel {
+final class TimerWheel {
 
     static final int TICK_MS = 8;
 
@@ -37,7 +37,7 @@ public final class TimerWheel {
      *
      * @param nowMs the current time
      */
-    public TimerWheel(long nowMs) {
+    TimerWheel(long nowMs) {
         tick = tickAtOrBefore(nowMs);
     }
 

@@ -3,12 +3,12 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedClient;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Wire;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,12 +3,12 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.balancer.transport.SocketTransfer;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedClient;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Wire;
 import java.net.ConnectException;
 import java.net.InetAddress;

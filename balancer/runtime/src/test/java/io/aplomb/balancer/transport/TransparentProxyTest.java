@@ -2,10 +2,10 @@ package io.aplomb.balancer.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Wire;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

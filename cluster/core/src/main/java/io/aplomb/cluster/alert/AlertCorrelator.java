@@ -1,12 +1,12 @@
 package io.aplomb.cluster.alert;
 
+import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
 import io.aplomb.cluster.alert.AlertEvent.AttributeChanged;
 import io.aplomb.cluster.alert.AlertEvent.Fenced;
-import io.aplomb.cluster.alert.AlertEvent.NodeChanged;
-import io.aplomb.cluster.alert.AlertEvent.OperationFinished;
-import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
 import io.aplomb.cluster.alert.AlertEvent.IncidentOutcome;
 import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
+import io.aplomb.cluster.alert.AlertEvent.NodeChanged;
+import io.aplomb.cluster.alert.AlertEvent.OperationFinished;
 import io.aplomb.cluster.alert.Incident.Kind;
 import java.util.Comparator;
 import java.util.List;

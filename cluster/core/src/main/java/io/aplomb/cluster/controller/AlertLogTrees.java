@@ -2,12 +2,12 @@ package io.aplomb.cluster.controller;
 
 import static io.aplomb.cluster.controller.Cibs.element;
 
-import io.aplomb.cluster.alert.AlertLog;
 import io.aplomb.cluster.alert.AlertEvent;
 import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
 import io.aplomb.cluster.alert.AlertEvent.IncidentOutcome;
-import io.aplomb.cluster.alert.Incident;
+import io.aplomb.cluster.alert.AlertLog;
 import io.aplomb.cluster.alert.AlertRecord;
+import io.aplomb.cluster.alert.Incident;
 import io.aplomb.cluster.model.Element;
 import java.util.Collection;
 import java.util.LinkedHashMap;

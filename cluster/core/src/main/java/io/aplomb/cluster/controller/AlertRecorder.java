@@ -1,9 +1,9 @@
 package io.aplomb.cluster.controller;
 
-import io.aplomb.cluster.alert.AlertLog;
 import io.aplomb.cluster.alert.AlertCorrelator;
 import io.aplomb.cluster.alert.AlertEvent;
 import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
+import io.aplomb.cluster.alert.AlertLog;
 import io.aplomb.cluster.alert.Recipients;
 import io.aplomb.cluster.model.Element;
 import java.util.ArrayList;

@@ -19,7 +19,7 @@ import java.util.Map;
  * <p>An element is encoded as its name, attributes, line and children. Numbers have a variable
  * length, and a repeated string is replaced by its index. Pure.
  */
-public final class ElementCodec {
+final class ElementCodec {
     private static final byte FORMAT = 1;
     private static final int MAX_DEPTH = 200;
 

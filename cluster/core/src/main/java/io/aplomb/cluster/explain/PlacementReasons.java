@@ -2,8 +2,8 @@ package io.aplomb.cluster.explain;
 
 import io.aplomb.base.text.Messages;
 import io.aplomb.cluster.rules.Scores;
-import io.aplomb.cluster.schedule.PlacementTrace;
 import io.aplomb.cluster.schedule.Contribution;
+import io.aplomb.cluster.schedule.PlacementTrace;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param intervalMs 0 for a one-time operation
  * @param rc the agent's OCF exit code
  */
-public record InjectedResult(String resource, String task, long intervalMs, String node, int rc) {
+record InjectedResult(String resource, String task, long intervalMs, String node, int rc) {
 
     /** Resource names may contain underscores, as do two operation names. */
     private static final Pattern FORM =

@@ -17,7 +17,7 @@ import java.util.Set;
  * <p>The changes and their messages match {@code crm_simulate} of Pacemaker 2.1.5, whose output was
  * compared. Unlike crm_simulate, it rejects unknown names.
  */
-public final class Injection {
+final class Injection {
     private final long nowS;
     private final List<String> lines = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();

@@ -1,8 +1,8 @@
 package io.aplomb.cluster.simulate;
 
 import io.aplomb.cluster.model.Element;
-import io.aplomb.cluster.schedule.Decision;
 import io.aplomb.cluster.schedule.ClusterStatus;
+import io.aplomb.cluster.schedule.Decision;
 import io.aplomb.cluster.schedule.Scheduler;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;

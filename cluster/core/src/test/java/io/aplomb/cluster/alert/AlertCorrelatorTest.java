@@ -2,13 +2,13 @@ package io.aplomb.cluster.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
 import io.aplomb.cluster.alert.AlertEvent.AttributeChanged;
 import io.aplomb.cluster.alert.AlertEvent.Fenced;
-import io.aplomb.cluster.alert.AlertEvent.NodeChanged;
-import io.aplomb.cluster.alert.AlertEvent.OperationFinished;
-import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
 import io.aplomb.cluster.alert.AlertEvent.IncidentOutcome;
 import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
+import io.aplomb.cluster.alert.AlertEvent.NodeChanged;
+import io.aplomb.cluster.alert.AlertEvent.OperationFinished;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

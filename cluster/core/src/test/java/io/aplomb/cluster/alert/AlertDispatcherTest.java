@@ -2,8 +2,8 @@ package io.aplomb.cluster.alert;
 
 import static io.aplomb.cluster.alert.AlertCorrelatorTest.done;
 import static io.aplomb.cluster.alert.AlertCorrelatorTest.failed;
-import static io.aplomb.cluster.alert.AlertCorrelatorTest.lost;
 import static io.aplomb.cluster.alert.AlertCorrelatorTest.joined;
+import static io.aplomb.cluster.alert.AlertCorrelatorTest.lost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.notify.Notification.Status;

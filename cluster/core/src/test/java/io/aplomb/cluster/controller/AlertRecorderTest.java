@@ -3,9 +3,9 @@ package io.aplomb.cluster.controller;
 import static io.aplomb.cluster.controller.Cibs.element;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.cluster.alert.EventFields;
 import io.aplomb.cluster.alert.AlertEvent;
 import io.aplomb.cluster.alert.AlertRecord;
+import io.aplomb.cluster.alert.EventFields;
 import io.aplomb.cluster.model.Element;
 import java.util.List;
 import java.util.Map;

@@ -3,10 +3,10 @@ package io.aplomb.cluster.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.cluster.alert.AlertLog;
 import io.aplomb.cluster.alert.AlertCorrelator;
 import io.aplomb.cluster.alert.AlertEvent;
 import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
+import io.aplomb.cluster.alert.AlertLog;
 import io.aplomb.cluster.alert.CorrelationContext;
 import io.aplomb.cluster.model.Element;
 import java.util.Arrays;

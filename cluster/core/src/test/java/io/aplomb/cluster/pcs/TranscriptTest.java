@@ -2,9 +2,9 @@ package io.aplomb.cluster.pcs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.testkit.GoldenFiles;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -17,7 +17,7 @@ import java.util.Optional;
  *     budget their steps
  * @param parameters the agent's parameters, including the {@code CRM_meta_} ones
  */
-public record AgentCall(
+record AgentCall(
         String resource,
         AgentName agent,
         String operation,

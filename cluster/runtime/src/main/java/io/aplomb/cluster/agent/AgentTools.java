@@ -1,7 +1,7 @@
 package io.aplomb.cluster.agent;
 
-import io.aplomb.cluster.agent.AgentServices.Node;
 import io.aplomb.cluster.agent.AgentServices.Location;
+import io.aplomb.cluster.agent.AgentServices.Node;
 import io.aplomb.cluster.agent.AgentServices.RequestFailedException;
 import io.aplomb.cluster.agent.AgentServices.Store;
 import io.aplomb.cluster.agent.ToolOptions.OptionSpec;

@@ -1,7 +1,7 @@
 package io.aplomb.cluster.agent;
 
 /** Exit codes of resource agents (OCF Resource Agent API 1.1, section 3.5, and Pacemaker's). */
-public final class Ocf {
+final class Ocf {
 
     /** The action succeeded. From a monitor: the resource is running. */
     public static final int SUCCESS = 0;

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe.
  */
-public final class AgentRequestHandler implements AgentServices {
+final class AgentRequestHandler implements AgentServices {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentRequestHandler.class);
 
@@ -53,7 +53,7 @@ public final class AgentRequestHandler implements AgentServices {
     /** A dampened change. A null value deletes the attribute. */
     private record DampenedChange(@Nullable String value) {}
 
-    public AgentRequestHandler(ClusterNode node) {
+    AgentRequestHandler(ClusterNode node) {
         this.node = node;
     }
 

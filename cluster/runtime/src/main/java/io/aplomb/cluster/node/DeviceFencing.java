@@ -19,14 +19,14 @@ import java.util.random.RandomGenerator;
  * Fencing through the configured devices, using the fence agents installed on this machine.
  * Thread-safe.
  */
-public final class DeviceFencing implements NodeFencing {
+final class DeviceFencing implements NodeFencing {
 
     private final String self;
     private final Fencer fencer;
     private final FencerRegistry registry;
 
     /** Creates an instance for the named node. */
-    public DeviceFencing(String self, FenceAgents agents) {
+    DeviceFencing(String self, FenceAgents agents) {
         this.self = self;
         this.fencer = new Fencer(self, agents, RandomGenerator.getDefault());
         this.registry = new FencerRegistry(fencer);

@@ -10,6 +10,7 @@ import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.CommandCodec;
 import io.aplomb.cluster.controller.Controller;
 import io.aplomb.cluster.controller.Effect;
+import io.aplomb.cluster.controller.FailoverWarmup;
 import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.Input;
 import io.aplomb.cluster.controller.Member;
@@ -17,11 +18,8 @@ import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.NodeMessage;
 import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.controller.OperationResult;
-import io.aplomb.cluster.controller.FailoverWarmup;
 import io.aplomb.cluster.controller.Reply;
-import io.aplomb.cluster.heartbeat.DownCause;
 import io.aplomb.cluster.heartbeat.LinkListener;
-import io.aplomb.cluster.heartbeat.LinkLoss;
 import io.aplomb.cluster.heartbeat.Links;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.notify.AlertService;
@@ -33,8 +31,8 @@ import io.aplomb.cluster.store.StoreListener;
 import io.aplomb.cluster.store.StoreStatus;
 import io.aplomb.cluster.watchdog.LeaseWatchdog;
 import io.aplomb.cluster.watchdog.LeaseWatchdogLog;
-import io.aplomb.cluster.watchdog.WatchdogReport;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings;
+import io.aplomb.cluster.watchdog.WatchdogReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -186,11 +184,9 @@ final class LiveNode implements ClusterNode {
                 // The operator who started this generation has confirmed that the others are down.
                 membership.members().forEach(each -> loop.submit(new Input.Confirmed(each.name())));
             }
-            LinkListener linkEvents = new LinkEventHandler(self, loop, events, emitter, () -> store);
-            this.links =
-                    parts.add(
-                            Links.start(
-                                    identity, settings.links(), linkEvents, leases));
+            LinkListener linkEvents =
+                    new LinkEventHandler(self, loop, events, emitter, () -> store);
+            this.links = parts.add(Links.start(identity, settings.links(), linkEvents, leases));
             links.setPeers(MembershipConversions.peers(membership));
             this.tuning = new SafetyTuning(settings.links(), links, leaseWatchdog);
             this.store =

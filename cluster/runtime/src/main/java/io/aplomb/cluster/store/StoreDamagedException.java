@@ -7,7 +7,7 @@ import java.nio.file.Path;
  * Thrown when this node's data cannot be trusted. Committed entries may be missing, and a node that
  * may have lost entries must not vote. The message explains how to recover.
  */
-public final class StoreDamagedException extends IOException {
+final class StoreDamagedException extends IOException {
     private static final long serialVersionUID = 1;
 
     StoreDamagedException(Path file, String problem, StoreIdentity identity) {

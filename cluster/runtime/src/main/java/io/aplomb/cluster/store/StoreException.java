@@ -1,7 +1,7 @@
 package io.aplomb.cluster.store;
 
 /** Failure of a command, a read barrier or a membership change. */
-public abstract sealed class StoreException extends Exception {
+abstract sealed class StoreException extends Exception {
     private static final long serialVersionUID = 1;
 
     private StoreException(String message) {

@@ -1,8 +1,8 @@
 package io.aplomb.cluster.watchdog;
 
 import io.aplomb.cluster.controller.LeaseExpiryPolicy;
-import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.HardwareWatchdogSettings;
+import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.linux.BootTimer;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.MemoryLock;

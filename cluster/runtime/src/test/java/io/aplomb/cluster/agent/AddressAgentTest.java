@@ -2,7 +2,6 @@ package io.aplomb.cluster.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.watchdog.LeasedResource;
@@ -13,6 +12,7 @@ import io.aplomb.linux.RawSocket;
 import io.aplomb.linux.SocketAddresses;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;

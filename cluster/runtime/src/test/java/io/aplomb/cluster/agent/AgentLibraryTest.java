@@ -2,9 +2,9 @@ package io.aplomb.cluster.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;

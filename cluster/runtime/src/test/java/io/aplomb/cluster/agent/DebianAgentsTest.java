@@ -2,12 +2,12 @@ package io.aplomb.cluster.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

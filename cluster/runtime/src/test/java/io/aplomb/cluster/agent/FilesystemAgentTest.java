@@ -2,10 +2,10 @@ package io.aplomb.cluster.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

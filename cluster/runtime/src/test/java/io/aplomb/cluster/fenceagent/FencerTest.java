@@ -2,7 +2,6 @@ package io.aplomb.cluster.fenceagent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.OperationResult.Status;
 import io.aplomb.cluster.fence.FenceAgentResult;
@@ -11,6 +10,7 @@ import io.aplomb.cluster.fence.FenceDevice;
 import io.aplomb.cluster.fence.FenceLevel;
 import io.aplomb.cluster.fence.FenceMetadata;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

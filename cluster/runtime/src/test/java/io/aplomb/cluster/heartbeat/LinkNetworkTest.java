@@ -2,12 +2,12 @@ package io.aplomb.cluster.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package io.aplomb.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.cluster.agent.AgentServices.Node;
 import io.aplomb.cluster.agent.AgentServices.Location;
+import io.aplomb.cluster.agent.AgentServices.Node;
 import io.aplomb.cluster.agent.AgentServices.RequestFailedException;
 import io.aplomb.cluster.agent.AgentServices.Store;
 import io.aplomb.cluster.controller.ClusterState;

@@ -2,12 +2,11 @@ package io.aplomb.cluster.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import io.aplomb.cluster.controller.LeaseExpiryPolicy;
-import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.HardwareWatchdogSettings;
+import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.ProcessStatus;
@@ -18,6 +17,7 @@ import io.aplomb.linux.netlink.NetworkEvents;
 import io.aplomb.linux.netlink.RouteKey;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

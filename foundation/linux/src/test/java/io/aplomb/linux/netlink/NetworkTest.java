@@ -4,13 +4,13 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.HostAddress;
 import io.aplomb.linux.Namespaces;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.SystemCallException;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

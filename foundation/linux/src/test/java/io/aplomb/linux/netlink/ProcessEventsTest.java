@@ -4,12 +4,12 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.linux.Namespaces;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.netlink.NetlinkReply.Body;
 import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.SystemTest;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.aplomb.linux.nftables;
 
 import io.aplomb.base.Bytes;
 import io.aplomb.linux.nftables.Expression.Base;
-import io.aplomb.linux.nftables.Expression.DestinationNat;
 import io.aplomb.linux.nftables.Expression.Compare;
 import io.aplomb.linux.nftables.Expression.Decide;
+import io.aplomb.linux.nftables.Expression.DestinationNat;
 import io.aplomb.linux.nftables.Expression.Lookup;
 import io.aplomb.linux.nftables.Expression.Meta;
 import io.aplomb.linux.nftables.Expression.MetaKey;

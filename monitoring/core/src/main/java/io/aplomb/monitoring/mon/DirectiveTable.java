@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Table of all directives of Mon 1.3.6. */
-public final class DirectiveTable {
+final class DirectiveTable {
 
     private static final String RESOURCE = "directives.tsv";
     private static final int COLUMNS = 4;

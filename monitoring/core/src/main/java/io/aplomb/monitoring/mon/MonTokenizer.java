@@ -2,8 +2,8 @@ package io.aplomb.monitoring.mon;
 
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.aplomb.monitoring.watch;
 
 import io.aplomb.monitoring.model.ServiceName;
-import io.aplomb.monitoring.watch.PersistentServiceState.Status;
 import io.aplomb.monitoring.watch.PersistentServiceState.AlertHistory;
+import io.aplomb.monitoring.watch.PersistentServiceState.Status;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

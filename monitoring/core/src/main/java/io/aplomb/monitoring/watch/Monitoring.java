@@ -2,8 +2,8 @@ package io.aplomb.monitoring.watch;
 
 import io.aplomb.monitoring.model.MonitorConfig;
 import io.aplomb.monitoring.model.Service;
-import io.aplomb.monitoring.model.Service.Invocation;
 import io.aplomb.monitoring.model.Service.Dependencies;
+import io.aplomb.monitoring.model.Service.Invocation;
 import io.aplomb.monitoring.model.ServiceName;
 import io.aplomb.monitoring.watch.AlertRules.MonitorEvent;
 import io.aplomb.monitoring.watch.PersistentServiceState.Status;

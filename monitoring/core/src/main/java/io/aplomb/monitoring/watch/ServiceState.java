@@ -1,8 +1,8 @@
 package io.aplomb.monitoring.watch;
 
 import io.aplomb.monitoring.model.Service;
-import io.aplomb.monitoring.watch.PersistentServiceState.Status;
 import io.aplomb.monitoring.watch.PersistentServiceState.AlertHistory;
+import io.aplomb.monitoring.watch.PersistentServiceState.Status;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
-import io.aplomb.api.event.Measurement;
 import io.aplomb.api.event.EventTime;
+import io.aplomb.api.event.Measurement;
 import io.aplomb.monitoring.incident.Timeline.Entry;
 import io.aplomb.monitoring.incident.Timeline.Outage;
 import io.aplomb.monitoring.incident.Timeline.Step;

@@ -3,11 +3,11 @@ package io.aplomb.monitoring.mon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.monitoring.model.TimePeriod;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.io.Writer;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.aplomb.monitoring.cli;
 
 import io.aplomb.api.platform.Action;
-import io.aplomb.api.platform.MachineStatus.MonitorStatus;
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.MachineStatus.MonitorStatus;
 import io.aplomb.host.control.ManagedService;
 import io.aplomb.host.control.ProcessStatusReport;
 import io.aplomb.monitoring.model.ServiceName;

@@ -1,7 +1,7 @@
 package io.aplomb.monitoring.probe;
 
-import io.aplomb.monitoring.probe.Probe.Result;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
+import io.aplomb.monitoring.probe.Probe.Result;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package io.aplomb.monitoring.report;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.aplomb.base.text.Messages;
+import io.aplomb.monitoring.availability.AvailabilityMetrics;
 import io.aplomb.monitoring.availability.AvailabilityReport;
 import io.aplomb.monitoring.availability.AvailabilityReport.Row;
 import io.aplomb.monitoring.availability.DowntimeClass;
-import io.aplomb.monitoring.availability.AvailabilityMetrics;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,10 +1,10 @@
 package io.aplomb.monitoring.report;
 
 import io.aplomb.base.text.Messages;
+import io.aplomb.monitoring.availability.AvailabilityMetrics;
 import io.aplomb.monitoring.availability.AvailabilityReport;
 import io.aplomb.monitoring.availability.AvailabilityReport.Row;
 import io.aplomb.monitoring.availability.DowntimeClass;
-import io.aplomb.monitoring.availability.AvailabilityMetrics;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.text.DecimalFormatSymbols;

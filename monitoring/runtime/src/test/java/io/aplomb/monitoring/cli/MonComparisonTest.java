@@ -2,10 +2,10 @@ package io.aplomb.monitoring.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.LeftoverProcesses;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

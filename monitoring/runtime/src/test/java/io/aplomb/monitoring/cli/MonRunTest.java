@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.Action.MonitorVerb;
-import io.aplomb.api.platform.MachineStatus.MonitorStatus;
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.MachineStatus.MonitorStatus;
 import io.aplomb.host.control.ControlSocketDirectory;
 import io.aplomb.host.control.ProcessStatusReport;
 import io.aplomb.host.process.ProcessSignals;

@@ -3,16 +3,16 @@ package io.aplomb.monitoring.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.SourcePosition;
-import io.aplomb.monitoring.availability.AvailabilityReport;
 import io.aplomb.monitoring.availability.AvailabilityMetrics;
+import io.aplomb.monitoring.availability.AvailabilityReport;
 import io.aplomb.monitoring.availability.Ledger;
 import io.aplomb.monitoring.model.MonitorConfig;
 import io.aplomb.monitoring.model.MonitorSettings;
 import io.aplomb.monitoring.model.MonitorSettings.Locations;
 import io.aplomb.monitoring.model.MonitorSettings.Traps;
 import io.aplomb.monitoring.model.Service;
-import io.aplomb.monitoring.model.Service.Invocation;
 import io.aplomb.monitoring.model.Service.Dependencies;
+import io.aplomb.monitoring.model.Service.Invocation;
 import io.aplomb.monitoring.model.Service.Objective;
 import io.aplomb.monitoring.model.Service.Schedule;
 import io.aplomb.monitoring.model.ServiceName;

@@ -3,12 +3,12 @@ package io.aplomb.monitoring.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.testkit.SystemTest;
-import io.aplomb.monitoring.probe.Probe.Result;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
+import io.aplomb.monitoring.probe.Probe.Result;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Wire;
 import java.io.BufferedReader;
 import java.io.IOException;

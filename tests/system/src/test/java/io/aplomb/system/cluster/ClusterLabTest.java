@@ -2,11 +2,11 @@ package io.aplomb.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package io.aplomb.vip.node;
 
-import io.aplomb.linux.UserDatabase;
 import io.aplomb.linux.IdMap;
 import io.aplomb.linux.Processes;
+import io.aplomb.linux.UserDatabase;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.model.ScriptUser;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.aplomb.vip.report;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.model.Instance;
-import io.aplomb.vip.vrrp.router.RouterCounter;
 import io.aplomb.vip.vrrp.router.RouterConfig;
+import io.aplomb.vip.vrrp.router.RouterCounter;
 import io.aplomb.vip.vrrp.router.RouterStatus;
 import io.aplomb.vip.vrrp.router.State;
 import io.aplomb.vip.vrrp.wire.DiscardReason;

@@ -1,8 +1,8 @@
 package io.aplomb.vip.virtualserver;
 
 import io.aplomb.linux.SystemCallException;
-import io.aplomb.linux.netlink.Flow;
 import io.aplomb.linux.netlink.ConntrackTable;
+import io.aplomb.linux.netlink.Flow;
 import io.aplomb.vip.lvs.plan.Balancer;
 import io.aplomb.vip.lvs.plan.Balancer.Destination;
 import io.aplomb.vip.lvs.plan.Match;

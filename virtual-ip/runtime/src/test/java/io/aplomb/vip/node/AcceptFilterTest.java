@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.nftables.Batch;
@@ -12,6 +11,7 @@ import io.aplomb.linux.nftables.Family;
 import io.aplomb.linux.nftables.NfTables;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.vip.node.AcceptRules.BlockedAddress;
 import java.io.IOException;
 import java.net.InetAddress;

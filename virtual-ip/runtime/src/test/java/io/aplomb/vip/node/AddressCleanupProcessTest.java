@@ -2,13 +2,13 @@ package io.aplomb.vip.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.HostAddress;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.netlink.AddressOptions;
 import io.aplomb.linux.netlink.Network;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,6 @@ package io.aplomb.vip.node;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.FrameSocket;
@@ -11,6 +10,7 @@ import io.aplomb.linux.Poller;
 import io.aplomb.linux.netlink.Network;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.vip.node.AdvertSocket.Packet;
 import java.util.List;
 import java.util.Objects;

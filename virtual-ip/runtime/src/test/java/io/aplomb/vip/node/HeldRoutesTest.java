@@ -3,7 +3,6 @@ package io.aplomb.vip.node;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpNetwork;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.Poller;
@@ -15,6 +14,7 @@ import io.aplomb.linux.netlink.RouteKey;
 import io.aplomb.linux.netlink.Routes;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.vip.node.HeldRoutes.DesiredRoute;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.aplomb.vip.node;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.netlink.Network;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.vip.node.AdvertSocket.Packet;
 import io.aplomb.vip.vrrp.router.State;
 import io.aplomb.vip.vrrp.wire.Advert;

@@ -2,9 +2,9 @@ package io.aplomb.vip.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.model.ScriptUser;
 import io.aplomb.vip.node.ScriptRunner.Outcome;

@@ -2,7 +2,6 @@ package io.aplomb.vip.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.FrameSocket;
@@ -10,6 +9,7 @@ import io.aplomb.linux.netlink.Network;
 import io.aplomb.linux.netlink.NetworkEvents;
 import io.aplomb.linux.netlink.Routes;
 import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.vip.vrrp.router.Effect;
 import io.aplomb.vip.vrrp.router.ElectionOptions;
 import io.aplomb.vip.vrrp.router.RouterConfig;

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.expr.acl;
 
-import io.aplomb.balancer.expr.SampleExpression;
 import io.aplomb.balancer.expr.ExpressionToken;
+import io.aplomb.balancer.expr.SampleExpression;
 import io.aplomb.balancer.expr.parser.SampleParser;
 import io.aplomb.balancer.expr.pattern.BadPatternException;
 import io.aplomb.balancer.expr.pattern.IntegerOperator;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the payload type, such as a map entry
  */
-public interface PatternIndex<T> {
+interface PatternIndex<T> {
 
     /**
      * Adds a pattern.

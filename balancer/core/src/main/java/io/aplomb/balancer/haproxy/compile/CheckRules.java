@@ -9,8 +9,8 @@ import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Server;
 import io.aplomb.base.Bytes;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.HexFormat;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.CookiePersistence;
 import io.aplomb.balancer.model.CookiePersistence.Mode;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,9 +6,9 @@ import io.aplomb.balancer.haproxy.keyword.Scope;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.base.Diagnostic;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.Status;
-import io.aplomb.base.config.ConfigToken;
 import java.util.stream.Collectors;
 
 /** Directive registries of one load, and the dispatch of each line to its handler. */

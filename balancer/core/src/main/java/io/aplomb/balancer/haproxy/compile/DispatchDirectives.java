@@ -3,8 +3,8 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.haproxy.value.Address;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Server;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 
 /**
  * Handlers for {@code dispatch} and {@code option transparent} (manual 4.2), which set one target

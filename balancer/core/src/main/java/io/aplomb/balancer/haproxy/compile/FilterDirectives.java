@@ -1,8 +1,8 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.TraceFilter;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

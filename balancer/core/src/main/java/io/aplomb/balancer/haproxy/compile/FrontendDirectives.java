@@ -5,8 +5,8 @@ import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.model.Captures;
 import io.aplomb.balancer.model.UseBackend;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 import java.util.Set;
 

@@ -6,8 +6,8 @@ import io.aplomb.balancer.expr.facts.VariableTarget;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.HttpAction;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

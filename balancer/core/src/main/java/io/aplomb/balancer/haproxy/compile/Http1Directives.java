@@ -1,8 +1,8 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.expr.value.ByteStrings;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.http.Dialect;
 import io.aplomb.http.FieldName;
 import java.util.Locale;

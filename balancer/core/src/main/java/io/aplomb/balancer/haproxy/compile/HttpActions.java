@@ -6,8 +6,8 @@ import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.PacketMark;
 import io.aplomb.balancer.model.Reply;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

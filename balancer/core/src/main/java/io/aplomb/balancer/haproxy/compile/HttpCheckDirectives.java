@@ -3,8 +3,8 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.CheckStep;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 
 /**
  * Handlers for a proxy's logging directives (manual 4.2 "log", "log-format" and related keywords).

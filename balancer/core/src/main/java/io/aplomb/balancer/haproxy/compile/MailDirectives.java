@@ -4,8 +4,8 @@ import io.aplomb.balancer.haproxy.compile.MailDraft.MailersDraft;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.model.MailAlerts;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 import java.util.Set;
 

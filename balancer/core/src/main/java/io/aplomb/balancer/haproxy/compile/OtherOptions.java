@@ -3,8 +3,8 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.haproxy.keyword.Keyword;
 import io.aplomb.balancer.haproxy.keyword.KeywordTable;
 import io.aplomb.balancer.haproxy.keyword.Scope;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.CertificateSearch;
 import io.aplomb.base.Bytes;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import org.jspecify.annotations.Nullable;
 
 /** Resolution and existence checks for the files that a configuration refers to. */

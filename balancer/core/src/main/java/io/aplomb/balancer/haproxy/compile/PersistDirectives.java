@@ -3,8 +3,8 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.model.PersistRule;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 
 /**
  * Handlers for {@code force-persist}, {@code ignore-persist} and {@code persist rdp-cookie} (manual

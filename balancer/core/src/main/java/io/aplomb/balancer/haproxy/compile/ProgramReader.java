@@ -2,8 +2,8 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.model.Program;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.Proxy;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 
 /** Handlers for the general proxy directives: mode, state and limits (manual 4.2). */

@@ -6,8 +6,8 @@ import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.NameLookup;
 import io.aplomb.balancer.model.Resolvers;
 import io.aplomb.balancer.model.TcpAction;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.Resilience;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 
 /**

@@ -2,8 +2,8 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.Resolvers;
 import io.aplomb.balancer.model.ServerName.InitAddress;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import java.util.ArrayList;

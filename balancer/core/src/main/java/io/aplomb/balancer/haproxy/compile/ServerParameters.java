@@ -5,8 +5,8 @@ import io.aplomb.balancer.haproxy.keyword.OptionScanner;
 import io.aplomb.balancer.haproxy.keyword.Scope;
 import io.aplomb.balancer.model.Server.HashKey;
 import io.aplomb.balancer.model.Server.Protocol;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 import java.util.Set;
 

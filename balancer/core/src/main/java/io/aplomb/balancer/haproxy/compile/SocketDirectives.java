@@ -3,8 +3,8 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.haproxy.value.SizeValue;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.SocketOptions.Splice;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.Locale;
 import java.util.function.Function;
 

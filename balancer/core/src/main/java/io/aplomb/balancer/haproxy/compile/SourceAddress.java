@@ -6,8 +6,8 @@ import io.aplomb.balancer.haproxy.value.AddressParser;
 import io.aplomb.balancer.model.ConnectOptions.Foreign;
 import io.aplomb.balancer.model.ConnectOptions.Source;
 import io.aplomb.balancer.model.EndpointSpec;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 import java.util.Set;
 

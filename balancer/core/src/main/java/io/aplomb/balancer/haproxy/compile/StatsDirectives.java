@@ -4,8 +4,8 @@ import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.StatsPage;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 
 /** Handlers for the {@code stats ...} lines of a proxy (manual 4.2 "stats"). */
 final class StatsDirectives {

@@ -3,8 +3,8 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.StatsSocket;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 
 /** Handler for {@code stats socket ADDRESS ...} in the {@code global} section (manual 3.1). */

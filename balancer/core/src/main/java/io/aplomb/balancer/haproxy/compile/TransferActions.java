@@ -3,8 +3,8 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.acl.ConditionParser;
 import io.aplomb.balancer.haproxy.value.SizeValue;
 import io.aplomb.balancer.model.HttpAction;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 
 /** Parsers for {@code http-request mirror}, {@code set-max-body} and {@code set-min-rate}. */

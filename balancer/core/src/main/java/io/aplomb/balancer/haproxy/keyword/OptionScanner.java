@@ -1,8 +1,8 @@
 package io.aplomb.balancer.haproxy.keyword;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Status;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.haproxy.value.SizeValue;
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

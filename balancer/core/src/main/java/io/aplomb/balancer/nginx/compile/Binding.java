@@ -1,8 +1,8 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

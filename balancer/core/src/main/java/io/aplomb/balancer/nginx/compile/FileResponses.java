@@ -2,8 +2,8 @@ package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.haproxy.compile.FileResolver;
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.Optional;
 
 /** Translator of locations that serve files. A single file is supported; a directory is not. */

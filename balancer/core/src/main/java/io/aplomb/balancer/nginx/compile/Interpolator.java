@@ -1,7 +1,7 @@
 package io.aplomb.balancer.nginx.compile;
 
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;

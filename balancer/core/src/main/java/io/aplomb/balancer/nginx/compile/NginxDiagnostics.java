@@ -2,8 +2,8 @@ package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.Suggestions;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.Collection;
 
 /** Reporter for diagnostics about the tokens of an nginx configuration. */

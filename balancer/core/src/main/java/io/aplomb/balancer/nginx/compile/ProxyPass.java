@@ -1,8 +1,8 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

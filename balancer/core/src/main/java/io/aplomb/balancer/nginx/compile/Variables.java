@@ -3,8 +3,8 @@ package io.aplomb.balancer.nginx.compile;
 import static java.util.Map.entry;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package io.aplomb.balancer.expr.acl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.balancer.expr.FakeContext;
 import io.aplomb.balancer.expr.ExpressionToken;
+import io.aplomb.balancer.expr.FakeContext;
 import io.aplomb.balancer.expr.parser.SampleParser;
 import io.aplomb.balancer.expr.pattern.SampleResources;
 import io.aplomb.base.Check;

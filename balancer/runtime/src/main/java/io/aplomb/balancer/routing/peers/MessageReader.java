@@ -1,8 +1,8 @@
 package io.aplomb.balancer.routing.peers;
 
 import io.aplomb.balancer.expr.facts.TableDataType;
-import io.aplomb.balancer.routing.peers.PeerMessage.ErrorMessage;
 import io.aplomb.balancer.routing.peers.PeerMessage.Control;
+import io.aplomb.balancer.routing.peers.PeerMessage.ErrorMessage;
 import io.aplomb.balancer.routing.stick.Columns;
 import io.aplomb.balancer.routing.stick.Columns.Column;
 import io.netty.buffer.ByteBuf;

@@ -1,8 +1,8 @@
 package io.aplomb.balancer.routing.peers;
 
 import io.aplomb.balancer.routing.peers.PeerMessage.Acknowledgement;
-import io.aplomb.balancer.routing.peers.PeerMessage.ErrorMessage;
 import io.aplomb.balancer.routing.peers.PeerMessage.Control;
+import io.aplomb.balancer.routing.peers.PeerMessage.ErrorMessage;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
 import java.util.List;

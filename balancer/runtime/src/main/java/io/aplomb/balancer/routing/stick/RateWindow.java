@@ -7,7 +7,7 @@ package io.aplomb.balancer.routing.stick;
  * <p>As in HAProxy's frequency counters, the rate is the current count plus the part of the
  * previous count that the window still covers. Times are monotonic milliseconds. Not thread-safe.
  */
-public final class RateWindow {
+final class RateWindow {
 
     private final long periodMs;
     private long startMs;
@@ -18,7 +18,7 @@ public final class RateWindow {
      * Creates a window with a period of at least one millisecond; {@code rate-limit} uses one
      * second.
      */
-    public RateWindow(long periodMs, long nowMs) {
+    RateWindow(long periodMs, long nowMs) {
         if (periodMs < 1) {
             throw new IllegalArgumentException("period must be positive, got " + periodMs);
         }

@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.aplomb.balancer.model.Bind;
-import io.aplomb.balancer.tls.PrivilegedFileSet;
 import io.aplomb.balancer.tls.PrivilegedFileRefresh;
+import io.aplomb.balancer.tls.PrivilegedFileSet;
 import io.aplomb.balancer.transport.BoundSockets;
 import io.aplomb.balancer.transport.InheritedSockets;
 import io.aplomb.balancer.transport.SocketTransfer;
-import io.aplomb.linux.PathTrustCheck;
 import io.aplomb.linux.DescriptorPassing;
 import io.aplomb.linux.Descriptors;
+import io.aplomb.linux.PathTrustCheck;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.Processes;
 import java.io.ByteArrayInputStream;

@@ -1,9 +1,9 @@
 package io.aplomb.balancer.upstream.health;
 
 import io.aplomb.balancer.model.ServerCheck;
-import io.aplomb.balancer.upstream.health.HealthEffect.Suffix;
 import io.aplomb.balancer.upstream.health.HealthEffect.MailLevel;
 import io.aplomb.balancer.upstream.health.HealthEffect.Severity;
+import io.aplomb.balancer.upstream.health.HealthEffect.Suffix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

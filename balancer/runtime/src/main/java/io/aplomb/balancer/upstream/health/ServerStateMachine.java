@@ -1,8 +1,8 @@
 package io.aplomb.balancer.upstream.health;
 
-import io.aplomb.balancer.upstream.health.HealthEffect.Suffix;
 import io.aplomb.balancer.upstream.health.HealthEffect.MailLevel;
 import io.aplomb.balancer.upstream.health.HealthEffect.Severity;
+import io.aplomb.balancer.upstream.health.HealthEffect.Suffix;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The programs {@code crm_attribute}, {@code crm_master} and {@code attrd_updater}. */
-public final class AttributeTools {
+final class AttributeTools {
     /** Pacemaker's exit code for a missing object (CRM_EX_NOSUCH). */
     private static final int NO_SUCH = 105;
 

@@ -35,7 +35,7 @@ import java.util.Set;
  * <p>A version is identified by its number ({@code 0.12}) or by its distance from the current one
  * ({@code 1} is the previous version).
  */
-public final class ConfigurationCommandRunner {
+final class ConfigurationCommandRunner {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
                     .withZone(ZoneId.systemDefault());
@@ -47,7 +47,7 @@ public final class ConfigurationCommandRunner {
      *
      * @param clock the time at which the effect of a change is simulated
      */
-    public ConfigurationCommandRunner(InstantSource clock) {
+    ConfigurationCommandRunner(InstantSource clock) {
         this.clock = clock;
     }
 

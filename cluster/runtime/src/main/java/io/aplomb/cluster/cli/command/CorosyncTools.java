@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** Implementations of Corosync's programs, based on the status of the links. */
-public final class CorosyncTools {
+final class CorosyncTools {
     private CorosyncTools() {}
 
     /** Runs {@code corosync-cfgtool -s}, which shows the links of this node. */

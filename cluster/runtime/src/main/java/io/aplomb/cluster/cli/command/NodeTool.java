@@ -8,7 +8,7 @@ import io.aplomb.cluster.node.ClusterNode;
 import java.util.stream.Collectors;
 
 /** The program {@code crm_node}. */
-public final class NodeTool {
+final class NodeTool {
     private NodeTool() {}
 
     /** Runs the program. */

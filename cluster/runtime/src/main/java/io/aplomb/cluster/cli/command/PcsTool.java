@@ -8,8 +8,8 @@ import io.aplomb.cluster.cli.status.StatusCommandRunner;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.pcs.AgentCatalog;
 import io.aplomb.cluster.pcs.Pcs;
-import io.aplomb.cluster.pcs.PcsResult;
 import io.aplomb.cluster.pcs.PcsRequest;
+import io.aplomb.cluster.pcs.PcsResult;
 import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -24,7 +24,7 @@ import java.util.Set;
  * The {@code pcs} command. {@link Pcs} handles everything that concerns only the CIB. Commands
  * about machines, files and the cluster status are delegated to their own tools.
  */
-public final class PcsTool implements Tool {
+final class PcsTool implements Tool {
     /**
      * Limit on retries after concurrent changes. Losing this many times in a row indicates a bug,
      * not bad luck.
@@ -53,7 +53,7 @@ public final class PcsTool implements Tool {
      *
      * @param machines executes the machine-level requests
      */
-    public PcsTool(MachineOperations machines, AgentCatalog agents, InstantSource clock) {
+    PcsTool(MachineOperations machines, AgentCatalog agents, InstantSource clock) {
         StatusCommandRunner status = new StatusCommandRunner(clock, machines::bootSettings);
         ConfigurationCommandRunner configurations = new ConfigurationCommandRunner(clock);
         Map<String, Tool> commands = new LinkedHashMap<>(status.commands());

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The subset of {@code crm_resource} that scripts use, and {@code cibadmin --query}. */
-public final class ResourceTool {
+final class ResourceTool {
     private static final int NO_SUCH = 105;
 
     private final InstantSource clock;
@@ -25,7 +25,7 @@ public final class ResourceTool {
      *
      * @param clock the time for evaluating date rules
      */
-    public ResourceTool(InstantSource clock) {
+    ResourceTool(InstantSource clock) {
         this.clock = clock;
     }
 

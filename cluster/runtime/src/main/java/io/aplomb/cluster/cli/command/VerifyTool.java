@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The program {@code crm_verify}, which checks a configuration for errors. */
-public final class VerifyTool implements Tool {
+final class VerifyTool implements Tool {
     /** sysexits(3): EX_CONFIG. */
     private static final int EX_CONFIG = 78;
 
@@ -28,7 +28,7 @@ public final class VerifyTool implements Tool {
      *
      * @param clock the time for evaluating date rules
      */
-    public VerifyTool(InstantSource clock) {
+    VerifyTool(InstantSource clock) {
         this.clock = clock;
     }
 

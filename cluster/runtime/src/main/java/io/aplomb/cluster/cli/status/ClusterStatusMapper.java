@@ -2,8 +2,8 @@ package io.aplomb.cluster.cli.status;
 
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.LinkStatus;
-import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
+import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Member;

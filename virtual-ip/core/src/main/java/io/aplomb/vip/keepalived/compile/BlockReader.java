@@ -1,8 +1,8 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.vip.keepalived.keyword.Keyword;
 import io.aplomb.vip.keepalived.keyword.KeywordTable;
 import io.aplomb.vip.keepalived.keyword.Scope;

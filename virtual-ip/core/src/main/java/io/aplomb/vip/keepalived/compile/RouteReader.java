@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import io.aplomb.vip.keepalived.keyword.Scope;

@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.vip.keepalived.syntax.Term;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.model.ScriptUser;

@@ -1,8 +1,8 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.vip.keepalived.keyword.Scope;
 import io.aplomb.vip.model.TrackFile;
 import org.jspecify.annotations.Nullable;

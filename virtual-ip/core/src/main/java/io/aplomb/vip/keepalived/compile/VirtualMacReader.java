@@ -1,8 +1,8 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Bytes;
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 

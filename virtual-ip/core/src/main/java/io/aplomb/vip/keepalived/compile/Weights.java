@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 
 /** Parser for the {@code weight N [reverse]} setting of tracked items. */

@@ -1,11 +1,11 @@
 package io.aplomb.vip.vrrp.wire;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.vip.vrrp.wire.AdvertResult.Accepted;
+import io.aplomb.vip.vrrp.wire.AdvertResult.Discarded;
 import io.aplomb.vip.vrrp.wire.Delivery.Multicast;
 import io.aplomb.vip.vrrp.wire.Delivery.Peer;
 import io.aplomb.vip.vrrp.wire.Delivery.Unicast;
-import io.aplomb.vip.vrrp.wire.AdvertResult.Accepted;
-import io.aplomb.vip.vrrp.wire.AdvertResult.Discarded;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -2,9 +2,9 @@ package io.aplomb.vip.keepalived.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.SystemTest;
 import io.aplomb.base.Severity;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.vip.keepalived.TestConfigs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

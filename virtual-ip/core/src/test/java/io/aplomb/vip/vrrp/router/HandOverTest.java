@@ -5,8 +5,8 @@ import static io.aplomb.vip.vrrp.router.RouterFixtures.OWN;
 import static io.aplomb.vip.vrrp.router.RouterFixtures.SECOND;
 import static io.aplomb.vip.vrrp.router.RouterFixtures.VIP;
 import static io.aplomb.vip.vrrp.router.RouterFixtures.config;
-import static io.aplomb.vip.vrrp.router.RouterFixtures.received;
 import static io.aplomb.vip.vrrp.router.RouterFixtures.master;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.received;
 import static io.aplomb.vip.vrrp.router.RouterFixtures.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 

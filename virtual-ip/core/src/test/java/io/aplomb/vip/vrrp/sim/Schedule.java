@@ -3,8 +3,8 @@ package io.aplomb.vip.vrrp.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.vip.vrrp.router.GarpOptions;
 import io.aplomb.vip.vrrp.router.ElectionOptions;
+import io.aplomb.vip.vrrp.router.GarpOptions;
 import io.aplomb.vip.vrrp.router.Intervals;
 import io.aplomb.vip.vrrp.router.RouterConfig;
 import io.aplomb.vip.vrrp.router.VirtualAddress;
