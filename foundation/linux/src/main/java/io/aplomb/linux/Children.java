@@ -4,6 +4,7 @@ import static io.aplomb.linux.Libc.intFunction;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
+import java.util.concurrent.TimeUnit;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
@@ -50,6 +51,9 @@ public final class Children {
      */
     private static final Map<Thread, CompletableFuture<Void>> STARTING = new ConcurrentHashMap<>();
 
+    /** How long after its beginning a start is waited for. One that takes longer is hung. */
+    private static final long START_WAIT_S = 2;
+
     private Children() {}
 
     /** Action that starts a process and returns its PID. */
@@ -60,6 +64,7 @@ public final class Children {
     /** Starts a child and registers it until it is reaped. */
     static int start(Spawner start) throws SystemCallException {
         CompletableFuture<Void> registered = new CompletableFuture<>();
+        var _ = registered.completeOnTimeout(null, START_WAIT_S, TimeUnit.SECONDS);
         STARTING.put(Thread.currentThread(), registered);
         try {
             int pid = start.start();
@@ -73,8 +78,7 @@ public final class Children {
 
     /**
      * Returns the PIDs of the children that this package started and has not reaped. Other code
-     * must not reap them, because their owners would lose the exit status. Waits for the starts
-     * that are in progress, so the result covers every child that existed before the call.
+     * must not reap them, because their owners would lose the exit status. Waits for the starts that are in progress, unless they are hung, so the result covers every child that existed before the call.
      */
     public static Set<Integer> ownedPids() {
         List.copyOf(STARTING.values()).forEach(CompletableFuture::join);

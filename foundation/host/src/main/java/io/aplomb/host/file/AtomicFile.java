@@ -142,7 +142,12 @@ public final class AtomicFile {
             copyAttribute("unix:gid", target, temporary);
         }
         if (options.contains(Option.KEEP_MODE) && Files.exists(target)) {
-            copyAttribute("unix:mode", target, temporary);
+            if (options.contains(Option.KEEP_OWNER)) {
+                copyAttribute("unix:mode", target, temporary);
+            } else {
+                // A set-user-ID or set-group-ID bit must not pass to a different owner.
+                copyAttribute("posix:permissions", target, temporary);
+            }
         } else if (mode == Mode.READABLE || mode == Mode.EXECUTABLE) {
             Path _ =
                     Files.setPosixFilePermissions(

@@ -1,5 +1,6 @@
 package io.aplomb.host.metrics;
 
+import java.util.HashMap;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
@@ -34,14 +35,17 @@ public final class PrometheusWriter {
 
     private final List<Metric> metrics = new ArrayList<>();
 
+    /** Label sets of this page. Dozens of metrics share each one, and validating it is expensive. */
+    private final Map<List<String>, Labels> labelCache = new HashMap<>();
+
     /** Declares a gauge. */
     public Metric gauge(String name, String help) {
-        return declare(new Metric(name, help, false));
+        return declare(new Metric(name, help, false, labelCache));
     }
 
     /** Declares a counter. The name includes any {@code _total} suffix. */
     public Metric counter(String name, String help) {
-        return declare(new Metric(name, help, true));
+        return declare(new Metric(name, help, true, labelCache));
     }
 
     /** Returns the page. */
@@ -60,9 +64,11 @@ public final class PrometheusWriter {
         private final String name;
         private final String help;
         private final boolean counter;
+        private final Map<List<String>, Labels> labelCache;
         private final Map<Labels, Double> samples = new LinkedHashMap<>();
 
-        private Metric(String name, String help, boolean counter) {
+        private Metric(String name, String help, boolean counter, Map<List<String>, Labels> labelCache) {
+this.labelCache = labelCache;
             this.name = name;
             this.help = help;
             this.counter = counter;
@@ -78,7 +84,7 @@ public final class PrometheusWriter {
         public void add(double value, List<String> labels, String... moreLabels) {
             List<String> all = new ArrayList<>(labels);
             all.addAll(List.of(moreLabels));
-            samples.putIfAbsent(Labels.of(all.toArray(String[]::new)), value);
+            samples.putIfAbsent(labelCache.computeIfAbsent(all, key -> Labels.of(key.toArray(String[]::new))), value);
         }
 
         private String text() {

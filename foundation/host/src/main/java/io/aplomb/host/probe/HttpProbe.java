@@ -3,6 +3,8 @@ package io.aplomb.host.probe;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import io.aplomb.base.Bytes;
 import io.aplomb.http.Compliance;
 import io.aplomb.http.HeadLimits;
@@ -28,6 +30,9 @@ public final class HttpProbe {
 
     /** Limit that protects memory; pages used for checks are small. */
     private static final int MAX_CONTENT_BYTES = 16 * 1024 * 1024;
+
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/\\d\\.\\d (\\d{3})(?=\\s|$)");
+    private static final Pattern LENGTH_FIELD = Pattern.compile("(?im)^content-length:[ \\t]*(\\d{1,18})[ \\t]*$");
 
     private static final byte[] LINE_END = {'\r', '\n'};
 
@@ -109,10 +114,23 @@ public final class HttpProbe {
             HttpHead head = new HttpHead(LIMITS);
             // The extra line end completes a status line that the server did not terminate.
             parser.parse(Unpooled.copiedBuffer(bytes, LINE_END), head);
+            if (parser.violation() != null && parser.violation() != Violation.CONTENT_LENGTH_INVALID) {
+                return scan(new String(bytes, ISO_8859_1));
+            }
             return new Head(
-                    parser.errorLineOffset() == 0 ? 0 : head.status(),
+                    head.status(),
                     head.contentLength() < 0 ? Long.MAX_VALUE : head.contentLength(),
                     parser.violation() == Violation.CONTENT_LENGTH_INVALID);
+        }
+
+        /** Finds the status and the length in a head that the parser rejects. */
+        private static Head scan(String head) {
+            Matcher status = STATUS_LINE.matcher(head);
+            Matcher length = LENGTH_FIELD.matcher(head);
+            return new Head(
+                    status.lookingAt() ? Integer.parseInt(status.group(1)) : 0,
+                    length.find() ? Long.parseLong(length.group(1)) : Long.MAX_VALUE,
+                    false);
         }
     }
 }

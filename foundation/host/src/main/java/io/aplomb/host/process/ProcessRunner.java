@@ -33,6 +33,9 @@ public final class ProcessRunner {
     private static final int ENOEXEC = 8;
     private static final int EINVAL = 22;
 
+    /** How long the output of background processes is still read after a run, so that they do not receive SIGPIPE. The limit frees the thread if one of them never exits. */
+    private static final long BACKGROUND_OUTPUT_MS = TimeUnit.MINUTES.toMillis(10);
+
     private final List<String> arguments;
     private final Map<String, String> environment = new HashMap<>(System.getenv());
     private String directory = Command.CURRENT_DIRECTORY;
@@ -221,6 +224,7 @@ public final class ProcessRunner {
                 RunningProcess.start(this::spawn, () -> OutputBuffer.first(keptBytes))) {
             started.complete(process);
             Result _ = process.collect(input, () -> false, drainMs);
+            process.drain(BACKGROUND_OUTPUT_MS);
         } catch (SystemCallException | RuntimeException | Error failure) {
             // After the start, the caller receives the failure from awaitResult instead.
             started.completeExceptionally(failure);

@@ -204,7 +204,8 @@ final class RunningProcess implements AutoCloseable {
         return written;
     }
 
-    private void drain(long limitMs) throws SystemCallException {
+    /** Reads the output until it ends, or for at most {@code limitMs}. */
+    void drain(long limitMs) throws SystemCallException {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
         read(List.copyOf(open.keySet()));
         long leftNs = deadlineNs - System.nanoTime();

@@ -135,6 +135,18 @@ class ProcessRunnerTest {
     }
 
     @Test
+    void run_backgroundProcessWritesAfterTheRun_isNotKilled() throws Exception {
+        String script = "(until [ -e go ]; do sleep 0.02; done; echo one; echo two; touch done) &";
+        Result result = shell(script).directory(directory.toString()).capture(100).run(30, SECONDS);
+        assertThat(result.status()).isZero();
+
+        Files.createFile(directory.resolve("go"));
+
+        Result waited = shell("until [ -e done ]; do sleep 0.02; done").directory(directory.toString()).run(30, SECONDS);
+        assertThat(waited.status()).isZero();
+    }
+
+    @Test
     void drainMs_collectsOutputWrittenAfterTheExit() throws Exception {
         Result result =
                 shell("(sleep 0.2; echo late) &").capture(100).drainMs(30_000).run(30, SECONDS);
