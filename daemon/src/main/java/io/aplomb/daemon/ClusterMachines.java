@@ -83,7 +83,7 @@ final class ClusterMachines implements MachineOperations {
 
     @Override
     public BootSettings bootSettings() {
-        boolean daemon = UnitLinks.isEnabled(UnitLinks.SYSTEM);
+        boolean daemon = SystemdBootStatus.isEnabled(SystemdBootStatus.SYSTEM);
         return new BootSettings(daemon, daemon && lifecycle.isEnabled());
     }
 

@@ -3,8 +3,8 @@ package io.aplomb.doctor;
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.doctor.check.CheckRunner;
 import io.aplomb.doctor.check.DetectedProblem;
-import io.aplomb.doctor.check.Examination;
 import io.aplomb.doctor.check.PlatformChecks;
 import io.aplomb.doctor.check.Problem;
 import io.aplomb.doctor.facts.Configurations;
@@ -73,7 +73,7 @@ public final class Doctor {
         List<Finding> findings =
                 findings(
                         facts.card().machine(),
-                        Examination.of(facts, OffsetDateTime.now(ZoneId.systemDefault()), french));
+                        CheckRunner.of(facts, OffsetDateTime.now(ZoneId.systemDefault()), french));
         return new Report(facts.card(), findings);
     }
 
@@ -167,7 +167,7 @@ public final class Doctor {
                 name,
                 findings(
                         name,
-                        Examination.of(
+                        CheckRunner.of(
                                 configurations,
                                 OffsetDateTime.now(ZoneId.systemDefault()),
                                 french)));

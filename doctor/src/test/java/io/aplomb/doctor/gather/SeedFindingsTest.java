@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.haproxy.compile.FileResolver;
 import io.aplomb.base.Bytes;
+import io.aplomb.doctor.check.CheckRunner;
 import io.aplomb.doctor.check.DetectedProblem;
-import io.aplomb.doctor.check.Examination;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -63,7 +63,7 @@ final class SeedFindingsTest {
             ConfigurationReader reader =
                     ConfigurationReader.of("lb1", FILES, new DirectoryFiles(directory));
             List<Path> files = platform.stream().map(directory::resolve).toList();
-            for (DetectedProblem found : Examination.of(reader.read(files, NOW), NOW, false)) {
+            for (DetectedProblem found : CheckRunner.of(reader.read(files, NOW), NOW, false)) {
                 lines.add(line(found).replace(directory + "/", ""));
             }
         }

@@ -4,7 +4,6 @@ import static io.aplomb.linux.Libc.intFunction;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import java.util.concurrent.TimeUnit;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Registry of the child processes that this package started, which separates them from other
@@ -78,7 +78,9 @@ public final class Children {
 
     /**
      * Returns the PIDs of the children that this package started and has not reaped. Other code
-     * must not reap them, because their owners would lose the exit status. Waits for the starts that are in progress, unless they are hung, so the result covers every child that existed before the call.
+     * must not reap them, because their owners would lose the exit status. Waits for the starts
+     * that are in progress, unless they are hung, so the result covers every child that existed
+     * before the call.
      */
     public static Set<Integer> ownedPids() {
         List.copyOf(STARTING.values()).forEach(CompletableFuture::join);

@@ -4,9 +4,9 @@ import io.aplomb.base.Check;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
-import io.aplomb.lab.Wiring.Fault;
+import io.aplomb.lab.LabNetwork.Fault;
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.lab.net.Cables;
+import io.aplomb.lab.net.BridgeNetworks;
 import io.aplomb.lab.topology.FileSource;
 import io.aplomb.lab.topology.MachinePlan;
 import io.aplomb.lab.topology.MachinePlan.PlacedFile;
@@ -45,11 +45,11 @@ public final class Lab implements AutoCloseable {
     private static final String SHARED_DISK = "SHARED_DISK";
 
     private final Topology topology;
-    private final Wiring wiring;
+    private final LabNetwork wiring;
     private final Map<String, LabMachine> machines = new LinkedHashMap<>();
     private final List<Fault> faults = new CopyOnWriteArrayList<>();
 
-    private Lab(Topology topology, Wiring wiring) {
+    private Lab(Topology topology, LabNetwork wiring) {
         this.topology = topology;
         this.wiring = wiring;
     }
@@ -79,7 +79,7 @@ public final class Lab implements AutoCloseable {
     public static Lab up(Topology topology, Settings settings) throws IOException {
         return new Lab(
                         withoutLoopback(topology),
-                        new Wiring.Bridges(Cables.create(topology.networks().size())))
+                        new LabNetwork.Bridges(BridgeNetworks.create(topology.networks().size())))
                 .start(settings);
     }
 
@@ -91,7 +91,7 @@ public final class Lab implements AutoCloseable {
      */
     public static Lab onLoopback(Topology topology, Settings settings, String reason)
             throws IOException {
-        LoopbackWiring wiring = LoopbackWiring.reserve(topology, reason);
+        LoopbackLabNetwork wiring = LoopbackLabNetwork.reserve(topology, reason);
         return new Lab(wiring.topology(), wiring).start(settings);
     }
 
@@ -252,7 +252,7 @@ public final class Lab implements AutoCloseable {
 
     /** Returns whether the machines have their own networks rather than loopback addresses. */
     public boolean hasNetworks() {
-        return wiring instanceof Wiring.Bridges;
+        return wiring instanceof LabNetwork.Bridges;
     }
 
     /**

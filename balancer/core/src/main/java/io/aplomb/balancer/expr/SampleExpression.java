@@ -94,7 +94,7 @@ public final class SampleExpression {
     /**
      * Returns the first requirement that is unavailable at the point, or null if all are available.
      */
-    public @Nullable Requirement missingAt(UsePoint point) {
+    public @Nullable Requirement missingAt(EvaluationStage point) {
         Set<Requirement> missing = EnumSet.noneOf(Requirement.class);
         missing.addAll(requires());
         missing.removeAll(point.available());

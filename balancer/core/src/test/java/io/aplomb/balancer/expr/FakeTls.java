@@ -1,6 +1,6 @@
 package io.aplomb.balancer.expr;
 
-import io.aplomb.balancer.expr.facts.ClientOffer;
+import io.aplomb.balancer.expr.facts.ClientHelloFields;
 import io.aplomb.balancer.expr.facts.TlsFacts;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -114,7 +114,7 @@ public record FakeTls(
     }
 
     @Override
-    public @Nullable ClientOffer offer() {
+    public @Nullable ClientHelloFields offer() {
         return null;
     }
 

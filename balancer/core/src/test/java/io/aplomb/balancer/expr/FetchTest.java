@@ -184,10 +184,10 @@ final class FetchTest {
                 .containsExactly(new Reference(ArgumentType.TABLE, "seen"));
         assertThat(parse("srv_is_up(b/s)").references())
                 .containsExactly(new Reference(ArgumentType.SERVER, "b/s"));
-        assertThat(parse("path").missingAt(UsePoint.CONNECTION))
+        assertThat(parse("path").missingAt(EvaluationStage.CONNECTION))
                 .isEqualTo(Requirement.REQUEST_HEAD);
-        assertThat(parse("src").missingAt(UsePoint.CONNECTION)).isNull();
-        assertThat(parse("path").missingAt(UsePoint.REQUEST)).isNull();
+        assertThat(parse("src").missingAt(EvaluationStage.CONNECTION)).isNull();
+        assertThat(parse("path").missingAt(EvaluationStage.REQUEST)).isNull();
     }
 
     private static SampleExpression parse(String text) {

@@ -17,7 +17,7 @@ import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.FrontendRuntime;
 import io.aplomb.balancer.state.FrontendRuntime.ListenerRuntime;
-import io.aplomb.balancer.state.Lineage;
+import io.aplomb.balancer.state.LatestGenerationRef;
 import io.aplomb.balancer.transport.Admission;
 import io.aplomb.balancer.transport.Listener;
 import io.aplomb.balancer.transport.Loop;
@@ -46,7 +46,8 @@ final class FrontendAdmission implements Admission, EntryPoint.SharedAdmission {
     private final FrontendRuntime frontend;
     private final List<EntryPoint> entryPoints;
     private final Runnable onSlotFreed;
-    private volatile Lineage<FrontendAdmission> lineage = new Lineage<>(this);
+    private volatile LatestGenerationRef<FrontendAdmission> lineage =
+            new LatestGenerationRef<>(this);
     private volatile boolean hasWaiters;
 
     /**

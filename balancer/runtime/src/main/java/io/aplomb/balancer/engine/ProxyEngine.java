@@ -79,7 +79,7 @@ public final class ProxyEngine {
     /** Listeners opened by {@link #listenPermanently}. */
     private final List<Listener> permanentListeners = new ArrayList<>();
 
-    private final ReloadMarks reloadMarks = new ReloadMarks();
+    private final ReloadHistory reloadMarks = new ReloadHistory();
 
     private volatile boolean draining;
 

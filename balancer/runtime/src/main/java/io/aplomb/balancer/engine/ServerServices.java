@@ -44,7 +44,7 @@ import io.aplomb.balancer.routing.peers.Peers;
 import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.reply.PreparedReply;
 import io.aplomb.balancer.routing.reply.Replies;
-import io.aplomb.balancer.routing.rules.AbandonedSearches;
+import io.aplomb.balancer.routing.rules.RegexLimitReporter;
 import io.aplomb.balancer.routing.stick.StickTable;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.TrackingTable;
@@ -124,8 +124,8 @@ final class ServerServices
     private volatile List<ServersFileWatch> serversFiles = List.of();
     private final Gauge runtimeConnections = new Gauge();
     private final LongAdder debugCommands = new LongAdder();
-    private final AbandonedSearches abandonedSearches =
-            new AbandonedSearches(this::nowMs, this::warnGlobally);
+    private final RegexLimitReporter abandonedSearches =
+            new RegexLimitReporter(this::nowMs, this::warnGlobally);
 
     ServerServices(ProxyConfig config, ServerOptions options, Clock clock) {
         this.options = options;

@@ -1,8 +1,8 @@
 package io.aplomb.balancer.netty;
 
 /**
- * Switch for the direct socket reads of {@link ShortReads} and writes of {@link Output}. With
- * {@code -Daplomb.epoll.fastPath=false}, both go through Netty's pipeline.
+ * Switch for the direct socket reads of {@link DirectSocketReader} and writes of {@link Output}.
+ * With {@code -Daplomb.epoll.fastPath=false}, both go through Netty's pipeline.
  */
 final class FastPath {
 

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>It commits interest changes to the kernel once, before the loop polls. Netty changes them
  *       twice for each accepted connection and four times for each outgoing one.
- *   <li>It offers a socket's input to a {@link Diversion}, or else to {@link ShortReads}, before
- *       Netty reads it.
+ *   <li>It offers a socket's input to a {@link Diversion}, or else to {@link DirectSocketReader},
+ *       before Netty reads it.
  *   <li>Netty 4.2.18 removes a descriptor from epoll when its interest set becomes empty, and
  *       forgets that it did. The next change then fails with ENOENT, which loses the connection and
  *       its pending output. This class keeps such a descriptor registered, edge-triggered, because
@@ -189,14 +189,14 @@ public final class Registrations {
     @SuppressWarnings("try") // required by Netty's signature of close
     private final class Events implements EpollIoHandle {
         private final EpollIoHandle channel;
-        private final @Nullable ShortReads reads;
+        private final @Nullable DirectSocketReader reads;
 
         @SuppressWarnings("NullAway.Init") // set right after construction, before any event
         private Entry entry;
 
         Events(EpollIoHandle channel) {
             this.channel = channel;
-            this.reads = ShortReads.of(channel);
+            this.reads = DirectSocketReader.of(channel);
         }
 
         @Override

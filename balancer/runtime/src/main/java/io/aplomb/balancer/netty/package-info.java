@@ -9,8 +9,8 @@
  *   <li>{@code Registrations}: channels change their epoll interest only through {@code
  *       IoRegistration.submit}, and expect level triggering. Netty fails after an interest set has
  *       been empty; remove the workaround once that is fixed.
- *   <li>{@code ShortReads}: an epoll channel's I/O handle is its {@code Channel.Unsafe}, and the
- *       channel keeps no state that a read from its descriptor would invalidate.
+ *   <li>{@code DirectSocketReader}: an epoll channel's I/O handle is its {@code Channel.Unsafe},
+ *       and the channel keeps no state that a read from its descriptor would invalidate.
  *   <li>{@code Output}: an empty {@code ChannelOutboundBuffer} means that nothing is left to send.
  *   <li>{@code NativeSocket}: the JNI class {@code io.netty.channel.unix.Socket}, and {@code
  *       Channel.Unsafe.closeForcibly}.
@@ -18,7 +18,7 @@
  *   <li>{@code HalfClose}: the private field {@code
  *       ReferenceCountedOpenSslEngine.receivedShutdown}, which stops the engine from closing its
  *       output on close_notify.
- *   <li>{@code NativeContext}, {@code EngineFacts}: the protected field {@code
+ *   <li>{@code NativeContext}, {@code SslEngineDetails}: the protected field {@code
  *       ReferenceCountedOpenSslContext.ctx}, and the JNI classes in {@code
  *       io.netty.internal.tcnative}.
  *   <li>{@code BoringSsl}, {@code LoadedLibrary}: the file name and ELF symbol table of tcnative's

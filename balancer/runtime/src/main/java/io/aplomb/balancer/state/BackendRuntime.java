@@ -8,7 +8,7 @@ import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.transport.TlsContexts;
 import io.aplomb.balancer.upstream.health.BackendCounts;
 import io.aplomb.balancer.upstream.health.HealthEffect;
-import io.aplomb.balancer.upstream.health.LiveFailures;
+import io.aplomb.balancer.upstream.health.PassiveHealthCheck;
 import io.aplomb.balancer.upstream.health.ServerHealth;
 import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
@@ -36,18 +36,18 @@ public final class BackendRuntime implements ProxyFacts {
     private final TlsContexts tls;
     private final int fullConn;
     private volatile List<ServerRuntime> servers;
-    private volatile Lineage<BackendRuntime> lineage = new Lineage<>(this);
+    private volatile LatestGenerationRef<BackendRuntime> lineage = new LatestGenerationRef<>(this);
     private volatile boolean retired;
     private volatile boolean published = true;
     private final Counters counters;
-    private final StepTimes times;
+    private final SessionPhaseTimes times;
     private final Gauge sessions = new Gauge();
     private final Rate sessionRate;
     private final Rate requestRate;
     private final Rate tlsKeyRate;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Rotation rotation;
+    private final EligibleServers rotation;
     private final WaitQueue queue = new WaitQueue();
     private final HeldRequests held;
     private final DynamicCookies dynamicCookies;
@@ -65,7 +65,7 @@ public final class BackendRuntime implements ProxyFacts {
     private volatile int waiting;
     private volatile int waitingInServers;
 
-    private volatile Safeguards safeguards;
+    private volatile ResilienceState safeguards;
     private volatile long lastSessionMs = -1;
     private long sequence;
 
@@ -77,7 +77,7 @@ public final class BackendRuntime implements ProxyFacts {
         this.dynamicCookies = new DynamicCookies(part.cookie());
         this.fullConn = part.fullConn() > 0 ? part.fullConn() : fullConn;
         this.counters = new Counters(loops);
-        this.times = new StepTimes(loops);
+        this.times = new SessionPhaseTimes(loops);
         long nowMs = nowMs();
         this.outages = new Outages(nowMs);
         this.sessionRate = new Rate(() -> counters.total(Counter.SESSIONS), nowMs);
@@ -87,8 +87,8 @@ public final class BackendRuntime implements ProxyFacts {
                 part.servers().stream()
                         .map(server -> new ServerRuntime(server, this, loops, nowMs))
                         .toList();
-        this.rotation = new Rotation(part);
-        this.safeguards = Safeguards.of(this, part.resilience());
+        this.rotation = new EligibleServers(part);
+        this.safeguards = ResilienceState.of(this, part.resilience());
         this.held =
                 new HeldRequests(
                         servers.isEmpty() && part.serversFile() == null ? null : part.hold());
@@ -207,7 +207,7 @@ public final class BackendRuntime implements ProxyFacts {
     }
 
     /** Returns the timing statistics of the sessions. */
-    public StepTimes times() {
+    public SessionPhaseTimes times() {
         return times;
     }
 
@@ -235,7 +235,7 @@ public final class BackendRuntime implements ProxyFacts {
     }
 
     /** Returns the outlier ejection, circuit breaker and retry budget. */
-    public Safeguards safeguards() {
+    public ResilienceState safeguards() {
         return safeguards;
     }
 
@@ -368,7 +368,7 @@ public final class BackendRuntime implements ProxyFacts {
         if (server.queued() == 0 && server.sessions().tryIncrement(server.dynamicMaxConn())) {
             server.usedAt(nowMs());
             lastSessionMs = server.lastSessionMs();
-            LiveFailures failures = server.failures();
+            PassiveHealthCheck failures = server.failures();
             if (failures != null) {
                 failures.chosen(nowMs());
                 updateSuspension(server, failures);
@@ -388,7 +388,7 @@ public final class BackendRuntime implements ProxyFacts {
     void requestSucceeded(ServerRuntime server) {
         lock.lock();
         try {
-            LiveFailures failures = Check.present(server.failures(), "failures");
+            PassiveHealthCheck failures = Check.present(server.failures(), "failures");
             failures.succeeded();
             updateSuspension(server, failures);
         } finally {
@@ -400,7 +400,7 @@ public final class BackendRuntime implements ProxyFacts {
     void requestFailed(ServerRuntime server) {
         lock.lock();
         try {
-            LiveFailures failures = Check.present(server.failures(), "failures");
+            PassiveHealthCheck failures = Check.present(server.failures(), "failures");
             failures.failed(nowMs());
             updateSuspension(server, failures);
         } finally {
@@ -409,7 +409,7 @@ public final class BackendRuntime implements ProxyFacts {
     }
 
     /** Updates the balancer when a server's suspension starts or ends. */
-    private void updateSuspension(ServerRuntime server, LiveFailures failures) {
+    private void updateSuspension(ServerRuntime server, PassiveHealthCheck failures) {
         boolean suspended = failures.isSuspended(nowMs());
         if (suspended) {
             wakeMs = Math.min(wakeMs, failures.suspendedUntilMs());
@@ -426,7 +426,7 @@ public final class BackendRuntime implements ProxyFacts {
         }
         wakeMs = Long.MAX_VALUE;
         for (ServerRuntime server : servers) {
-            LiveFailures failures = server.failures();
+            PassiveHealthCheck failures = server.failures();
             if (failures != null) {
                 updateSuspension(server, failures);
             }
@@ -623,8 +623,8 @@ public final class BackendRuntime implements ProxyFacts {
         List<HealthOutcome.Line> lines = new ArrayList<>();
         BackendCounts counts =
                 new BackendCounts(
-                        Rotation.usable(servers, false).size(),
-                        Rotation.usable(servers, true).size(),
+                        EligibleServers.usable(servers, false).size(),
+                        EligibleServers.usable(servers, true).size(),
                         server.sessions().current(),
                         sentBack.size(),
                         server.queue().size());

@@ -63,7 +63,7 @@ public final class RunningProxies implements ProxyDirectory {
                 frontends.put(proxy.name(), new FrontendRuntime(proxy, maxConn, clock, loops));
             }
         }
-        FullConnections full = new FullConnections(frontends.values());
+        FullconnDefault full = new FullconnDefault(frontends.values());
         for (Proxy proxy : config.proxies()) {
             if (proxy.backend() != null) {
                 backends.put(
@@ -134,7 +134,7 @@ public final class RunningProxies implements ProxyDirectory {
         BackendRuntime backend =
                 new BackendRuntime(
                         proxy,
-                        new FullConnections(frontends.values()).of(proxy),
+                        new FullconnDefault(frontends.values()).of(proxy),
                         clock,
                         loops,
                         tls);
@@ -158,7 +158,7 @@ public final class RunningProxies implements ProxyDirectory {
     /** Returns whether a frontend refers to the backend in a rule or as its default. */
     public boolean isNamedByFrontend(String backend) {
         return frontends.values().stream()
-                .anyMatch(frontend -> FullConnections.backends(frontend).contains(backend));
+                .anyMatch(frontend -> FullconnDefault.backends(frontend).contains(backend));
     }
 
     /**

@@ -7,7 +7,7 @@ import io.aplomb.balancer.model.ServerCheck;
 import io.aplomb.balancer.model.TlsClient;
 import io.aplomb.balancer.upstream.balance.Candidate;
 import io.aplomb.balancer.upstream.health.HealthSettings;
-import io.aplomb.balancer.upstream.health.LiveFailures;
+import io.aplomb.balancer.upstream.health.PassiveHealthCheck;
 import io.aplomb.balancer.upstream.health.ServerHealth;
 import io.aplomb.balancer.upstream.health.ServerState;
 import io.aplomb.base.net.IpAddress;
@@ -25,7 +25,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     private final Server config;
     private final BackendRuntime backend;
     private final Counters counters;
-    private final StepTimes times;
+    private final SessionPhaseTimes times;
     private final Gauge sessions = new Gauge();
     private final Gauge idleConnections = new Gauge();
     private final Gauge usedConnections = new Gauge();
@@ -33,11 +33,11 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     private final Rate sessionRate;
     private final WaitQueue queue = new WaitQueue();
     private final ServerHealth health;
-    private final @Nullable LiveFailures failures;
+    private final @Nullable PassiveHealthCheck failures;
     private volatile TrafficObserver observer;
 
     private volatile int waiting;
-    private volatile Lineage<ServerRuntime> lineage = new Lineage<>(this);
+    private volatile LatestGenerationRef<ServerRuntime> lineage = new LatestGenerationRef<>(this);
     private volatile @Nullable String hostName;
     private volatile @Nullable String serviceHost;
     private volatile boolean dynamic;
@@ -64,7 +64,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         this.config = config;
         this.backend = backend;
         this.counters = new Counters(loops);
-        this.times = new StepTimes(loops);
+        this.times = new SessionPhaseTimes(loops);
         this.pools = new LoopPools(loops);
         this.sessionRate = new Rate(() -> counters.total(Counter.SESSIONS), nowMs);
         this.endpoint = config.endpoint();
@@ -80,7 +80,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         this.up = health.state() != ServerState.STOPPED;
         ServerCheck checks = config.check();
         ServerCheck.FailureLimit limit = checks.failureLimit();
-        this.failures = limit == null ? null : new LiveFailures(limit);
+        this.failures = limit == null ? null : new PassiveHealthCheck(limit);
         this.observer = observing(TrafficObserver.NONE);
         this.checkTarget = new CheckTarget(checks.address(), checks.port());
         ServerCheck.Agent agent = checks.agent();
@@ -232,7 +232,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     }
 
     /** Returns the timing statistics of the sessions. */
-    public StepTimes times() {
+    public SessionPhaseTimes times() {
         return times;
     }
 
@@ -410,7 +410,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
      * Returns the passive health check state, or null without {@code max-fails}. Requires the
      * backend's lock.
      */
-    @Nullable LiveFailures failures() {
+    @Nullable PassiveHealthCheck failures() {
         return failures;
     }
 

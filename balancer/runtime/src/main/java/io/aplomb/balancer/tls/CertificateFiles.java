@@ -53,7 +53,8 @@ final class CertificateFiles {
         for (Path file : StartupFiles.list(Path.of(path))) {
             if (isCertificateFile(file)) {
                 entries.add(
-                        new CertificateList.Entry(0, file.toString(), LineOptions.NONE, List.of()));
+                        new CertificateList.Entry(
+                                0, file.toString(), CrtListOptions.NONE, List.of()));
             }
         }
         return new CertificateList(path, true, entries);

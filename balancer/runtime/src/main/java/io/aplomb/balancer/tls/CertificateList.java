@@ -29,7 +29,7 @@ record CertificateList(String name, boolean isDirectory, List<Entry> entries) {
      * @param options the options for this certificate
      * @param filters the server names to serve it for; if empty, all names in the certificate
      */
-    record Entry(int line, String file, LineOptions options, List<String> filters) {
+    record Entry(int line, String file, CrtListOptions options, List<String> filters) {
         Entry {
             filters = List.copyOf(filters);
         }
@@ -50,7 +50,7 @@ record CertificateList(String name, boolean isDirectory, List<Entry> entries) {
             return new Entry(
                     line,
                     search.certificate(parts.group(1)),
-                    LineOptions.parse(options, search),
+                    CrtListOptions.parse(options, search),
                     names);
         }
     }

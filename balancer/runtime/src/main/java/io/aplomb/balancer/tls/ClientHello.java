@@ -1,7 +1,7 @@
 package io.aplomb.balancer.tls;
 
 import io.aplomb.balancer.expr.facts.CipherSuites;
-import io.aplomb.balancer.expr.facts.ClientOffer;
+import io.aplomb.balancer.expr.facts.ClientHelloFields;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.hash.XxHash;
 import io.netty.buffer.ByteBuf;
@@ -28,7 +28,7 @@ record ClientHello(
         @Nullable String serverName,
         List<String> protocols,
         boolean resumesById,
-        ClientOffer offer) {
+        ClientHelloFields offer) {
 
     private static final int RANDOM_BYTES = 32;
     private static final int SERVER_NAME = 0;
@@ -81,7 +81,7 @@ record ClientHello(
                 name,
                 protocols,
                 hasId && !extensions.getOrDefault(TICKET, Unpooled.EMPTY_BUFFER).isReadable(),
-                new ClientOffer(
+                new ClientHelloFields(
                         version,
                         XxHash.hash64(ByteBufUtil.getBytes(ciphers), 0),
                         copy(ciphers),
@@ -106,7 +106,7 @@ record ClientHello(
             int code = TLS_1_0 + TlsParameters.VERSIONS.indexOf(name);
             if (offer.versions().length() == 0
                     ? code <= offer.version()
-                    : ClientOffer.codes(offer.versions()).anyMatch(each -> each == code)) {
+                    : ClientHelloFields.codes(offer.versions()).anyMatch(each -> each == code)) {
                 return name;
             }
         }
@@ -122,9 +122,10 @@ record ClientHello(
      * an ECDSA cipher suite.
      */
     boolean supportsEcdsa(List<String> ourVersions) {
-        return ClientOffer.codes(offer.signatures()).anyMatch(scheme -> (scheme & 0xFF) == ECDSA)
+        return ClientHelloFields.codes(offer.signatures())
+                        .anyMatch(scheme -> (scheme & 0xFF) == ECDSA)
                 && (version(ourVersions).equals("TLSv1.3")
-                        || ClientOffer.codes(offer.ciphers())
+                        || ClientHelloFields.codes(offer.ciphers())
                                 .anyMatch(suite -> CipherSuites.name(suite).contains("ECDSA")));
     }
 

@@ -48,7 +48,7 @@ final class ContextFactory {
      *
      * @throws GeneralSecurityException if the engine does not support the settings
      */
-    static HeldContext server(
+    static GcManagedTlsContext server(
             Site.Plan plan, PeerTrust trust, TlsTuning tuning, @Nullable KeyLog keyLog)
             throws IOException, GeneralSecurityException {
         TlsServer settings = plan.settings();
@@ -68,7 +68,7 @@ final class ContextFactory {
                 NativeContext.logKeys(boring, keyLog::handle);
             }
         }
-        return new HeldContext(context, tuning, null);
+        return new GcManagedTlsContext(context, tuning, null);
     }
 
     /**
@@ -76,14 +76,15 @@ final class ContextFactory {
      * context has its own ticket keys, so sessions do not resume across different verification
      * settings.
      */
-    static HeldContext restrictedServer(Site.Plan plan, PeerTrust trust, TlsTuning tuning)
+    static GcManagedTlsContext restrictedServer(Site.Plan plan, PeerTrust trust, TlsTuning tuning)
             throws IOException {
         SslContextBuilder builder = serverBuilder(plan, trust, tuning).sslProvider(SslProvider.JDK);
         if (plan.settings().noTickets() && tuning.cachedSessions() == 0) {
             builder.sessionTimeout(BEYOND_TICKETS.toSeconds());
         }
         offer(plan.settings().negotiation().alpn(), builder);
-        return new HeldContext(builder.build(), tuning, JdkParameters.ofListener(plan.settings()));
+        return new GcManagedTlsContext(
+                builder.build(), tuning, JdkParameters.ofListener(plan.settings()));
     }
 
     private static SslContextBuilder serverBuilder(
@@ -127,7 +128,7 @@ final class ContextFactory {
     }
 
     /** Builds the context for a {@code server} line. */
-    static HeldContext client(TlsClient settings, TlsFiles files, TlsTuning tuning)
+    static GcManagedTlsContext client(TlsClient settings, TlsFiles files, TlsTuning tuning)
             throws IOException, GeneralSecurityException {
         SslContextBuilder builder = SslContextBuilder.forClient().sessionCacheSize(SERVER_SESSIONS);
         builder.endpointIdentificationAlgorithm(null); // PeerTrust verifies the host name.
@@ -137,7 +138,7 @@ final class ContextFactory {
         }
         if (JdkParameters.areNeeded(settings.negotiation())) {
             offer(settings.alpn(), builder);
-            return new HeldContext(
+            return new GcManagedTlsContext(
                     builder.sslProvider(SslProvider.JDK).build(),
                     tuning,
                     JdkParameters.ofServer(settings.negotiation()));
@@ -147,7 +148,7 @@ final class ContextFactory {
             sessions.setSessionCacheEnabled(!settings.noReuse());
             sessions.setTicketKeys(); // Without arguments, this only enables tickets.
         }
-        return new HeldContext(context, tuning, null);
+        return new GcManagedTlsContext(context, tuning, null);
     }
 
     private static SslContext build(

@@ -33,12 +33,12 @@ final class HelloReader extends SslClientHelloHandler<ClientHello> {
 
     private static final Pattern HTTP = Pattern.compile("GET |POST |HEAD |PUT ");
 
-    private final Sites sites;
+    private final ListenerCertificates sites;
     private final AlpnChallenges challenges;
     private final TlsSessionFacts facts = new TlsSessionFacts();
     private boolean refused;
 
-    HelloReader(Sites sites, AlpnChallenges challenges) {
+    HelloReader(ListenerCertificates sites, AlpnChallenges challenges) {
         this.sites = sites;
         this.challenges = challenges;
     }

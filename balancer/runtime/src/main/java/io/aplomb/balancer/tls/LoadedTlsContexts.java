@@ -11,7 +11,7 @@ import io.aplomb.balancer.model.Server;
 import io.aplomb.balancer.model.TlsClient;
 import io.aplomb.balancer.model.TlsServer;
 import io.aplomb.balancer.model.TlsTuning;
-import io.aplomb.balancer.netty.EngineFacts;
+import io.aplomb.balancer.netty.SslEngineDetails;
 import io.aplomb.balancer.transport.TlsContexts;
 import io.aplomb.base.Check;
 import io.aplomb.base.SourcePosition;
@@ -52,8 +52,8 @@ public final class LoadedTlsContexts implements TlsContexts {
     private static final Pattern HOST_NAME =
             Pattern.compile("(?![0-9.]+$)[^\\s:\\P{ASCII}\\p{Cntrl}]{1,255}");
 
-    private final Map<TlsServer, Sites> ofBinds = new ConcurrentHashMap<>();
-    private final Map<TlsClient, HeldContext> ofServers = new ConcurrentHashMap<>();
+    private final Map<TlsServer, ListenerCertificates> ofBinds = new ConcurrentHashMap<>();
+    private final Map<TlsClient, GcManagedTlsContext> ofServers = new ConcurrentHashMap<>();
     private final Map<TlsClient, CheckTls> ofChecks = new ConcurrentHashMap<>();
 
     /** The TLS settings in use, with one element per server or peer. */
@@ -240,7 +240,9 @@ public final class LoadedTlsContexts implements TlsContexts {
 
     private void add(TlsServer settings) throws IOException, GeneralSecurityException {
         if (!ofBinds.containsKey(settings)) {
-            ofBinds.put(settings, new Sites(settings, files, tuning, ticketKeys(settings), null));
+            ofBinds.put(
+                    settings,
+                    new ListenerCertificates(settings, files, tuning, ticketKeys(settings), null));
         }
     }
 
@@ -345,13 +347,14 @@ public final class LoadedTlsContexts implements TlsContexts {
      */
     synchronized void change(FileChange change) throws IOException, GeneralSecurityException {
         TlsFiles next = change.of(files);
-        Map<TlsServer, Sites> newBinds = new HashMap<>();
+        Map<TlsServer, ListenerCertificates> newBinds = new HashMap<>();
         for (TlsServer settings : ofBinds.keySet()) {
             newBinds.put(
                     settings,
-                    new Sites(settings, next, tuning, ticketKeys(settings), ofBinds.get(settings)));
+                    new ListenerCertificates(
+                            settings, next, tuning, ticketKeys(settings), ofBinds.get(settings)));
         }
-        Map<TlsClient, HeldContext> newServers = new HashMap<>();
+        Map<TlsClient, GcManagedTlsContext> newServers = new HashMap<>();
         Map<TlsClient, CheckTls> newChecks = new HashMap<>();
         for (TlsClient settings : ofServers.keySet()) {
             if (next.hasAllOf(settings) && !next.sameAs(files, settings)) {
@@ -446,7 +449,7 @@ public final class LoadedTlsContexts implements TlsContexts {
                 && files.trustsAs(loaded.files, settings);
     }
 
-    private Sites sitesOf(Bind bind) {
+    private ListenerCertificates sitesOf(Bind bind) {
         TlsServer settings = Check.present(bind.tls(), "TLS settings of a bind line");
         return Check.present(ofBinds.get(settings), "TLS context of a bind line");
     }
@@ -458,7 +461,8 @@ public final class LoadedTlsContexts implements TlsContexts {
             String server,
             @Nullable String serverName) {
 
-        HeldContext context = Check.present(ofServers.get(settings), "TLS context of a server");
+        GcManagedTlsContext context =
+                Check.present(ofServers.get(settings), "TLS context of a server");
         String sent =
                 serverName != null && HOST_NAME.matcher(serverName).matches() ? serverName : null;
         // A name that cannot be sent as SNI is still verified, unless 'verifyhost' is set.
@@ -469,10 +473,10 @@ public final class LoadedTlsContexts implements TlsContexts {
                         PeerTrust.sessionKey(server, expected),
                         !settings.noReuse() && !settings.noTickets());
         if (sent != null) {
-            EngineFacts.sendServerName(handler.engine(), sent);
+            SslEngineDetails.sendServerName(handler.engine(), sent);
         }
         if (settings.noTickets()) {
-            EngineFacts.withoutTickets(handler.engine());
+            SslEngineDetails.withoutTickets(handler.engine());
         }
         return handler;
     }

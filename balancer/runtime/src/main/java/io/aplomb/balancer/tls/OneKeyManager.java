@@ -1,6 +1,6 @@
 package io.aplomb.balancer.tls;
 
-import io.aplomb.balancer.netty.EngineFacts;
+import io.aplomb.balancer.netty.SslEngineDetails;
 import io.aplomb.base.Check;
 import io.netty.handler.ssl.OpenSslCachingX509KeyManagerFactory;
 import io.netty.handler.ssl.util.KeyManagerFactoryWrapper;
@@ -39,7 +39,7 @@ final class OneKeyManager extends X509ExtendedKeyManager {
     @Override
     public String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, SSLEngine engine) {
-        EngineFacts.certificateChosen(engine);
+        SslEngineDetails.certificateChosen(engine);
         return ALIAS;
     }
 

@@ -2,7 +2,7 @@ package io.aplomb.balancer.tls;
 
 import io.aplomb.balancer.model.TlsClient;
 import io.aplomb.balancer.model.TlsServer.ClientVerification;
-import io.aplomb.balancer.netty.EngineFacts;
+import io.aplomb.balancer.netty.SslEngineDetails;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -111,7 +111,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
                         .withAlert();
             }
         }
-        if (engine != null && usesDisallowedCurve(chain[0]) && !EngineFacts.isTls13(engine)) {
+        if (engine != null && usesDisallowedCurve(chain[0]) && !SslEngineDetails.isTls13(engine)) {
             throw RejectedCertificate.wrongCurve(found);
         }
     }

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.tls;
 
-import io.aplomb.balancer.netty.EngineFacts;
+import io.aplomb.balancer.netty.SslEngineDetails;
 import io.netty.handler.ssl.OpenSslCertificateException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class RejectedCertificate extends CertificateException {
         this.reason = reason;
         this.failure = failure;
         this.verification = verification;
-        this.cipher = engine == null ? null : EngineFacts.cipher(engine);
+        this.cipher = engine == null ? null : SslEngineDetails.cipher(engine);
     }
 
     static RejectedCertificate wrongCurve(Verification verification) {

@@ -2,7 +2,7 @@ package io.aplomb.balancer.tls;
 
 import io.aplomb.balancer.model.TlsServer;
 import io.aplomb.balancer.model.TlsTuning;
-import io.aplomb.balancer.netty.EngineFacts;
+import io.aplomb.balancer.netty.SslEngineDetails;
 import io.aplomb.base.Bytes;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
@@ -27,10 +27,10 @@ final class Site {
     private final List<String> versions;
     private final PeerTrust trust;
     private final @Nullable OcspResponse staple;
-    private final HeldContext context;
+    private final GcManagedTlsContext context;
 
     /** Serves TLS 1.3 clients instead if {@code ciphersuites} excludes some suites. */
-    private final @Nullable HeldContext restricted;
+    private final @Nullable GcManagedTlsContext restricted;
 
     private final @Nullable KeyLog keyLog;
     private final @Nullable TicketKeys ticketKeys;
@@ -131,7 +131,7 @@ final class Site {
         // In TLS 1.3, tickets replace the session cache. Their key cannot decrypt recorded
         // traffic, because each resumption has its own key exchange (RFC 8446 section 4.2.9).
         if (ticketKeys == null || (plan.settings().noTickets() && !tls13)) {
-            EngineFacts.withoutTickets(handler.engine());
+            SslEngineDetails.withoutTickets(handler.engine());
         }
         if (handler.engine() instanceof ReferenceCountedOpenSslEngine engine) {
             if (staple != null && now.isBefore(staple.nextUpdate())) {

@@ -93,7 +93,7 @@ record TlsFiles(
         for (String source : sources(settings)) {
             CertificateList list = lists.get(source);
             if (list == null) {
-                entries.add(new CertificateList.Entry(1, source, LineOptions.NONE, List.of()));
+                entries.add(new CertificateList.Entry(1, source, CrtListOptions.NONE, List.of()));
             } else {
                 entries.addAll(list.entries());
             }

@@ -1,8 +1,8 @@
 package io.aplomb.balancer.tls;
 
-import io.aplomb.balancer.expr.facts.ClientOffer;
+import io.aplomb.balancer.expr.facts.ClientHelloFields;
 import io.aplomb.balancer.expr.facts.TlsFacts;
-import io.aplomb.balancer.netty.EngineFacts;
+import io.aplomb.balancer.netty.SslEngineDetails;
 import io.aplomb.balancer.transport.Connections;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.OpenSsl;
@@ -35,7 +35,7 @@ public final class TlsSessionFacts implements TlsFacts {
     private @Nullable SSLSocket socket;
     private @Nullable Site site;
     private @Nullable String serverName;
-    private @Nullable ClientOffer offer;
+    private @Nullable ClientHelloFields offer;
     private boolean cacheLookup;
     private String attemptedVersion = TlsParameters.VERSIONS.getLast();
     private @Nullable String attemptedCipher;
@@ -110,7 +110,7 @@ public final class TlsSessionFacts implements TlsFacts {
      */
     public void handshakeProgressed() {
         if (attemptedCipher == null && handler != null && !handler.handshakeFuture().isDone()) {
-            attemptedCipher = EngineFacts.cipher(handler.engine());
+            attemptedCipher = SslEngineDetails.cipher(handler.engine());
         }
     }
 
@@ -146,9 +146,9 @@ public final class TlsSessionFacts implements TlsFacts {
                         done -> {
                             if (done.isSuccess()) {
                                 attemptedCipher = null;
-                                resumed = EngineFacts.resumed(sslHandler.engine());
-                                curve = EngineFacts.curve(sslHandler.engine());
-                                npn = EngineFacts.npn(sslHandler.engine());
+                                resumed = SslEngineDetails.resumed(sslHandler.engine());
+                                curve = SslEngineDetails.curve(sslHandler.engine());
+                                npn = SslEngineDetails.npn(sslHandler.engine());
                             }
                         });
     }
@@ -244,7 +244,7 @@ public final class TlsSessionFacts implements TlsFacts {
     }
 
     @Override
-    public @Nullable ClientOffer offer() {
+    public @Nullable ClientHelloFields offer() {
         return offer;
     }
 
@@ -307,28 +307,28 @@ public final class TlsSessionFacts implements TlsFacts {
     @Override
     public byte @Nullable [] clientRandom() {
         return handler != null && handshakeDone()
-                ? EngineFacts.clientRandom(handler.engine())
+                ? SslEngineDetails.clientRandom(handler.engine())
                 : null;
     }
 
     @Override
     public byte @Nullable [] serverRandom() {
         return handler != null && handshakeDone()
-                ? EngineFacts.serverRandom(handler.engine())
+                ? SslEngineDetails.serverRandom(handler.engine())
                 : null;
     }
 
     @Override
     public byte @Nullable [] masterSecret() {
         return handler != null && handshakeDone()
-                ? EngineFacts.masterSecret(handler.engine())
+                ? SslEngineDetails.masterSecret(handler.engine())
                 : null;
     }
 
     @Override
     public byte @Nullable [] channelBinding() {
         return handler != null && handshakeDone()
-                ? EngineFacts.channelBinding(handler.engine())
+                ? SslEngineDetails.channelBinding(handler.engine())
                 : null;
     }
 

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.transport;
 
 import io.aplomb.balancer.model.EndpointSpec;
-import io.aplomb.balancer.netty.SizedReads;
+import io.aplomb.balancer.netty.ReadBufferSizePolicy;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -98,7 +98,7 @@ public final class Connections {
     public void configure(Channel channel) {
         var config = channel.config();
         config.setAllocator(allocator);
-        config.setRecvByteBufAllocator(new SizedReads(bufferBytes));
+        config.setRecvByteBufAllocator(new ReadBufferSizePolicy(bufferBytes));
         config.setWriteBufferWaterMark(waterMark);
         config.setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         config.setAutoClose(false);

@@ -32,7 +32,7 @@ public final class Loop {
     private final int index;
     private final EventLoop executor;
     private final ByteBufAllocator allocator;
-    private final LoopRounds.Round round;
+    private final LoopIoHandlerFactory.Round round;
     private final LoopClock clock;
     private final FlushQueue flushes;
     private final TimerWheel timers;
@@ -42,7 +42,11 @@ public final class Loop {
 
     private long wakeAtMs = Long.MAX_VALUE;
 
-    Loop(int index, EventLoop executor, ByteBufAllocator allocator, LoopRounds.Round round) {
+    Loop(
+            int index,
+            EventLoop executor,
+            ByteBufAllocator allocator,
+            LoopIoHandlerFactory.Round round) {
         this.index = index;
         this.executor = executor;
         this.allocator = allocator;
@@ -57,7 +61,7 @@ public final class Loop {
         return index;
     }
 
-    LoopRounds.Round round() {
+    LoopIoHandlerFactory.Round round() {
         return round;
     }
 

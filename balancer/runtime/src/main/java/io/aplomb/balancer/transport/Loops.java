@@ -49,7 +49,8 @@ public final class Loops {
                         return new FastThreadLocalThread(threadGroup, work, name, STACK_BYTES);
                     }
                 };
-        LoopRounds rounds = new LoopRounds(transport.ioHandlers(maxEvents), pipes, sockets);
+        LoopIoHandlerFactory rounds =
+                new LoopIoHandlerFactory(transport.ioHandlers(maxEvents), pipes, sockets);
         group = new MultiThreadIoEventLoopGroup(count, threads, rounds);
         allocator = new PooledByteBufAllocator(true);
         for (int i = 0; i < count; i++) {

@@ -6,7 +6,7 @@ import io.aplomb.balancer.state.BackendLog;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.Ejections;
-import io.aplomb.balancer.state.Safeguards;
+import io.aplomb.balancer.state.ResilienceState;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.state.names.ConfiguredNames;
 import io.aplomb.balancer.transport.Loop;
@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reporter of one request's outcomes to its backend's {@link Safeguards} and load balancer. Every
- * attempt counts for its server, but only the last counts for the circuit breaker. Confined to the
- * stream's event loop.
+ * Reporter of one request's outcomes to its backend's {@link ResilienceState} and load balancer.
+ * Every attempt counts for its server, but only the last counts for the circuit breaker. Confined
+ * to the stream's event loop.
  */
 final class Attempts {
     private static final double NS_PER_US = 1_000;
@@ -38,7 +38,7 @@ final class Attempts {
 
     private final Loop loop;
     private final BackendRuntime backend;
-    private final Safeguards safeguards;
+    private final ResilienceState safeguards;
     private final BackendLog log;
     private long permit = CircuitBreaker.NO_PERMIT;
 

@@ -6,8 +6,8 @@ import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.Counters;
 import io.aplomb.balancer.state.FrontendRuntime.ListenerRuntime;
 import io.aplomb.balancer.state.ServerRuntime;
-import io.aplomb.balancer.state.StepTimes;
-import io.aplomb.balancer.state.StepTimes.Step;
+import io.aplomb.balancer.state.SessionPhaseTimes;
+import io.aplomb.balancer.state.SessionPhaseTimes.Step;
 import io.aplomb.base.Check;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
@@ -216,7 +216,8 @@ class TrafficCountersTest {
             server.send(OK);
             assertThat(client.readMessage()).endsWith("ok");
             assertThat(proxy.nextLog()).startsWith("200");
-            for (StepTimes times : List.of(server(proxy).times(), proxy.backend("b").times())) {
+            for (SessionPhaseTimes times :
+                    List.of(server(proxy).times(), proxy.backend("b").times())) {
                 assertThat(times.averageMs(Step.RESPONSE)).isGreaterThanOrEqualTo(40);
                 assertThat(times.maximumMs(Step.TOTAL)).isGreaterThanOrEqualTo(40);
             }

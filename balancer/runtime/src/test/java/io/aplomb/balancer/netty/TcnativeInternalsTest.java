@@ -78,10 +78,10 @@ class TcnativeInternalsTest {
     @Test
     void preferAes256_changesTheTls13Cipher() throws Exception {
         var server = server(256);
-        assertThat(EngineFacts.cipher(connect(client(TLS_1_3), server).serverEngine()))
+        assertThat(SslEngineDetails.cipher(connect(client(TLS_1_3), server).serverEngine()))
                 .doesNotContain("AES_256");
         NativeContext.preferAes256(server);
-        assertThat(EngineFacts.cipher(connect(client(TLS_1_3), server).serverEngine()))
+        assertThat(SslEngineDetails.cipher(connect(client(TLS_1_3), server).serverEngine()))
                 .isEqualTo("TLS_AES_256_GCM_SHA384");
     }
 
@@ -90,19 +90,21 @@ class TcnativeInternalsTest {
         Pair pair = connect(client(TLS_1_2), server(256));
         SSLEngine client = pair.clientEngine();
         SSLEngine server = pair.serverEngine();
-        assertThat(EngineFacts.channelBinding(server))
+        assertThat(SslEngineDetails.channelBinding(server))
                 .hasSize(12)
-                .isEqualTo(EngineFacts.channelBinding(client));
-        assertThat(EngineFacts.masterSecret(server))
+                .isEqualTo(SslEngineDetails.channelBinding(client));
+        assertThat(SslEngineDetails.masterSecret(server))
                 .hasSize(48)
-                .isEqualTo(EngineFacts.masterSecret(client));
-        assertThat(EngineFacts.clientRandom(server))
+                .isEqualTo(SslEngineDetails.masterSecret(client));
+        assertThat(SslEngineDetails.clientRandom(server))
                 .hasSize(32)
-                .isEqualTo(EngineFacts.clientRandom(client));
-        assertThat(EngineFacts.serverRandom(server))
+                .isEqualTo(SslEngineDetails.clientRandom(client));
+        assertThat(SslEngineDetails.serverRandom(server))
                 .hasSize(32)
-                .isEqualTo(EngineFacts.serverRandom(client));
-        assertThat(EngineFacts.curve(server)).isNotEmpty().isEqualTo(EngineFacts.curve(client));
+                .isEqualTo(SslEngineDetails.serverRandom(client));
+        assertThat(SslEngineDetails.curve(server))
+                .isNotEmpty()
+                .isEqualTo(SslEngineDetails.curve(client));
     }
 
     @Test
@@ -123,7 +125,7 @@ class TcnativeInternalsTest {
         var server = server(256);
         NativeContext.offerByNpn(client, List.of("h2"));
         NativeContext.offerByNpn(server, List.of("h2"));
-        assertThat(EngineFacts.npn(connect(client, server).serverEngine())).isEqualTo("h2");
+        assertThat(SslEngineDetails.npn(connect(client, server).serverEngine())).isEqualTo("h2");
     }
 
     @Test

@@ -24,7 +24,7 @@ final class FencingRun {
     private static final String OFF = "off";
     private static final String REBOOT = "reboot";
 
-    private final FenceCore core;
+    private final FencerStateMachine core;
     private final FenceRequest first;
     private final double random;
     private final List<FenceRequest> joined = new ArrayList<>();
@@ -44,7 +44,7 @@ final class FencingRun {
     private boolean ended;
     private @Nullable FenceJob job;
 
-    FencingRun(FenceCore core, FenceRequest request, double random) {
+    FencingRun(FencerStateMachine core, FenceRequest request, double random) {
         this.core = core;
         this.first = request;
         this.random = random;

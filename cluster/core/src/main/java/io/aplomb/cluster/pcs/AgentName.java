@@ -97,7 +97,7 @@ record AgentName(String standard, String provider, String type) {
                     "Multiple agents match '"
                             + type
                             + "', please specify full name: "
-                            + Phrase.listOr(found));
+                            + ListFormatter.listOr(found));
         }
         reports.note("Assumed agent name '" + found.getFirst() + "' (deduced from '" + type + "')");
         return parse(found.getFirst());

@@ -250,7 +250,7 @@ final class AgentParameters {
                     + across
                     + "Following resources are configured with the same value of the instance"
                     + " attribute: "
-                    + Phrase.list(same);
+                    + ListFormatter.list(same);
         }
         return "Value "
                 + quoted(values.values())
@@ -262,7 +262,7 @@ final class AgentParameters {
                 + across
                 + "Following resources are configured with the same values of the instance"
                 + " attributes: "
-                + Phrase.list(same);
+                + ListFormatter.list(same);
     }
 
     private static String quoted(Collection<String> items) {

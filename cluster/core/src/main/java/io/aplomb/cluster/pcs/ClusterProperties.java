@@ -61,7 +61,7 @@ final class ClusterProperties {
                 case "percentage" ->
                         "a non-negative integer followed by '%' (e.g. 0%, 50%, 200%, ...)";
                 case "time" -> "time interval (e.g. 1, 2s, 3m, 4h, ...)";
-                default -> Phrase.list(choices);
+                default -> ListFormatter.list(choices);
             };
         }
     }

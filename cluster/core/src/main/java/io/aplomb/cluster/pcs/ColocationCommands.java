@@ -110,7 +110,7 @@ final class ColocationCommands {
         if (!Roles.ALL.contains(role)) {
             throw InvalidCommand.because(
                     "invalid role value '%s', allowed values are: %s"
-                            .formatted(arg, Phrase.list(Roles.ALL)));
+                            .formatted(arg, ListFormatter.list(Roles.ALL)));
         }
         Deprecations.role(arg, call);
         return Roles.forCib(role, Schema.hasCurrentRoleNames(call.cib()));

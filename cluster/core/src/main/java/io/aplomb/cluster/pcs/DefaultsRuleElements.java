@@ -197,7 +197,8 @@ final class DefaultsRuleElements {
                         });
         if (!duplicates.isEmpty()) {
             reports.error(
-                    "Duplicate options in a single (sub)expression: " + Phrase.list(duplicates));
+                    "Duplicate options in a single (sub)expression: "
+                            + ListFormatter.list(duplicates));
         }
     }
 

@@ -54,7 +54,7 @@ final class FencingLevels {
         if (!find(index, target, devices, call.cib()).isEmpty()) {
             reports.error(
                     "Fencing level for '%s' at level '%s' with device(s) %s already exists"
-                            .formatted(target.displayName(), index, Phrase.list(devices)));
+                            .formatted(target.displayName(), index, ListFormatter.list(devices)));
             reports.stopOnErrors();
         }
         String number = String.valueOf(Integer.parseInt(index));
@@ -117,7 +117,7 @@ final class FencingLevels {
         if (missing.isEmpty()) {
             return;
         }
-        String problem = "Stonith resource(s) " + Phrase.list(missing) + " do not exist";
+        String problem = "Stonith resource(s) " + ListFormatter.list(missing) + " do not exist";
         if (forceable) {
             call.reports().forceable(problem);
         } else {
@@ -230,7 +230,9 @@ final class FencingLevels {
             text.append("at level '").append(index).append("' ");
         }
         if (!selection.devices().isEmpty()) {
-            text.append("with device(s) ").append(Phrase.list(selection.devices())).append(' ');
+            text.append("with device(s) ")
+                    .append(ListFormatter.list(selection.devices()))
+                    .append(' ');
         }
         return text.append("does not exist").toString();
     }

@@ -67,8 +67,9 @@ final class GroupCommands {
                         .error(
                                 "Unable to move %s %s as it would leave group '%s' empty. Please, use the 'pcs resource ungroup %s' command first."
                                         .formatted(
-                                                Phrase.plural(members(call, empty), "resource"),
-                                                Phrase.list(members(call, empty)),
+                                                ListFormatter.plural(
+                                                        members(call, empty), "resource"),
+                                                ListFormatter.list(members(call, empty)),
                                                 empty,
                                                 empty));
             }

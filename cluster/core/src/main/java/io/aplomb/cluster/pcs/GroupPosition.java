@@ -112,14 +112,14 @@ record GroupPosition(String group, String neighbour, boolean after) {
         if (!duplicates.isEmpty()) {
             reports.error(
                     "Resources to add or remove must be unique, duplicate resources: "
-                            + Phrase.list(duplicates));
+                            + ListFormatter.list(duplicates));
         }
         if (!present.isEmpty()) {
             reports.error(
                     "Cannot add %s %s, %s already present in group '%s'"
                             .formatted(
-                                    Phrase.plural(present, "resource"),
-                                    Phrase.list(present),
+                                    ListFormatter.plural(present, "resource"),
+                                    ListFormatter.list(present),
                                     present.size() == 1 ? "it is" : "they are",
                                     group));
         }

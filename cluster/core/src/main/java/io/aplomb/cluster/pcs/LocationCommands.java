@@ -131,7 +131,7 @@ final class LocationCommands implements CommandSet {
         if (value != null && !DISCOVERIES.contains(value)) {
             throw InvalidCommand.because(
                     "'%s' is not a valid %s value, use %s"
-                            .formatted(value, DISCOVERY, Phrase.list(DISCOVERIES)));
+                            .formatted(value, DISCOVERY, ListFormatter.list(DISCOVERIES)));
         }
     }
 

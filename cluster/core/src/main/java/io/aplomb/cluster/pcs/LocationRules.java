@@ -119,7 +119,7 @@ final class LocationRules {
         String capitalized = Roles.capitalized(role);
         if (!ROLES.contains(capitalized)) {
             throw InvalidCommand.because(
-                    "invalid role '" + role + "', use " + Phrase.listOr(ROLES));
+                    "invalid role '" + role + "', use " + ListFormatter.listOr(ROLES));
         }
         return Roles.forCib(capitalized, Schema.hasCurrentRoleNames(call.cib()));
     }

@@ -110,7 +110,7 @@ final class OperationCommands {
                     if (name.equals("role") && !Roles.ALL.contains(value) && !force) {
                         throw InvalidCommand.because(
                                 "role must be: "
-                                        + Phrase.listOr(Roles.ALL)
+                                        + ListFormatter.listOr(Roles.ALL)
                                         + " (use --force to override)");
                     }
                 });

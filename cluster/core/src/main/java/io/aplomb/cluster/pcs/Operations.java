@@ -240,7 +240,8 @@ final class Operations {
         if (!agent.hasAction(name)) {
             Set<String> names = new HashSet<>();
             agent.actions().forEach(action -> names.add(action.name()));
-            reports.forceable(Validation.badValue("operation name", name, Phrase.list(names)));
+            reports.forceable(
+                    Validation.badValue("operation name", name, ListFormatter.list(names)));
         }
         String role = operation.get("role");
         if (role != null) {
@@ -263,7 +264,7 @@ final class Operations {
     private static void checkRole(String role, Reports reports) {
         String normalised = Roles.capitalized(role);
         if (!Roles.ALL.contains(normalised)) {
-            reports.error(Validation.badValue("role", role, Phrase.list(Roles.ALL)));
+            reports.error(Validation.badValue("role", role, ListFormatter.list(Roles.ALL)));
         }
         if (Roles.isLegacy(normalised)) {
             reports.deprecation(
@@ -276,7 +277,7 @@ final class Operations {
             Map<String, String> operation, String name, Set<String> allowed, Reports reports) {
         String value = operation.get(name);
         if (value != null && !allowed.contains(value.toLowerCase(Locale.ROOT))) {
-            reports.error(Validation.badValue(name, value, Phrase.list(allowed)));
+            reports.error(Validation.badValue(name, value, ListFormatter.list(allowed)));
         }
     }
 

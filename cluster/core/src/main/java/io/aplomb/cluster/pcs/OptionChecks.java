@@ -25,13 +25,14 @@ final class OptionChecks {
         String noun = of.isEmpty() ? "" : of + " ";
         String head =
                 "invalid %soption%s %s,"
-                        .formatted(noun, invalid.size() == 1 ? "" : "s:", Phrase.list(invalid));
+                        .formatted(
+                                noun, invalid.size() == 1 ? "" : "s:", ListFormatter.list(invalid));
         return allowed.isEmpty()
                 ? head + " there are no options allowed"
                 : head
                         + " allowed option"
                         + (allowed.size() == 1 ? " is " : "s are: ")
-                        + Phrase.list(allowed);
+                        + ListFormatter.list(allowed);
     }
 
     /** Returns the names that are not allowed, sorted. */
@@ -60,7 +61,7 @@ final class OptionChecks {
     static void oneOf(
             String name, String value, boolean valid, Set<String> allowed, Reports reports) {
         if (!valid) {
-            reports.error(invalidValue(value, name, Phrase.list(allowed)));
+            reports.error(invalidValue(value, name, ListFormatter.list(allowed)));
         }
     }
 
@@ -70,7 +71,7 @@ final class OptionChecks {
 
     /** Returns the description of boolean values used in messages. */
     static String booleans() {
-        return "a pacemaker boolean value: " + Phrase.list(BOOLEANS);
+        return "a pacemaker boolean value: " + ListFormatter.list(BOOLEANS);
     }
 
     /**

@@ -67,9 +67,9 @@ final class PcsArguments {
         if (!duplicates.isEmpty()) {
             throw InvalidCommand.because(
                     "duplicate "
-                            + Phrase.plural(duplicates, "argument")
+                            + ListFormatter.plural(duplicates, "argument")
                             + ": "
-                            + Phrase.list(duplicates));
+                            + ListFormatter.list(duplicates));
         }
     }
 

@@ -247,9 +247,9 @@ record PcsOptions(Map<String, String> values) {
         if (!others.isEmpty()) {
             throw InvalidCommand.because(
                     "Specified "
-                            + Phrase.plural(others, "option")
+                            + ListFormatter.plural(others, "option")
                             + " "
-                            + Phrase.list(others)
+                            + ListFormatter.list(others)
                             + (others.size() == 1 ? " is" : " are")
                             + " not supported in this command");
         }
@@ -260,7 +260,8 @@ record PcsOptions(Map<String, String> values) {
         Set<String> supplied = new TreeSet<>(Set.of(exclusive));
         supplied.retainAll(values.keySet());
         if (supplied.size() > 1) {
-            throw InvalidCommand.because("Only one of " + Phrase.list(supplied) + " can be used");
+            throw InvalidCommand.because(
+                    "Only one of " + ListFormatter.list(supplied) + " can be used");
         }
     }
 
@@ -270,7 +271,7 @@ record PcsOptions(Map<String, String> values) {
         supplied.retainAll(values.keySet());
         if (has(checked) && !supplied.isEmpty()) {
             throw InvalidCommand.because(
-                    "'" + checked + "' cannot be used with " + Phrase.list(supplied));
+                    "'" + checked + "' cannot be used with " + ListFormatter.list(supplied));
         }
     }
 
@@ -280,7 +281,7 @@ record PcsOptions(Map<String, String> values) {
         supplied.retainAll(values.keySet());
         if (!has(main) && !supplied.isEmpty()) {
             throw InvalidCommand.because(
-                    Phrase.list(supplied) + " cannot be used without '" + main + "'");
+                    ListFormatter.list(supplied) + " cannot be used without '" + main + "'");
         }
     }
 
@@ -297,9 +298,9 @@ record PcsOptions(Map<String, String> values) {
                     "Unknown value '"
                             + format
                             + "' for '--output-format' option. Supported "
-                            + Phrase.plural(sorted, "value")
+                            + ListFormatter.plural(sorted, "value")
                             + (sorted.size() == 1 ? " is: " : " are: ")
-                            + Phrase.list(sorted));
+                            + ListFormatter.list(sorted));
         }
         return format;
     }

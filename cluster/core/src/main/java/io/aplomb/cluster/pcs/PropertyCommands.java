@@ -120,10 +120,10 @@ final class PropertyCommands implements CommandSet {
             reports.forceable(
                     "Cannot remove %s %s, %s %s not present in property set '%s'"
                             .formatted(
-                                    Phrase.plural(missing, "property"),
-                                    Phrase.list(missing),
-                                    Phrase.plural(missing, "it"),
-                                    Phrase.plural(missing, "is"),
+                                    ListFormatter.plural(missing, "property"),
+                                    ListFormatter.list(missing),
+                                    ListFormatter.plural(missing, "it"),
+                                    ListFormatter.plural(missing, "is"),
                                     set.id()));
         }
         checkNames(values, reports);
@@ -307,7 +307,9 @@ final class PropertyCommands implements CommandSet {
         if (property.choices().isEmpty()) {
             out.append("  Type: ").append(property.type()).append('\n');
         } else {
-            out.append("  Allowed values: ").append(Phrase.list(property.choices())).append('\n');
+            out.append("  Allowed values: ")
+                    .append(ListFormatter.list(property.choices()))
+                    .append('\n');
         }
         if (!property.defaultValue().isEmpty()) {
             out.append("  Default: ").append(property.defaultValue()).append('\n');

@@ -16,11 +16,11 @@ final class ResourceCommands implements CommandSet {
         commands.put("meta", ResourceUpdate::meta);
         commands.put("delete", new ResourceDelete());
         commands.put("remove", new ResourceDelete());
-        commands.put("enable", ResourceSwitch::enable);
-        commands.put("disable", ResourceSwitch::disable);
-        commands.put("safe-disable", ResourceSwitch::safeDisable);
-        commands.put("manage", ResourceSwitch::manage);
-        commands.put("unmanage", ResourceSwitch::unmanage);
+        commands.put("enable", ResourceStateCommands::enable);
+        commands.put("disable", ResourceStateCommands::disable);
+        commands.put("safe-disable", ResourceStateCommands::safeDisable);
+        commands.put("manage", ResourceStateCommands::manage);
+        commands.put("unmanage", ResourceStateCommands::unmanage);
         commands.put("group", GroupCommands.ROUTER);
         commands.put("ungroup", GroupCommands::remove);
         commands.put("clone", CloneCommands::copy);

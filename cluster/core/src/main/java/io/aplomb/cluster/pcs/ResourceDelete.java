@@ -58,7 +58,7 @@ final class ResourceDelete implements CommandSet {
                             .formatted(
                                     resource.id(),
                                     tags.size() > 1 ? "tags" : "the tag",
-                                    Phrase.list(tags)));
+                                    ListFormatter.list(tags)));
         }
     }
 

@@ -35,7 +35,7 @@ final class StonithCommands implements CommandSet {
                             Map.entry("meta", ResourceUpdate::meta),
                             Map.entry("delete", new ResourceDelete()),
                             Map.entry("remove", new ResourceDelete()),
-                            Map.entry("enable", ResourceSwitch::enable),
+                            Map.entry("enable", ResourceStateCommands::enable),
                             Map.entry("disable", StonithCommands::disable),
                             Map.entry("list", StonithCommands::list),
                             Map.entry(
@@ -107,7 +107,7 @@ final class StonithCommands implements CommandSet {
                             "Options '--safe', '--no-strict' and '--simualte' are deprecated and"
                                     + " will be removed in a future release.");
         }
-        return ResourceSwitch.disable(call);
+        return ResourceStateCommands.disable(call);
     }
 
     /** {@code list [FILTER] [--nodesc]}. */

@@ -85,7 +85,7 @@ final class TagCommands implements CommandSet {
         if (!duplicates.isEmpty()) {
             reports.error(
                     "Ids to %s must be unique, duplicate ids: %s"
-                            .formatted(action, Phrase.list(duplicates)));
+                            .formatted(action, ListFormatter.list(duplicates)));
         }
     }
 
@@ -141,8 +141,8 @@ final class TagCommands implements CommandSet {
                                 "Tag '%s' cannot be removed because it is referenced in %s %s"
                                         .formatted(
                                                 id,
-                                                Phrase.plural(constraints, "constraint"),
-                                                Phrase.list(constraints)));
+                                                ListFormatter.plural(constraints, "constraint"),
+                                                ListFormatter.list(constraints)));
             }
         }
         call.args().forEach(id -> find(id, call));

@@ -52,7 +52,9 @@ record TagUpdate(List<String> added, List<String> removed, String neighbour, boo
         Set<String> both = new TreeSet<>(added);
         both.retainAll(removed);
         if (!both.isEmpty()) {
-            reports.error("Ids cannot be added and removed at the same time: " + Phrase.list(both));
+            reports.error(
+                    "Ids cannot be added and removed at the same time: "
+                            + ListFormatter.list(both));
         }
         if (!added.isEmpty()) {
             TagCommands.requireAddable(added, call);
@@ -68,7 +70,10 @@ record TagUpdate(List<String> added, List<String> removed, String neighbour, boo
         if (neighbour.isEmpty() && !existing.isEmpty()) {
             reports.error(
                     "Cannot add reference %s already in the tag '%s': %s"
-                            .formatted(Phrase.plural(existing, "id"), tag, Phrase.list(existing)));
+                            .formatted(
+                                    ListFormatter.plural(existing, "id"),
+                                    tag,
+                                    ListFormatter.list(existing)));
         }
     }
 
@@ -85,8 +90,8 @@ record TagUpdate(List<String> added, List<String> removed, String neighbour, boo
                             "Tag '%s' does not contain %s: %s"
                                     .formatted(
                                             tag,
-                                            Phrase.plural(missing, "id"),
-                                            Phrase.list(missing)));
+                                            ListFormatter.plural(missing, "id"),
+                                            ListFormatter.list(missing)));
         } else if (added.isEmpty() && Set.copyOf(removed).containsAll(members)) {
             call.reports()
                     .error(

@@ -109,7 +109,7 @@ final class TicketCommands {
         String role = options.getOrDefault(ROLE, "");
         String capitalized = Roles.capitalized(role);
         if (!role.isEmpty() && !Roles.ALL.contains(capitalized)) {
-            reports.error(OptionChecks.invalidValue(role, "role", Phrase.list(Roles.ALL)));
+            reports.error(OptionChecks.invalidValue(role, "role", ListFormatter.list(Roles.ALL)));
         }
         if (Roles.isLegacy(capitalized)) {
             reports.deprecation(

@@ -37,9 +37,9 @@ final class Validation {
         return List.of(
                 "required "
                         + described(type)
-                        + Phrase.plural(missing, "option")
+                        + ListFormatter.plural(missing, "option")
                         + " "
-                        + Phrase.list(missing)
+                        + ListFormatter.list(missing)
                         + (missing.size() == 1 ? " is" : " are")
                         + " missing");
     }
@@ -85,7 +85,9 @@ final class Validation {
                 + "option '"
                 + name
                 + "' is deprecated and should not be used"
-                + (replacedBy.isEmpty() ? "" : ", use " + Phrase.list(replacedBy) + " instead");
+                + (replacedBy.isEmpty()
+                        ? ""
+                        : ", use " + ListFormatter.list(replacedBy) + " instead");
     }
 
     /** Returns whether Pacemaker interprets the value as true. */

@@ -348,7 +348,7 @@ final class OrderingEffects {
     }
 
     Changes updatePair(Action first, Action then, View view, Filter filter, int kind) {
-        return new PairUpdate(this, first, then, view, filter, kind).run();
+        return new OrderingFlagApplier(this, first, then, view, filter, kind).run();
     }
 
     /**

@@ -3,12 +3,12 @@ package io.aplomb.cluster.fenceagent;
 import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.fence.FenceAgentResult;
 import io.aplomb.cluster.fence.FenceConfiguration;
-import io.aplomb.cluster.fence.FenceCore;
 import io.aplomb.cluster.fence.FenceDevice;
 import io.aplomb.cluster.fence.FenceEffect;
 import io.aplomb.cluster.fence.FenceInput;
 import io.aplomb.cluster.fence.FenceMetadata;
 import io.aplomb.cluster.fence.FenceRequest;
+import io.aplomb.cluster.fence.FencerStateMachine;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.HashMap;
@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fences nodes with the configured devices. One thread runs the decision logic ({@link FenceCore}),
- * and each agent run has its own virtual thread.
+ * Fences nodes with the configured devices. One thread runs the decision logic ({@link
+ * FencerStateMachine}), and each agent run has its own virtual thread.
  *
  * <p>Thread-safe. Only {@link #close} blocks.
  */
@@ -50,7 +50,7 @@ public final class Fencer implements Closeable {
 
     private final String self;
     private final FenceAgents agents;
-    private final FenceCore core;
+    private final FencerStateMachine core;
     private final RandomGenerator random;
     private final ScheduledExecutorService thread;
     private final AtomicLong numbers = new AtomicLong();
@@ -73,7 +73,7 @@ public final class Fencer implements Closeable {
     public Fencer(String self, FenceAgents agents, RandomGenerator random) {
         this.self = self;
         this.agents = agents;
-        this.core = new FenceCore(self);
+        this.core = new FencerStateMachine(self);
         this.random = random;
         this.thread =
                 Executors.newSingleThreadScheduledExecutor(

@@ -1,6 +1,5 @@
 package io.aplomb.host.metrics;
 
-import java.util.HashMap;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,9 @@ public final class PrometheusWriter {
 
     private final List<Metric> metrics = new ArrayList<>();
 
-    /** Label sets of this page. Dozens of metrics share each one, and validating it is expensive. */
+    /**
+     * Label sets of this page. Dozens of metrics share each one, and validating it is expensive.
+     */
     private final Map<List<String>, Labels> labelCache = new HashMap<>();
 
     /** Declares a gauge. */
@@ -67,8 +69,9 @@ public final class PrometheusWriter {
         private final Map<List<String>, Labels> labelCache;
         private final Map<Labels, Double> samples = new LinkedHashMap<>();
 
-        private Metric(String name, String help, boolean counter, Map<List<String>, Labels> labelCache) {
-this.labelCache = labelCache;
+        private Metric(
+                String name, String help, boolean counter, Map<List<String>, Labels> labelCache) {
+            this.labelCache = labelCache;
             this.name = name;
             this.help = help;
             this.counter = counter;
@@ -84,7 +87,9 @@ this.labelCache = labelCache;
         public void add(double value, List<String> labels, String... moreLabels) {
             List<String> all = new ArrayList<>(labels);
             all.addAll(List.of(moreLabels));
-            samples.putIfAbsent(labelCache.computeIfAbsent(all, key -> Labels.of(key.toArray(String[]::new))), value);
+            samples.putIfAbsent(
+                    labelCache.computeIfAbsent(all, key -> Labels.of(key.toArray(String[]::new))),
+                    value);
         }
 
         private String text() {

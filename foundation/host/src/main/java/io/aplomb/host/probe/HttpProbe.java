@@ -3,8 +3,6 @@ package io.aplomb.host.probe;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import io.aplomb.base.Bytes;
 import io.aplomb.http.Compliance;
 import io.aplomb.http.HeadLimits;
@@ -17,6 +15,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * HTTP/1 client for one request. The caller supplies the exact request text, because servers may
@@ -32,7 +32,8 @@ public final class HttpProbe {
     private static final int MAX_CONTENT_BYTES = 16 * 1024 * 1024;
 
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/\\d\\.\\d (\\d{3})(?=\\s|$)");
-    private static final Pattern LENGTH_FIELD = Pattern.compile("(?im)^content-length:[ \\t]*(\\d{1,18})[ \\t]*$");
+    private static final Pattern LENGTH_FIELD =
+            Pattern.compile("(?im)^content-length:[ \\t]*(\\d{1,18})[ \\t]*$");
 
     private static final byte[] LINE_END = {'\r', '\n'};
 
@@ -114,7 +115,8 @@ public final class HttpProbe {
             HttpHead head = new HttpHead(LIMITS);
             // The extra line end completes a status line that the server did not terminate.
             parser.parse(Unpooled.copiedBuffer(bytes, LINE_END), head);
-            if (parser.violation() != null && parser.violation() != Violation.CONTENT_LENGTH_INVALID) {
+            if (parser.violation() != null
+                    && parser.violation() != Violation.CONTENT_LENGTH_INVALID) {
                 return scan(new String(bytes, ISO_8859_1));
             }
             return new Head(

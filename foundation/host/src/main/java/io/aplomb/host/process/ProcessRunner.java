@@ -33,7 +33,10 @@ public final class ProcessRunner {
     private static final int ENOEXEC = 8;
     private static final int EINVAL = 22;
 
-    /** How long the output of background processes is still read after a run, so that they do not receive SIGPIPE. The limit frees the thread if one of them never exits. */
+    /**
+     * How long the output of background processes is still read after a run, so that they do not
+     * receive SIGPIPE. The limit frees the thread if one of them never exits.
+     */
     private static final long BACKGROUND_OUTPUT_MS = TimeUnit.MINUTES.toMillis(10);
 
     private final List<String> arguments;

@@ -32,7 +32,8 @@ class HttpProbeTest {
     @Test
     void fetchBody_malformedField_isTolerated() throws IOException {
         assertThat(body("HTTP/1.1 200 OK\r\nno colon\r\n\r\nabc")).isEqualTo("200 abc");
-        assertThat(body("HTTP/1.1 200 OK\r\nno colon\r\nContent-Length: 2\r\n\r\nabc")).isEqualTo("200 ab");
+        assertThat(body("HTTP/1.1 200 OK\r\nno colon\r\nContent-Length: 2\r\n\r\nabc"))
+                .isEqualTo("200 ab");
         assertThat(body("HTTP/2.0 200 OK\r\n\r\nabc")).isEqualTo("200 abc");
     }
 

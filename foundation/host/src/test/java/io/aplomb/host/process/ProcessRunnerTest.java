@@ -142,7 +142,10 @@ class ProcessRunnerTest {
 
         Files.createFile(directory.resolve("go"));
 
-        Result waited = shell("until [ -e done ]; do sleep 0.02; done").directory(directory.toString()).run(30, SECONDS);
+        Result waited =
+                shell("until [ -e done ]; do sleep 0.02; done")
+                        .directory(directory.toString())
+                        .run(30, SECONDS);
         assertThat(waited.status()).isZero();
     }
 

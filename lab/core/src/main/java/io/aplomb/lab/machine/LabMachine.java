@@ -2,7 +2,7 @@ package io.aplomb.lab.machine;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.lab.loopback.LoopbackRewriter;
-import io.aplomb.lab.net.Cables;
+import io.aplomb.lab.net.BridgeNetworks;
 import io.aplomb.linux.netlink.Network;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ public final class LabMachine {
             int number,
             Path directory,
             List<Path> layers,
-            Cables cables,
+            BridgeNetworks cables,
             List<String> addresses) {
         this(
                 name,

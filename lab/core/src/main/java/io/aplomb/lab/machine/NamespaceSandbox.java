@@ -1,6 +1,6 @@
 package io.aplomb.lab.machine;
 
-import io.aplomb.lab.net.Cables;
+import io.aplomb.lab.net.BridgeNetworks;
 import io.aplomb.lab.net.NetworkThread;
 import io.aplomb.linux.Namespaces;
 import java.io.BufferedReader;
@@ -23,7 +23,7 @@ final class NamespaceSandbox implements Sandbox {
     private final int number;
     private final Path directory;
     private final List<Path> layers;
-    private final Cables cables;
+    private final BridgeNetworks cables;
     private final List<String> addresses;
     private @Nullable Process holder;
     private volatile @Nullable NetworkThread inside;
@@ -35,7 +35,7 @@ final class NamespaceSandbox implements Sandbox {
             int number,
             Path directory,
             List<Path> layers,
-            Cables cables,
+            BridgeNetworks cables,
             List<String> addresses) {
         this.name = name;
         this.number = number;

@@ -36,12 +36,12 @@ public record AvailabilityReport(long fromMs, long toMs, List<Row> services, Lis
          * Returns the best class that the measurement supports. An outage between two checks can go
          * undetected, so a higher class may require a longer measurement.
          */
-        public Optional<DowntimeClass> downtimeClass() {
+        public Optional<AvailabilityClass> downtimeClass() {
             if (metrics.availability().isEmpty()) {
                 return Optional.empty();
             }
             double undetectableShare = (double) expectation.intervalMs() / metrics.measuredMs();
-            return DowntimeClass.of(
+            return AvailabilityClass.of(
                     Math.min(
                             metrics.availability().getAsDouble(),
                             1 - Math.min(1, undetectableShare)));

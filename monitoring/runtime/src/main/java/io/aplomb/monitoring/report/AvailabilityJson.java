@@ -3,10 +3,10 @@ package io.aplomb.monitoring.report;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.aplomb.base.text.Messages;
+import io.aplomb.monitoring.availability.AvailabilityClass;
 import io.aplomb.monitoring.availability.AvailabilityMetrics;
 import io.aplomb.monitoring.availability.AvailabilityReport;
 import io.aplomb.monitoring.availability.AvailabilityReport.Row;
-import io.aplomb.monitoring.availability.DowntimeClass;
 import java.util.List;
 import java.util.Locale;
 
@@ -23,7 +23,7 @@ final class AvailabilityJson {
         json.add("services", rows(report.services()));
         json.add("layers", rows(report.layers()));
         JsonArray classes = new JsonArray();
-        for (DowntimeClass each : DowntimeClass.values()) {
+        for (AvailabilityClass each : AvailabilityClass.values()) {
             classes.add(of(each));
         }
         json.add("classes", classes);
@@ -75,7 +75,7 @@ final class AvailabilityJson {
         return json;
     }
 
-    private static JsonObject of(DowntimeClass of) {
+    private static JsonObject of(AvailabilityClass of) {
         JsonObject json = new JsonObject();
         json.addProperty("number", of.number());
         json.addProperty("name", AvailabilityText.title(of, ENGLISH));

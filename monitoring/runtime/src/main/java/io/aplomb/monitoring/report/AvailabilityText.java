@@ -1,10 +1,10 @@
 package io.aplomb.monitoring.report;
 
 import io.aplomb.base.text.Messages;
+import io.aplomb.monitoring.availability.AvailabilityClass;
 import io.aplomb.monitoring.availability.AvailabilityMetrics;
 import io.aplomb.monitoring.availability.AvailabilityReport;
 import io.aplomb.monitoring.availability.AvailabilityReport.Row;
-import io.aplomb.monitoring.availability.DowntimeClass;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.text.DecimalFormatSymbols;
@@ -36,7 +36,7 @@ final class AvailabilityText {
     }
 
     /** Returns the display name of an availability class. */
-    static String title(DowntimeClass downtimeClass, Messages messages) {
+    static String title(AvailabilityClass downtimeClass, Messages messages) {
         return messages.get("class." + downtimeClass);
     }
 
@@ -102,7 +102,7 @@ final class AvailabilityText {
                         messages.get("column.available"),
                         messages.get("column.perYear"),
                         messages.get("column.perMonth")));
-        for (DowntimeClass each : DowntimeClass.values()) {
+        for (AvailabilityClass each : AvailabilityClass.values()) {
             rows.add(
                     List.of(
                             each.number() + " " + title(each, messages),

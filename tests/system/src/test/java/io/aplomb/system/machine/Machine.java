@@ -2,7 +2,7 @@ package io.aplomb.system.machine;
 
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
-import io.aplomb.lab.net.Cables;
+import io.aplomb.lab.net.BridgeNetworks;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.io.Closeable;
@@ -19,10 +19,10 @@ import java.util.concurrent.Callable;
  * <p>Requires root; otherwise the test is skipped. Not thread-safe.
  */
 public final class Machine implements Closeable {
-    private final Cables none;
+    private final BridgeNetworks none;
     private final LabMachine machine;
 
-    private Machine(Cables none, LabMachine machine) {
+    private Machine(BridgeNetworks none, LabMachine machine) {
         this.none = none;
         this.machine = machine;
     }
@@ -39,7 +39,7 @@ public final class Machine implements Closeable {
         for (String tool : List.of("ip", "nsenter", "unshare")) {
             var _ = RequiredTool.path(tool);
         }
-        Cables none = Cables.create(0);
+        BridgeNetworks none = BridgeNetworks.create(0);
         LabMachine machine =
                 new LabMachine(
                         "machine",

@@ -177,7 +177,7 @@ final class TrackFileWatcher implements Closeable {
     private static OptionalInt number(Tracked each) {
         try (InputStream in = Files.newInputStream(each.path)) {
             String text = new String(in.readNBytes(READ_BYTES), StandardCharsets.ISO_8859_1);
-            OptionalInt number = TrackedNumber.of(text);
+            OptionalInt number = TrackFileValueParser.of(text);
             if (number.isEmpty()) {
                 LOG.warn("{} holds a number out of range; ignored", each.path);
             }

@@ -52,7 +52,7 @@ public interface TlsFacts {
     @Nullable String curve();
 
     /** Returns the captured parts of the ClientHello, or null if nothing was captured. */
-    @Nullable ClientOffer offer();
+    @Nullable ClientHelloFields offer();
 
     /**
      * Returns the TLS 1.3 secret with this key log label, in hexadecimal, or null if it was not

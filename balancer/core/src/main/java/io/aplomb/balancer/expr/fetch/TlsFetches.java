@@ -72,7 +72,7 @@ final class TlsFetches {
                     STR,
                     tls -> Value.ofNullable(tls.secret(label)));
         }
-        OfferFetches.register(table);
+        TlsFingerprintFetches.register(table);
     }
 
     private enum Side {

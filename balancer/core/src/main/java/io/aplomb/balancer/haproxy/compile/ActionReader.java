@@ -10,5 +10,5 @@ import io.aplomb.base.config.InvalidLineException;
 @FunctionalInterface
 interface ActionReader<A> {
 
-    A read(Line line, RuleSite site) throws InvalidLineException;
+    A read(Line line, ActionParseContext site) throws InvalidLineException;
 }

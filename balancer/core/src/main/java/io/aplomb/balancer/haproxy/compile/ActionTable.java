@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.base.Check;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
@@ -55,7 +55,7 @@ final class ActionTable<A> {
     }
 
     /** Parses the next token as an action with its arguments, up to the condition. */
-    A read(Line line, ProxyDraft proxy, UsePoint point) throws InvalidLineException {
+    A read(Line line, ProxyDraft proxy, EvaluationStage point) throws InvalidLineException {
         ConfigToken token = line.take("an action");
         String text = token.text();
         int open = text.indexOf('(');
@@ -73,6 +73,6 @@ final class ActionTable<A> {
         if (reader == null) {
             throw line.unknown(token, "'" + keyword + "' action", actions());
         }
-        return reader.read(line, new RuleSite(proxy, point, argument));
+        return reader.read(line, new ActionParseContext(proxy, point, argument));
     }
 }

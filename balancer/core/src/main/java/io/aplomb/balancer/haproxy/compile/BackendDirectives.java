@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.haproxy.value.Address;
@@ -202,9 +202,9 @@ final class BackendDirectives {
 
     private void useServer(Line line, ProxyDraft proxy) throws InvalidLineException {
         ConfigToken name = line.take("a server name");
-        LogFormat format = load.expressions().format(line, name, UsePoint.SERVER_CHOICE);
+        LogFormat format = load.expressions().format(line, name, EvaluationStage.SERVER_CHOICE);
         Condition condition =
-                load.expressions().optionalCondition(line, proxy, UsePoint.SERVER_CHOICE);
+                load.expressions().optionalCondition(line, proxy, EvaluationStage.SERVER_CHOICE);
         proxy.backend.useServers.add(new UseServer(format, condition));
         if (!name.text().contains("%")) {
             proxy.backend.namedServers.add(name);

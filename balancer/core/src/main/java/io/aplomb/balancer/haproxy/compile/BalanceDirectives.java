@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.model.Balance;
 import io.aplomb.balancer.model.HashType;
 import io.aplomb.base.Check;
@@ -91,7 +91,8 @@ final class BalanceDirectives {
             case "hdr" -> header(line, token, argument);
             case "random" -> new Balance.Random(draws(line, token, argument));
             case "rdp-cookie" -> new Balance.RdpCookie(argument.isEmpty() ? "mstshash" : argument);
-            case "hash" -> new Balance.Hash(load.expressions().expression(line, UsePoint.REQUEST));
+            case "hash" ->
+                    new Balance.Hash(load.expressions().expression(line, EvaluationStage.REQUEST));
             case "destination", "dh" -> new Balance.Destination();
             case "lblc" -> new Balance.Lblc();
             case "lblcr" -> new Balance.Lblcr();

@@ -58,7 +58,7 @@ final class BindParameters {
             ConfigToken token = line.take("a parameter");
             Handler<BindDraft> handler = registry.named(token.text());
             if (handler == null) {
-                OtherOptions.skip(line, token, Scope.BIND, registry.keywords());
+                IgnoredOptions.skip(line, token, Scope.BIND, registry.keywords());
                 continue;
             }
             handler.read(line, bind);

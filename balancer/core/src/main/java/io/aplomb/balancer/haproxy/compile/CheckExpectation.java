@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.SampleExpression;
-import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.CheckStep.Expectation;
@@ -84,7 +84,7 @@ final class CheckExpectation {
             case "on-success" -> onSuccess = rules.format(line);
             case "on-error" -> onError = rules.format(line);
             case "status-code" ->
-                    statusCode = load.expressions().expression(line, UsePoint.HEALTH_CHECK);
+                    statusCode = load.expressions().expression(line, EvaluationStage.HEALTH_CHECK);
             case "!" -> negated = !negated;
             default -> match(line, token);
         }

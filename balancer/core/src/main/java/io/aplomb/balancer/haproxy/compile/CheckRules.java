@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.SampleExpression;
-import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.facts.VariableTarget;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.expr.value.ByteStrings;
@@ -68,7 +68,8 @@ final class CheckRules {
                     if (line.peek().matches("[0-9]*")) {
                         port = line.integer("a port", 1, MAX_PORT);
                     } else {
-                        computedPort = load.expressions().expression(line, UsePoint.HEALTH_CHECK);
+                        computedPort =
+                                load.expressions().expression(line, EvaluationStage.HEALTH_CHECK);
                     }
                 }
                 case "ssl" -> tls = true;
@@ -124,13 +125,13 @@ final class CheckRules {
             line.end();
             return new CheckStep.SetVariable(null, target, null, format);
         }
-        SampleExpression value = load.expressions().expression(line, UsePoint.HEALTH_CHECK);
+        SampleExpression value = load.expressions().expression(line, EvaluationStage.HEALTH_CHECK);
         line.end();
         return new CheckStep.SetVariable(null, target, value, null);
     }
 
     LogFormat format(Line line) throws InvalidLineException {
-        return load.expressions().data(line, UsePoint.HEALTH_CHECK);
+        return load.expressions().data(line, EvaluationStage.HEALTH_CHECK);
     }
 
     /** Decodes hexadecimal digits. */

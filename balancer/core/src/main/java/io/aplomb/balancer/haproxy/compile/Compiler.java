@@ -42,7 +42,7 @@ final class Compiler {
                         new Paths(relative),
                         options,
                         diagnostics,
-                        new Expressions(new ResolverResources(relative), diagnostics),
+                        new Expressions(new FileSampleResources(relative), diagnostics),
                         new GlobalDraft(),
                         new SharedSections());
         load.global().verifyServers = options.verifiesServers();
@@ -82,7 +82,7 @@ final class Compiler {
                         .build(
                                 proxies,
                                 tree.environment(),
-                                new AdditionParser(load, files, namedDefaults, proxies));
+                                new RuntimeAdditionParser(load, files, namedDefaults, proxies));
         return diagnostics.hasErrors() ? null : config;
     }
 

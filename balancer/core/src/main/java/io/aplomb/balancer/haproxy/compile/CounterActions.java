@@ -32,7 +32,7 @@ final class CounterActions {
     /** {@code KEY [table NAME]}. */
     record Tracked(SampleExpression key, @Nullable String table) {}
 
-    Tracked tracked(Line line, RuleSite site) throws InvalidLineException {
+    Tracked tracked(Line line, ActionParseContext site) throws InvalidLineException {
         SampleExpression key = load.expressions().expression(line, site.point());
         if (!line.takeIf("table")) {
             load.expressions().usesOwnTable(site.proxy(), line.keyword());
@@ -47,7 +47,7 @@ final class CounterActions {
      * Parses the counter number, such as the {@code 0} in {@code sc-inc-gpc0(0)} or {@code
      * track-sc0}.
      */
-    int counter(Line line, RuleSite site) throws InvalidLineException {
+    int counter(Line line, ActionParseContext site) throws InvalidLineException {
         return site.argument().isEmpty() ? 0 : counter(line, site.argument());
     }
 
@@ -65,7 +65,7 @@ final class CounterActions {
     }
 
     /** Parses the two numbers of {@code sc-inc-gpc(INDEX,COUNTER)}. */
-    int[] indexAndCounter(Line line, RuleSite site) throws InvalidLineException {
+    int[] indexAndCounter(Line line, ActionParseContext site) throws InvalidLineException {
         String[] parts = site.argument().split(",", -1);
         if (parts.length != 2) {
             throw line.error(line.last(), "expected (INDEX,COUNTER)");
@@ -87,7 +87,7 @@ final class CounterActions {
     /** A tag value: a constant or an expression. */
     record Tag(@Nullable SampleExpression expression, long value) {}
 
-    Tag tag(Line line, RuleSite site) throws InvalidLineException {
+    Tag tag(Line line, ActionParseContext site) throws InvalidLineException {
         int number = BoundedIntegers.integer(line.peek(), 0, Integer.MAX_VALUE);
         if (number != BoundedIntegers.NONE) {
             line.take("a number");
@@ -97,7 +97,7 @@ final class CounterActions {
     }
 
     /** Parses {@code sc-inc-gpc(INDEX,COUNTER)}. */
-    CounterChange increment(Line line, RuleSite site) throws InvalidLineException {
+    CounterChange increment(Line line, ActionParseContext site) throws InvalidLineException {
         int[] indexes = indexAndCounter(line, site);
         return new CounterChange(indexes[1], indexes[0], false, null, 1);
     }
@@ -105,7 +105,8 @@ final class CounterActions {
     /**
      * Parses {@code sc-add-gpc(INDEX,COUNTER) NUMBER} or {@code sc-set-gpt(INDEX,COUNTER) NUMBER}.
      */
-    CounterChange change(Line line, RuleSite site, boolean ofTag) throws InvalidLineException {
+    CounterChange change(Line line, ActionParseContext site, boolean ofTag)
+            throws InvalidLineException {
         int[] indexes = indexAndCounter(line, site);
         Tag number = tag(line, site);
         return new CounterChange(
@@ -116,7 +117,8 @@ final class CounterActions {
      * Parses the value of {@code set-tos} or {@code set-mark}: decimal, hexadecimal with {@code
      * 0x}, or an expression.
      */
-    PacketMark mark(Line line, RuleSite site, PacketMark.Kind kind) throws InvalidLineException {
+    PacketMark mark(Line line, ActionParseContext site, PacketMark.Kind kind)
+            throws InvalidLineException {
         String text = line.peek();
         long max = kind == PacketMark.Kind.TRAFFIC_CLASS ? 0xFF : 0xFFFF_FFFFL;
         if (text.isEmpty() || !Character.isDigit(text.charAt(0))) {
@@ -138,7 +140,7 @@ final class CounterActions {
     }
 
     /** Parses the variable name in the parentheses of {@code set-var(txn.name)}. */
-    static String variable(Line line, RuleSite site) throws InvalidLineException {
+    static String variable(Line line, ActionParseContext site) throws InvalidLineException {
         String name = site.argument().split(",", 2)[0].strip();
         ConfigToken at = line.last();
         VariableName variable = VariableName.parse(name);
@@ -155,7 +157,7 @@ final class CounterActions {
     }
 
     /** Parses a variable with its conditions, as in {@code set-var(txn.name,ifnotset)}. */
-    static VariableTarget target(Line line, RuleSite site) throws InvalidLineException {
+    static VariableTarget target(Line line, ActionParseContext site) throws InvalidLineException {
         variable(line, site);
         return target(line, site.argument());
     }

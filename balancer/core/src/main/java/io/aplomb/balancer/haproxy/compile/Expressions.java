@@ -1,10 +1,10 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.expr.ArgumentType;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.Reference;
 import io.aplomb.balancer.expr.Requirement;
 import io.aplomb.balancer.expr.SampleExpression;
-import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.acl.AclParser;
 import io.aplomb.balancer.expr.acl.AclTable;
 import io.aplomb.balancer.expr.acl.Condition;
@@ -86,7 +86,7 @@ final class Expressions {
      * Parses the next token, plus any space-separated converters, as an expression evaluated at the
      * given point.
      */
-    SampleExpression expression(Line line, UsePoint point) throws InvalidLineException {
+    SampleExpression expression(Line line, EvaluationStage point) throws InvalidLineException {
         ConfigToken token = line.take("a sample expression");
         StringBuilder text = new StringBuilder(token.text());
         while (SampleParser.beginsWithConverter(line.peek())) {
@@ -96,7 +96,7 @@ final class Expressions {
     }
 
     /** Compiles the text as an expression, reporting errors at the token. */
-    SampleExpression expression(ConfigToken token, String text, UsePoint point)
+    SampleExpression expression(ConfigToken token, String text, EvaluationStage point)
             throws InvalidLineException {
         SampleExpression expression = samples.read(text, token.position(), diagnostics);
         if (expression == null) {
@@ -143,12 +143,12 @@ final class Expressions {
      * Parses the rest of the line as an {@code if} or {@code unless} condition. Returns null if
      * nothing is left.
      */
-    @Nullable Condition optionalCondition(Line line, ProxyDraft proxy, UsePoint point)
+    @Nullable Condition optionalCondition(Line line, ProxyDraft proxy, EvaluationStage point)
             throws InvalidLineException {
         return optionalCondition(line, proxy.acls, point);
     }
 
-    @Nullable Condition optionalCondition(Line line, AclTable table, UsePoint point)
+    @Nullable Condition optionalCondition(Line line, AclTable table, EvaluationStage point)
             throws InvalidLineException {
         if (!line.hasNext()) {
             return null;
@@ -183,23 +183,24 @@ final class Expressions {
     }
 
     /** Compiles a token as a format for a header, path, body or name. */
-    LogFormat format(Line line, ConfigToken token, UsePoint point) throws InvalidLineException {
+    LogFormat format(Line line, ConfigToken token, EvaluationStage point)
+            throws InvalidLineException {
         return format(line, token, token.text(), point);
     }
 
     /** Compiles text that the token refers to, such as a file's contents, as a message format. */
-    LogFormat format(Line line, ConfigToken token, String text, UsePoint point)
+    LogFormat format(Line line, ConfigToken token, String text, EvaluationStage point)
             throws InvalidLineException {
         return parsed(token, text, LogUse.MESSAGE, point);
     }
 
     /** Compiles the next token as a format whose samples are not encoded. */
-    LogFormat data(Line line, UsePoint point) throws InvalidLineException {
+    LogFormat data(Line line, EvaluationStage point) throws InvalidLineException {
         ConfigToken token = line.take("a log format");
         return parsed(token, token.text(), LogUse.DATA, point);
     }
 
-    private LogFormat parsed(ConfigToken token, String text, LogUse use, UsePoint point)
+    private LogFormat parsed(ConfigToken token, String text, LogUse use, EvaluationStage point)
             throws InvalidLineException {
         LogFormat format = formats.parse(text, use, token.position(), diagnostics);
         if (format == null) {
@@ -219,15 +220,15 @@ final class Expressions {
      * of throwing.
      */
     LogFormat logFormat(ConfigToken token) {
-        return parseOrEmpty(token, LogUse.LOG, UsePoint.LOG_LINE);
+        return parseOrEmpty(token, LogUse.LOG, EvaluationStage.LOG_LINE);
     }
 
     /** Like {@link #logFormat}, for {@code unique-id-format}. */
     LogFormat uniqueId(ConfigToken token) {
-        return parseOrEmpty(token, LogUse.IDENTIFIER, UsePoint.REQUEST);
+        return parseOrEmpty(token, LogUse.IDENTIFIER, EvaluationStage.REQUEST);
     }
 
-    private LogFormat parseOrEmpty(ConfigToken token, LogUse use, UsePoint point) {
+    private LogFormat parseOrEmpty(ConfigToken token, LogUse use, EvaluationStage point) {
         LogFormat format = formats.parse(token.text(), use, token.position(), diagnostics);
         if (format == null) {
             return literal("");
@@ -271,10 +272,10 @@ final class Expressions {
         }
     }
 
-    private void recordUses(SampleExpression expression, ConfigToken at, UsePoint point) {
+    private void recordUses(SampleExpression expression, ConfigToken at, EvaluationStage point) {
         expression.references().forEach(reference -> uses.add(new Use(reference, at)));
         Requirement missing = expression.missingAt(point);
-        if (missing == Requirement.REQUEST_HEAD && point == UsePoint.RESPONSE) {
+        if (missing == Requirement.REQUEST_HEAD && point == EvaluationStage.RESPONSE) {
             diagnostics.warning(
                     at.position(),
                     at.width(),

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.acl.AclTable;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.expr.log.LogFormat;
@@ -85,7 +85,7 @@ final class FastCgiReader {
     private void parameter(Line line, Draft draft) throws InvalidLineException {
         String name = line.text("a parameter's name");
         ConfigToken value = line.take("a value");
-        LogFormat format = load.expressions().format(line, value, UsePoint.REQUEST);
+        LogFormat format = load.expressions().format(line, value, EvaluationStage.REQUEST);
         draft.set(parameterName(name), format, condition(line, draft), line.keyword());
     }
 
@@ -103,7 +103,7 @@ final class FastCgiReader {
     }
 
     private @Nullable Condition condition(Line line, Draft draft) throws InvalidLineException {
-        return load.expressions().optionalCondition(line, draft.acls, UsePoint.REQUEST);
+        return load.expressions().optionalCondition(line, draft.acls, EvaluationStage.REQUEST);
     }
 
     private static final class Draft {

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.Requirement;
-import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.model.Captures;
 import io.aplomb.balancer.model.UseBackend;
@@ -89,10 +89,11 @@ final class FrontendDirectives {
 
     private void useBackend(Line line, ProxyDraft proxy) throws InvalidLineException {
         ConfigToken name = line.take("the name of a backend");
-        Condition condition = load.expressions().optionalCondition(line, proxy, UsePoint.REQUEST);
+        Condition condition =
+                load.expressions().optionalCondition(line, proxy, EvaluationStage.REQUEST);
         proxy.frontend.useBackends.add(
                 new UseBackend(
-                        load.expressions().format(line, name, UsePoint.REQUEST),
+                        load.expressions().format(line, name, EvaluationStage.REQUEST),
                         condition,
                         line.position()));
         if (!name.text().contains("%")) {
@@ -106,7 +107,8 @@ final class FrontendDirectives {
     }
 
     private void monitorFail(Line line, ProxyDraft proxy) throws InvalidLineException {
-        Condition condition = load.expressions().optionalCondition(line, proxy, UsePoint.REQUEST);
+        Condition condition =
+                load.expressions().optionalCondition(line, proxy, EvaluationStage.REQUEST);
         if (condition == null) {
             throw line.missing("'if' or 'unless' with a condition");
         }

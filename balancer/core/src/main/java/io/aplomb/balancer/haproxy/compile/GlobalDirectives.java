@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.SampleExpression;
-import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.facts.VariableTarget;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.expr.value.ByteStrings;
@@ -166,7 +166,7 @@ final class GlobalDirectives {
                     VariableTarget name =
                             processVariable(line, line.take("a variable name such as proc.name"));
                     SampleExpression value =
-                            load.expressions().expression(line, UsePoint.CONFIGURATION);
+                            load.expressions().expression(line, EvaluationStage.CONFIGURATION);
                     global.processVariables.add(new HttpAction.SetVariable(name, value, null));
                 });
         registry.on(
@@ -174,7 +174,7 @@ final class GlobalDirectives {
                 (line, global) -> {
                     VariableTarget name =
                             processVariable(line, line.take("a name such as proc.name"));
-                    LogFormat format = load.expressions().data(line, UsePoint.CONFIGURATION);
+                    LogFormat format = load.expressions().data(line, EvaluationStage.CONFIGURATION);
                     global.processVariables.add(new HttpAction.SetVariable(name, null, format));
                 });
     }

@@ -112,33 +112,37 @@ final class HttpActions {
     }
 
     /** Parses {@code wait-for-body time T [at-least N]}. */
-    static HttpAction waitForBody(Line line, RuleSite site) throws InvalidLineException {
+    static HttpAction waitForBody(Line line, ActionParseContext site) throws InvalidLineException {
         line.oneOf("word", List.of("time"));
         long timeMs = line.timeMs("a time");
         long atLeast = line.takeIf("at-least") ? line.size("a size", Integer.MAX_VALUE) : 0;
         return new HttpAction.WaitForBody(timeMs, atLeast);
     }
 
-    private SampleExpression expression(Line line, RuleSite site) throws InvalidLineException {
+    private SampleExpression expression(Line line, ActionParseContext site)
+            throws InvalidLineException {
         return load.expressions().expression(line, site.point());
     }
 
-    private HttpAction setVariable(Line line, RuleSite site) throws InvalidLineException {
+    private HttpAction setVariable(Line line, ActionParseContext site) throws InvalidLineException {
         VariableTarget target = CounterActions.target(line, site);
         return new HttpAction.SetVariable(target, expression(line, site), null);
     }
 
-    private HttpAction setVariableFormat(Line line, RuleSite site) throws InvalidLineException {
+    private HttpAction setVariableFormat(Line line, ActionParseContext site)
+            throws InvalidLineException {
         VariableTarget target = CounterActions.target(line, site);
         LogFormat format = load.expressions().data(line, site.point());
         return new HttpAction.SetVariable(target, null, format);
     }
 
-    private static HttpAction strictMode(Line line, RuleSite site) throws InvalidLineException {
+    private static HttpAction strictMode(Line line, ActionParseContext site)
+            throws InvalidLineException {
         return new HttpAction.StrictMode(line.oneOf("mode", List.of("on", "off")).equals("on"));
     }
 
-    private static HttpAction logLevel(Line line, RuleSite site) throws InvalidLineException {
+    private static HttpAction logLevel(Line line, ActionParseContext site)
+            throws InvalidLineException {
         return new HttpAction.SetLogLevel(level(line));
     }
 
@@ -155,7 +159,7 @@ final class HttpActions {
         return level;
     }
 
-    private HttpAction capture(Line line, RuleSite site) throws InvalidLineException {
+    private HttpAction capture(Line line, ActionParseContext site) throws InvalidLineException {
         SampleExpression value = expression(line, site);
         if (line.takeIf("id")) {
             return new HttpAction.Capture(
@@ -227,12 +231,13 @@ final class HttpActions {
                 token, (line, site) -> new HttpAction.MarkPackets(counters.mark(line, site, kind)));
     }
 
-    private static HttpAction authenticate(Line line, RuleSite site) throws InvalidLineException {
+    private static HttpAction authenticate(Line line, ActionParseContext site)
+            throws InvalidLineException {
         @Nullable String realm = line.takeIf("realm") ? line.text("a realm") : null;
         return new HttpAction.Authenticate(realm);
     }
 
-    private HttpAction setTimeout(Line line, RuleSite site) throws InvalidLineException {
+    private HttpAction setTimeout(Line line, ActionParseContext site) throws InvalidLineException {
         boolean tunnel = line.oneOf("timeout", List.of("server", "tunnel")).equals("tunnel");
         if (!line.peek().isEmpty() && Character.isDigit(line.peek().charAt(0))) {
             return new HttpAction.SetTimeout(tunnel, null, line.timeMs("a time"));
@@ -240,7 +245,8 @@ final class HttpActions {
         return new HttpAction.SetTimeout(tunnel, expression(line, site), 0);
     }
 
-    private static HttpAction service(Line line, RuleSite site) throws InvalidLineException {
+    private static HttpAction service(Line line, ActionParseContext site)
+            throws InvalidLineException {
         ConfigToken token = line.take("a service");
         if (token.is("prometheus-exporter")) {
             return new HttpAction.PrometheusExporter();

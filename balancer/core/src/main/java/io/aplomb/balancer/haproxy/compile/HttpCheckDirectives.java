@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.base.config.ConfigToken;
@@ -74,7 +74,7 @@ final class HttpCheckDirectives {
                                         .format(
                                                 line,
                                                 line.take("a log format"),
-                                                UsePoint.HEALTH_CHECK);
+                                                EvaluationStage.HEALTH_CHECK);
                 case "ver" -> version = line.text("a version");
                 case "hdr" -> fields.add(field(line));
                 case "body" -> body = Expressions.literal(line.text("a body"));
@@ -93,6 +93,6 @@ final class HttpCheckDirectives {
         String name = line.text("a header name");
         ConfigToken value = line.take("a value");
         return new CheckStep.Field(
-                name, load.expressions().format(line, value, UsePoint.HEALTH_CHECK));
+                name, load.expressions().format(line, value, EvaluationStage.HEALTH_CHECK));
     }
 }

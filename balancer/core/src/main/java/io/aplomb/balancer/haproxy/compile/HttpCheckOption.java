@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.HealthCheck;
@@ -94,7 +94,7 @@ final class HttpCheckOption {
                         .format(
                                 line,
                                 new ConfigToken(value, false, at.position(), at.width()),
-                                UsePoint.HEALTH_CHECK));
+                                EvaluationStage.HEALTH_CHECK));
     }
 
     private static LogFormat uri(Line line, ConfigToken token) {

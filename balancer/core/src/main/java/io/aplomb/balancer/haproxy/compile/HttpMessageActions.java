@@ -56,7 +56,8 @@ final class HttpMessageActions {
                 (line, site) -> new HttpAction.SetMethod(format(line, site, "a method")));
     }
 
-    private static HttpAction normalizeUri(Line line, RuleSite site) throws InvalidLineException {
+    private static HttpAction normalizeUri(Line line, ActionParseContext site)
+            throws InvalidLineException {
         List<String> known =
                 Arrays.stream(Normalizer.values()).map(HttpMessageActions::keyword).toList();
         String argument = line.oneOf("normalizer", known);
@@ -99,7 +100,7 @@ final class HttpMessageActions {
                 });
     }
 
-    private HttpAction replaceHeader(Line line, RuleSite site, boolean eachValue)
+    private HttpAction replaceHeader(Line line, ActionParseContext site, boolean eachValue)
             throws InvalidLineException {
         String name = name(line);
         Pattern pattern = load.expressions().pattern(line, false);
@@ -107,7 +108,8 @@ final class HttpMessageActions {
                 name, pattern, format(line, site, "a replacement"), eachValue);
     }
 
-    private static HttpAction deleteHeader(Line line, RuleSite site) throws InvalidLineException {
+    private static HttpAction deleteHeader(Line line, ActionParseContext site)
+            throws InvalidLineException {
         ConfigToken name = line.take("a header name");
         HttpAction.DeleteHeader.NameMatch match = HttpAction.DeleteHeader.NameMatch.STR;
         if (line.takeIf("-m")) {
@@ -145,7 +147,7 @@ final class HttpMessageActions {
         return name;
     }
 
-    private LogFormat format(Line line, RuleSite site, String expected)
+    private LogFormat format(Line line, ActionParseContext site, String expected)
             throws InvalidLineException {
         return load.expressions().format(line, line.take(expected), site.point());
     }

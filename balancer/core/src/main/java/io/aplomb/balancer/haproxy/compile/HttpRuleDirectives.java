@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.model.ErrorReplies.ErrorReply;
 import io.aplomb.balancer.model.HttpAction;
@@ -80,21 +80,24 @@ final class HttpRuleDirectives {
         registry.on(
                 "http-request",
                 (line, proxy) ->
-                        proxy.rules.httpRequest.add(rule(line, proxy, request, UsePoint.REQUEST)));
+                        proxy.rules.httpRequest.add(
+                                rule(line, proxy, request, EvaluationStage.REQUEST)));
         registry.on(
                 "http-response",
                 (line, proxy) ->
                         proxy.rules.httpResponse.add(
-                                rule(line, proxy, response, UsePoint.RESPONSE)));
+                                rule(line, proxy, response, EvaluationStage.RESPONSE)));
         registry.on(
                 "http-after-response",
                 (line, proxy) ->
                         proxy.rules.httpAfterResponse.add(
-                                rule(line, proxy, afterResponse, UsePoint.RESPONSE)));
+                                rule(line, proxy, afterResponse, EvaluationStage.RESPONSE)));
         registry.on(
                 "stats http-request",
                 (line, proxy) -> {
-                    proxy.ownStats().access.add(rule(line, proxy, statistics, UsePoint.REQUEST));
+                    proxy.ownStats()
+                            .access
+                            .add(rule(line, proxy, statistics, EvaluationStage.REQUEST));
                     proxy.ownStats().turnOn(line.keyword());
                 });
         registry.on("redirect", this::redirect);
@@ -102,7 +105,7 @@ final class HttpRuleDirectives {
     }
 
     private Rule<HttpAction> rule(
-            Line line, ProxyDraft proxy, ActionTable<HttpAction> table, UsePoint point)
+            Line line, ProxyDraft proxy, ActionTable<HttpAction> table, EvaluationStage point)
             throws InvalidLineException {
         HttpAction action = table.read(line, proxy, point);
         Condition condition = load.expressions().optionalCondition(line, proxy, point);
@@ -112,7 +115,8 @@ final class HttpRuleDirectives {
 
     private void redirect(Line line, ProxyDraft proxy) throws InvalidLineException {
         HttpAction.Redirect redirect = redirects.read(line, null);
-        Condition condition = load.expressions().optionalCondition(line, proxy, UsePoint.REQUEST);
+        Condition condition =
+                load.expressions().optionalCondition(line, proxy, EvaluationStage.REQUEST);
         proxy.rules.noteHttpRule(line.keyword());
         proxy.rules.redirects.add(new Rule<>(redirect, condition, line.position()));
     }
@@ -124,7 +128,7 @@ final class HttpRuleDirectives {
                         .skip(1)
                         .findFirst()
                         .orElseThrow(() -> line.missing("'status' with a number"));
-        Reply reply = replies.read(line, 0, new Reply.Body.Empty(), UsePoint.RESPONSE);
+        Reply reply = replies.read(line, 0, new Reply.Body.Empty(), EvaluationStage.RESPONSE);
         if (!ErrorDirectives.STATUSES.contains(reply.status())) {
             throw line.error(
                     status,
@@ -143,7 +147,7 @@ final class HttpRuleDirectives {
     /** Adds the rule that replaces an obsolete directive. */
     void add(Line line, ProxyDraft proxy, HttpAction action, boolean onResponse)
             throws InvalidLineException {
-        UsePoint point = onResponse ? UsePoint.RESPONSE : UsePoint.REQUEST;
+        EvaluationStage point = onResponse ? EvaluationStage.RESPONSE : EvaluationStage.REQUEST;
         Condition condition = load.expressions().optionalCondition(line, proxy, point);
         proxy.rules.noteHttpRule(line.keyword());
         List<Rule<HttpAction>> rules =

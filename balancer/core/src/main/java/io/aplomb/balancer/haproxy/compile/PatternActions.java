@@ -31,7 +31,8 @@ final class PatternActions {
         }
     }
 
-    private HttpAction action(Line line, RuleSite site, Change change) throws InvalidLineException {
+    private HttpAction action(Line line, ActionParseContext site, Change change)
+            throws InvalidLineException {
         if (site.argument().isEmpty()) {
             throw line.error(
                     line.last(),

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.model.PersistRule;
 import io.aplomb.base.config.ConfigToken;
@@ -30,7 +30,8 @@ final class PersistDirectives {
 
     private void exception(Line line, ProxyDraft proxy, PersistRule.Kind kind)
             throws InvalidLineException {
-        Condition condition = load.expressions().optionalCondition(line, proxy, UsePoint.REQUEST);
+        Condition condition =
+                load.expressions().optionalCondition(line, proxy, EvaluationStage.REQUEST);
         if (condition == null) {
             throw line.missing("'if' or 'unless' with a condition");
         }

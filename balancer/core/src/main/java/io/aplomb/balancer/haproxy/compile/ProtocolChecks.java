@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.SampleExpression;
-import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.CheckStep;
@@ -117,7 +117,8 @@ final class ProtocolChecks {
         LogFormat replyText = format(line, SMTP_TEXT);
         SampleExpression code =
                 load.expressions()
-                        .expression(line.keyword(), "res.payload(0,3)", UsePoint.HEALTH_CHECK);
+                        .expression(
+                                line.keyword(), "res.payload(0,3)", EvaluationStage.HEALTH_CHECK);
         return new CheckStep.Expect(
                 null,
                 false,

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.acl.ConditionParser;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.HttpAction;
@@ -41,7 +41,7 @@ final class RedirectReader {
      *
      * @param point null to treat the target as a literal, as the {@code redirect} directive does
      */
-    Redirect read(Line line, @Nullable UsePoint point) throws InvalidLineException {
+    Redirect read(Line line, @Nullable EvaluationStage point) throws InvalidLineException {
         Redirect.@Nullable Kind kind = null;
         ConfigToken target = line.keyword();
         int code = DEFAULT_CODE;

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.acl.ConditionParser;
 import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.ErrorReplies.ErrorReply;
@@ -47,7 +47,7 @@ final class ReplyReader {
      *
      * @param defaultBody the default body
      */
-    Reply read(Line line, int defaultStatus, Reply.Body defaultBody, UsePoint point)
+    Reply read(Line line, int defaultStatus, Reply.Body defaultBody, EvaluationStage point)
             throws InvalidLineException {
         ReplyDraft draft = new ReplyDraft(line, point, defaultStatus);
         while (line.hasNext() && !ConditionParser.isStart(line.peek())) {
@@ -58,7 +58,7 @@ final class ReplyReader {
 
     private final class ReplyDraft {
         private final Line line;
-        private final UsePoint point;
+        private final EvaluationStage point;
         private int status;
 
         /**
@@ -73,7 +73,7 @@ final class ReplyReader {
         private @Nullable ConfigToken groupName;
         private final List<Reply.Field> fields = new ArrayList<>();
 
-        ReplyDraft(Line line, UsePoint point, int defaultStatus) {
+        ReplyDraft(Line line, EvaluationStage point, int defaultStatus) {
             this.line = line;
             this.point = point;
             this.status = defaultStatus;

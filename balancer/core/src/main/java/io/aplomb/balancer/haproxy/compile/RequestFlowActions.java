@@ -47,7 +47,7 @@ final class RequestFlowActions {
     }
 
     /** Parses {@code do-resolve(VARIABLE,RESOLVERS[,ipv4|ipv6]) EXPRESSION}. */
-    private NameLookup lookup(Line line, RuleSite site) throws InvalidLineException {
+    private NameLookup lookup(Line line, ActionParseContext site) throws InvalidLineException {
         ConfigToken at = line.last();
         String[] parts = site.argument().split(",", -1);
         if (parts.length < 2 || parts.length > 3) {
@@ -57,7 +57,8 @@ final class RequestFlowActions {
                     "write: do-resolve(txn.address,RESOLVERS,ipv4) hdr(host),host_only");
         }
         String variable =
-                CounterActions.variable(line, new RuleSite(site.proxy(), site.point(), parts[0]));
+                CounterActions.variable(
+                        line, new ActionParseContext(site.proxy(), site.point(), parts[0]));
         Resolvers section =
                 ServerNameParameters.section(
                         load,
@@ -71,14 +72,14 @@ final class RequestFlowActions {
         return new NameLookup(variable, section, family.equals("ipv4"), name);
     }
 
-    private HttpAction pause(Line line, RuleSite site) throws InvalidLineException {
+    private HttpAction pause(Line line, ActionParseContext site) throws InvalidLineException {
         if (!line.peek().isEmpty() && Character.isDigit(line.peek().charAt(0))) {
             return new HttpAction.Pause(null, line.timeMs("a time"));
         }
         return new HttpAction.Pause(load.expressions().expression(line, site.point()), 0);
     }
 
-    private HttpAction hint(Line line, RuleSite site) throws InvalidLineException {
+    private HttpAction hint(Line line, ActionParseContext site) throws InvalidLineException {
         String name = HttpMessageActions.name(line);
         LogFormat value = load.expressions().format(line, line.take("a value"), site.point());
         return new HttpAction.EarlyHint(name, value);
@@ -93,8 +94,8 @@ final class RequestFlowActions {
         return fixed ? line.integer("a number", 0, MAX_RETRIES) : BoundedIntegers.NONE;
     }
 
-    private @Nullable SampleExpression expressionUnless(int number, Line line, RuleSite site)
-            throws InvalidLineException {
+    private @Nullable SampleExpression expressionUnless(
+            int number, Line line, ActionParseContext site) throws InvalidLineException {
         return number == BoundedIntegers.NONE
                 ? load.expressions().expression(line, site.point())
                 : null;

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.SendProxy;
 import io.aplomb.balancer.model.SendProxy.Detail;
@@ -85,7 +85,7 @@ final class SendProxyParameters {
                     "write for example set-proxy-v2-tlv-fmt(0xE1) %[fc_pp_tlv(0xE1)]");
         }
         ConfigToken format = line.take("a log format");
-        LogFormat value = load.expressions().format(line, format, UsePoint.SERVER_CHOICE);
+        LogFormat value = load.expressions().format(line, format, EvaluationStage.SERVER_CHOICE);
         server.sendProxy.fields.add(new SendProxy.Field(type, value));
     }
 }

@@ -67,13 +67,13 @@ final class ServerDraft {
     @Nullable ConfigToken fastCgiAt;
 
     ConnectDraft connect = new ConnectDraft();
-    final NamingDraft naming;
+    final ServerDnsDraft naming;
     final TlsClientDraft tls;
     final ServerCheckDraft check;
 
     ServerDraft() {
         sendProxy = new SendProxyDraft();
-        naming = new NamingDraft();
+        naming = new ServerDnsDraft();
         tls = new TlsClientDraft();
         check = new ServerCheckDraft();
     }

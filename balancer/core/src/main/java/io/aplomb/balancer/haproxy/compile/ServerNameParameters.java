@@ -67,7 +67,7 @@ final class ServerNameParameters {
         return networks;
     }
 
-    private static void options(Line line, NamingDraft naming) throws InvalidLineException {
+    private static void options(Line line, ServerDnsDraft naming) throws InvalidLineException {
         ConfigToken token = line.take("options such as allow-dup-ip");
         for (String option : token.text().split(",")) {
             switch (option) {

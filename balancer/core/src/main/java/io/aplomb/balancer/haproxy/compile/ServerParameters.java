@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.haproxy.keyword.OptionScanner;
 import io.aplomb.balancer.haproxy.keyword.Scope;
 import io.aplomb.balancer.model.Server.HashKey;
@@ -39,7 +39,7 @@ final class ServerParameters {
             ConfigToken token = line.take("a parameter");
             Handler<ServerDraft> handler = registry.named(OptionScanner.nameOf(token));
             if (handler == null) {
-                OtherOptions.skip(line, token, Scope.SERVER, registry.keywords());
+                IgnoredOptions.skip(line, token, Scope.SERVER, registry.keywords());
                 continue;
             }
             handler.read(line, server);
@@ -106,7 +106,7 @@ final class ServerParameters {
                 "pool-conn-name",
                 (line, server) ->
                         server.poolName =
-                                load.expressions().expression(line, UsePoint.SERVER_CHOICE));
+                                load.expressions().expression(line, EvaluationStage.SERVER_CHOICE));
     }
 
     private void limits() {

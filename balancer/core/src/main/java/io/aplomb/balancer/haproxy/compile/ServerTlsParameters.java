@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import java.util.List;
 
 /** Handlers for the TLS parameters of a {@code server} line (manual 5.2). */
@@ -41,7 +41,7 @@ final class ServerTlsParameters {
                 "sni",
                 (line, server) ->
                         server.tls.sni =
-                                load.expressions().expression(line, UsePoint.SERVER_CHOICE));
+                                load.expressions().expression(line, EvaluationStage.SERVER_CHOICE));
         // A non-HTTP connection has no Host header, so it sends no SNI.
         registry.on(
                 "sni-auto",
@@ -51,7 +51,7 @@ final class ServerTlsParameters {
                                         .expression(
                                                 line.last(),
                                                 "req.hdr(host),host_only",
-                                                UsePoint.SERVER_CHOICE));
+                                                EvaluationStage.SERVER_CHOICE));
         registry.on("no-sni-auto", (line, server) -> server.tls.automaticSni = null);
         registry.on("alpn", (line, server) -> server.tls.alpn = TlsVersions.protocols(line));
         registry.on("ciphers", (line, server) -> server.tls.ciphers = line.text("ciphers"));

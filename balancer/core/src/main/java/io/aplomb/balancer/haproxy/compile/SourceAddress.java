@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.haproxy.value.Address;
 import io.aplomb.balancer.haproxy.value.AddressParser;
 import io.aplomb.balancer.model.ConnectOptions.Foreign;
@@ -48,7 +48,8 @@ final class SourceAddress {
         if (token.text().startsWith("hdr_ip(")) {
             return new Foreign.Header(
                     load.expressions()
-                            .expression(token, "req." + token.text(), UsePoint.SERVER_CHOICE));
+                            .expression(
+                                    token, "req." + token.text(), EvaluationStage.SERVER_CHOICE));
         }
         if (Addresses.plain(line, token) instanceof EndpointSpec.Inet address) {
             return new Foreign.Fixed(address);

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.StatsPage;
@@ -58,7 +58,8 @@ final class StatsDirectives {
     }
 
     private void admin(Line line, ProxyDraft proxy) throws InvalidLineException {
-        Condition condition = load.expressions().optionalCondition(line, proxy, UsePoint.REQUEST);
+        Condition condition =
+                load.expressions().optionalCondition(line, proxy, EvaluationStage.REQUEST);
         if (condition == null) {
             throw line.missing("'if' or 'unless' with a condition");
         }

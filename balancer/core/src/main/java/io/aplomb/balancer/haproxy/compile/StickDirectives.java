@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.SampleExpression;
-import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.expr.facts.TableDataType;
 import io.aplomb.balancer.haproxy.value.TimeValue;
@@ -45,8 +45,10 @@ final class StickDirectives {
 
     private void stick(Line line, ProxyDraft proxy, StickRule.Kind... kinds)
             throws InvalidLineException {
-        UsePoint point =
-                kinds[0] == StickRule.Kind.STORE_RESPONSE ? UsePoint.RESPONSE : UsePoint.REQUEST;
+        EvaluationStage point =
+                kinds[0] == StickRule.Kind.STORE_RESPONSE
+                        ? EvaluationStage.RESPONSE
+                        : EvaluationStage.REQUEST;
         SampleExpression key = load.expressions().expression(line, point);
         String table = proxy.name();
         if (line.takeIf("table")) {

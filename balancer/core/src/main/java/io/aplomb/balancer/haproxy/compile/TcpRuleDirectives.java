@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.model.Rule;
 import io.aplomb.balancer.model.TcpAction;
@@ -81,25 +81,25 @@ final class TcpRuleDirectives {
                 registry,
                 "tcp-request connection",
                 connection,
-                UsePoint.CONNECTION,
+                EvaluationStage.CONNECTION,
                 rules -> rules.tcpRequestConnection);
         rules(
                 registry,
                 "tcp-request session",
                 session,
-                UsePoint.SESSION,
+                EvaluationStage.SESSION,
                 rules -> rules.tcpRequestSession);
         rules(
                 registry,
                 "tcp-request content",
                 content,
-                UsePoint.REQUEST,
+                EvaluationStage.REQUEST,
                 rules -> rules.tcpRequestContent);
         rules(
                 registry,
                 "tcp-response content",
                 response,
-                UsePoint.RESPONSE,
+                EvaluationStage.RESPONSE,
                 rules -> rules.tcpResponseContent);
         registry.on(
                 "tcp-request inspect-delay",
@@ -119,7 +119,12 @@ final class TcpRuleDirectives {
                     "tcp-request " + action,
                     (line, proxy) -> {
                         line.unread();
-                        add(line, proxy, content, UsePoint.REQUEST, proxy.rules.tcpRequestContent);
+                        add(
+                                line,
+                                proxy,
+                                content,
+                                EvaluationStage.REQUEST,
+                                proxy.rules.tcpRequestContent);
                     });
         }
     }
@@ -128,7 +133,7 @@ final class TcpRuleDirectives {
             Registry<ProxyDraft> registry,
             String keyword,
             ActionTable<TcpAction> table,
-            UsePoint point,
+            EvaluationStage point,
             Function<RulesDraft, List<Rule<TcpAction>>> rules) {
         registry.on(
                 keyword, (line, proxy) -> add(line, proxy, table, point, rules.apply(proxy.rules)));
@@ -138,7 +143,7 @@ final class TcpRuleDirectives {
             Line line,
             ProxyDraft proxy,
             ActionTable<TcpAction> table,
-            UsePoint point,
+            EvaluationStage point,
             List<Rule<TcpAction>> rules)
             throws InvalidLineException {
         TcpAction action = table.read(line, proxy, point);
@@ -215,14 +220,15 @@ final class TcpRuleDirectives {
                 });
     }
 
-    private TcpAction capture(Line line, RuleSite site) throws InvalidLineException {
+    private TcpAction capture(Line line, ActionParseContext site) throws InvalidLineException {
         var value = load.expressions().expression(line, site.point());
         line.oneOf("word", List.of("len"));
         int length = line.integer("a length", 1, MAX_CAPTURE_CHARS);
         return new TcpAction.Capture(value, site.proxy().frontend.declareCapture(length));
     }
 
-    private static TcpAction switchMode(Line line, RuleSite site) throws InvalidLineException {
+    private static TcpAction switchMode(Line line, ActionParseContext site)
+            throws InvalidLineException {
         if (!site.proxy().hasFrontend() && !site.proxy().isDefaults()) {
             throw line.error(line.last(), "'switch-mode' needs a frontend", "write: mode http");
         }

@@ -18,7 +18,8 @@ final class HandledKeywords {
                         new Paths(new RelativeFiles(NoFiles.INSTANCE)),
                         LoadOptions.forHost("localhost"),
                         new Diagnostics(),
-                        new Expressions(new ResolverResources(NoFiles.INSTANCE), new Diagnostics()),
+                        new Expressions(
+                                new FileSampleResources(NoFiles.INSTANCE), new Diagnostics()),
                         new GlobalDraft(),
                         new SharedSections());
         Directives directives = new Directives(load);

@@ -91,7 +91,7 @@ class OverridingTest {
 
     @Test
     void patternFile_withCrOrNulInALine_losesTheRestOfThatLine() {
-        var files = new ResolverResources(new MemoryFiles(Map.of("f", "a\r\n#b\rc\nd\0e\n")));
+        var files = new FileSampleResources(new MemoryFiles(Map.of("f", "a\r\n#b\rc\nd\0e\n")));
 
         assertThat(files.lines("f")).containsExactly("a", "#b", "d");
     }

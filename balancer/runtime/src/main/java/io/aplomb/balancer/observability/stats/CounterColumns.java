@@ -3,8 +3,8 @@ package io.aplomb.balancer.observability.stats;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.Counters;
-import io.aplomb.balancer.state.StepTimes;
-import io.aplomb.balancer.state.StepTimes.Step;
+import io.aplomb.balancer.state.SessionPhaseTimes;
+import io.aplomb.balancer.state.SessionPhaseTimes.Step;
 import java.util.Locale;
 
 /** Fills the columns that several row kinds derive from their counters. */
@@ -43,7 +43,7 @@ final class CounterColumns {
     }
 
     /** Fills columns of server and backend rows. */
-    static void times(StatsRow.Builder row, StepTimes times) {
+    static void times(StatsRow.Builder row, SessionPhaseTimes times) {
         row.put(Column.QTIME, times.averageMs(Step.QUEUE))
                 .put(Column.CTIME, times.averageMs(Step.CONNECT))
                 .put(Column.RTIME, times.averageMs(Step.RESPONSE))

@@ -4,7 +4,7 @@ import io.aplomb.balancer.model.Balance;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.Counters;
-import io.aplomb.balancer.state.Safeguards;
+import io.aplomb.balancer.state.ResilienceState;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.upstream.balance.MovingAverage;
 
@@ -13,7 +13,7 @@ final class ResilienceColumns {
     private ResilienceColumns() {}
 
     static void backend(BackendRuntime backend, StatsRow.Builder row) {
-        Safeguards safeguards = backend.safeguards();
+        ResilienceState safeguards = backend.safeguards();
         Counters counters = backend.counters();
         if (safeguards.ejections() != null) {
             row.put(Column.EJECT_CUR, safeguards.ejections().current())

@@ -22,7 +22,8 @@ final class EntryCodec {
 
     private EntryCodec() {}
 
-    static void write(ByteBuf out, EntryState entry, TableShape table, ServerNameDictionary names) {
+    static void write(
+            ByteBuf out, EntryState entry, TableDefinition table, ServerNameDictionary names) {
         writeKey(out, entry.key());
         for (Column column : table.columns()) {
             writeValue(out, entry.data().get(column.type()), names);
@@ -65,8 +66,8 @@ final class EntryCodec {
      */
     static EntryState read(
             PeerMessage.Update update,
-            TableShape local,
-            TableShape remote,
+            TableDefinition local,
+            TableDefinition remote,
             ServerNameDictionary names)
             throws PeerProtocolException {
         ByteBuf in = update.entry();
@@ -78,7 +79,7 @@ final class EntryCodec {
         return new EntryState(0, key, update.expiresInMs().orElse(local.expireMs()), data);
     }
 
-    private static Value readKey(ByteBuf in, TableShape table) throws PeerProtocolException {
+    private static Value readKey(ByteBuf in, TableDefinition table) throws PeerProtocolException {
         if (table.hasTextKeys()) {
             return Value.of(MessageReader.text(in));
         }

@@ -115,7 +115,7 @@ final class MessageReader {
         return content.readInt();
     }
 
-    private static TableShape definition(ByteBuf content) throws PeerProtocolException {
+    private static TableDefinition definition(ByteBuf content) throws PeerProtocolException {
         int id = Varint.readInt(content, Integer.MAX_VALUE);
         String name = text(content);
         int keyType = Varint.readInt(content, Integer.MAX_VALUE);
@@ -129,7 +129,7 @@ final class MessageReader {
                 columns.add(column(number, content));
             }
         }
-        return new TableShape(id, name, keyType, keyLength, columns, expireMs);
+        return new TableDefinition(id, name, keyType, keyLength, columns, expireMs);
     }
 
     private static Column column(int number, ByteBuf content) throws PeerProtocolException {

@@ -44,7 +44,7 @@ final class MessageWriter {
         write(out, ACKNOWLEDGEMENT, content);
     }
 
-    static void write(ByteBuf out, TableShape table) {
+    static void write(ByteBuf out, TableDefinition table) {
         ByteBuf content = Unpooled.buffer();
         Varint.write(content, table.id());
         text(content, table.name());

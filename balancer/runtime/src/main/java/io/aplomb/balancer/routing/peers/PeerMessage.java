@@ -28,7 +28,7 @@ sealed interface PeerMessage {
     }
 
     /** Defines the table to which subsequent updates apply. */
-    record Definition(TableShape table) implements PeerMessage {}
+    record Definition(TableDefinition table) implements PeerMessage {}
 
     /** Selects a previously defined table for subsequent updates. */
     record Switch(int table) implements PeerMessage {}

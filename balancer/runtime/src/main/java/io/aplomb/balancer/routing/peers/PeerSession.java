@@ -32,7 +32,7 @@ final class PeerSession {
     }
 
     /** A table of the peer and the matching local table. */
-    private record RemoteTable(TableLink link, TableShape remoteShape) {}
+    private record RemoteTable(TableLink link, TableDefinition remoteShape) {}
 
     private final String peer;
     private final List<TableLink> tables;
@@ -89,7 +89,7 @@ final class PeerSession {
             case Control control -> control(control, nowMs);
             case ErrorMessage error ->
                     throw PeerProtocolException.malformed("the peer reported error " + error);
-            case PeerMessage.Definition(TableShape remoteShape) -> define(remoteShape);
+            case PeerMessage.Definition(TableDefinition remoteShape) -> define(remoteShape);
             case PeerMessage.Switch(int table) -> receivingTable = remoteTables.get(table);
             case PeerMessage.Update update -> {
                 if (receivingTable != null) {
@@ -121,7 +121,7 @@ final class PeerSession {
         }
     }
 
-    private void define(TableShape remoteShape) {
+    private void define(TableDefinition remoteShape) {
         receivingTable = null;
         for (TableLink link : tables) {
             if (link.shape().name().equals(remoteShape.name())

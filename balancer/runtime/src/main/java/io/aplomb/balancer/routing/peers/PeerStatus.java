@@ -88,7 +88,7 @@ record PeerStatus(
     record Table(
             StickTable table,
             int id,
-            @Nullable TableShape remoteShape,
+            @Nullable TableDefinition remoteShape,
             long lastSent,
             long acknowledged,
             long lastReceived,

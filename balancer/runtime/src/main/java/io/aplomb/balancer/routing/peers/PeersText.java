@@ -97,7 +97,7 @@ final class PeersText {
     }
 
     private static void append(StringBuilder out, PeerStatus.Table link) {
-        TableShape remoteShape = link.remoteShape();
+        TableDefinition remoteShape = link.remoteShape();
         out.append(
                 "          %s local_id=%d remote_id=%d flags=0x0 remote_data=0x%x\n"
                         .formatted(

@@ -17,7 +17,7 @@ final class TableLink {
     private static final long WIRE_BITS = 0xFFFF_FFFFL;
 
     private final StickTable table;
-    private final TableShape shape;
+    private final TableDefinition shape;
 
     /** The last change that the peer has acknowledged; kept across connections. */
     private long acknowledged;
@@ -34,14 +34,14 @@ final class TableLink {
     private long resyncEnd;
     private int lastReceived;
     private int lastAckSent;
-    private @Nullable TableShape remoteShape;
+    private @Nullable TableDefinition remoteShape;
 
     TableLink(StickTable table, int id) {
         this.table = table;
-        this.shape = TableShape.of(id, table);
+        this.shape = TableDefinition.of(id, table);
     }
 
-    TableShape shape() {
+    TableDefinition shape() {
         return shape;
     }
 
@@ -135,7 +135,7 @@ final class TableLink {
     }
 
     /** Records the peer's table definition. */
-    void defined(TableShape definition) {
+    void defined(TableDefinition definition) {
         remoteShape = definition;
     }
 
@@ -143,7 +143,7 @@ final class TableLink {
     void applyUpdate(
             String peer,
             PeerMessage.Update update,
-            TableShape definition,
+            TableDefinition definition,
             ServerNameDictionary names)
             throws PeerProtocolException {
         lastReceived = update.number().orElse(lastReceived + 1);

@@ -65,14 +65,14 @@ public final class RequestCookies {
         }
         ServerRuntime server =
                 ServerCookie.find(
-                        backend, serverName, PersistExceptions.evenIfDown(backend, stream));
+                        backend, serverName, PersistenceOverrides.evenIfDown(backend, stream));
         if (server == null) {
             stream.termination().requestCookie(RequestCookie.INVALID);
             return;
         }
         stream.termination()
                 .requestCookie(server.isUp() ? RequestCookie.VALID : RequestCookie.DOWN);
-        boolean _ = PersistExceptions.prefer(server, backend, stream);
+        boolean _ = PersistenceOverrides.prefer(server, backend, stream);
     }
 
     private static String serverName(String value, CookiePersistence config) {

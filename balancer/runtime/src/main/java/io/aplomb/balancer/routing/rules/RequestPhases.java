@@ -14,7 +14,7 @@ import io.aplomb.balancer.model.UseBackend;
 import io.aplomb.balancer.model.UseServer;
 import io.aplomb.balancer.routing.auth.StatsAccounts;
 import io.aplomb.balancer.routing.persist.CookieCapture;
-import io.aplomb.balancer.routing.persist.PersistExceptions;
+import io.aplomb.balancer.routing.persist.PersistenceOverrides;
 import io.aplomb.balancer.routing.persist.RdpCookies;
 import io.aplomb.balancer.routing.persist.RequestCookies;
 import io.aplomb.balancer.routing.persist.StickRules;
@@ -107,7 +107,7 @@ public final class RequestPhases {
     public static Verdict backend(Stream stream) {
         BackendRuntime backend = stream.backendRuntime();
         if (backend != null) {
-            PersistExceptions.apply(backend, stream);
+            PersistenceOverrides.apply(backend, stream);
         }
         return stream.isOwnBackend()
                 ? Verdict.Plain.CONTINUE
@@ -133,7 +133,7 @@ public final class RequestPhases {
 
     /** Applies the persistence rules to a TCP session that the content rules have accepted. */
     public static void beforeTcpServer(BackendRuntime backend, Stream stream) {
-        PersistExceptions.apply(backend, stream);
+        PersistenceOverrides.apply(backend, stream);
         useServer(backend, stream);
         RdpCookies.examine(backend, stream);
         StickRules.onRequest(backend, stream);
@@ -151,7 +151,7 @@ public final class RequestPhases {
                 // A computed name without a server falls back to balancing.
                 return;
             }
-            boolean evenIfDown = PersistExceptions.evenIfDown(backend, stream);
+            boolean evenIfDown = PersistenceOverrides.evenIfDown(backend, stream);
             if (server.acceptsPersistentClients() || evenIfDown) {
                 stream.persistence().prefer(server, evenIfDown);
                 return;

@@ -122,7 +122,7 @@ final class CheckRun {
             found = conversation().expect(step, text);
         } catch (SocketTimeoutException timeout) {
             throw new CheckFailure(
-                    Statuses.named(step.timeoutStatus(), CheckStatus.L7_TIMEOUT),
+                    CheckStatusLookup.named(step.timeoutStatus(), CheckStatus.L7_TIMEOUT),
                     text.location(step));
         } catch (IOException broken) {
             throw new CheckFailure(
@@ -133,7 +133,9 @@ final class CheckRun {
             int code = context.integer(step.statusCode(), found.code());
             String info = step.onError() == null ? found.info() : step.onError().render(context);
             throw new CheckFailure(
-                    Statuses.named(step.errorStatus(), found.status()), code, text.commented(info));
+                    CheckStatusLookup.named(step.errorStatus(), found.status()),
+                    code,
+                    text.commented(info));
         }
         last = found;
         lastMatched = found.status() == CheckStatus.L7_OK_CONDITIONAL ? null : step;
@@ -145,7 +147,7 @@ final class CheckRun {
      */
     private MatchResult successResult(CheckStep.Expect step) {
         return new MatchResult(
-                Statuses.named(step.okStatus(), last.status()),
+                CheckStatusLookup.named(step.okStatus(), last.status()),
                 context.integer(step.statusCode(), last.code()),
                 step.onSuccess() == null ? last.info() : step.onSuccess().render(context));
     }

@@ -66,7 +66,8 @@ final class TcpConversation implements Conversation {
         }
         if (length == 0) {
             throw new CheckFailure(
-                    Statuses.named(step.errorStatus(), CheckStatus.L7_RESPONSE), text.empty());
+                    CheckStatusLookup.named(step.errorStatus(), CheckStatus.L7_RESPONSE),
+                    text.empty());
         }
         return Objects.requireNonNullElse(
                 decide(step, text, true), new MatchResult(CheckStatus.L7_RESPONSE, 0, ""));

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class NameWatch implements AutoCloseable {
 
     private final @Nullable EventLoopGroup group;
-    private final Map<Resolvers, SectionWatch> sections = new LinkedHashMap<>();
+    private final Map<Resolvers, SectionResolver> sections = new LinkedHashMap<>();
 
     private final Map<Resolvers, List<NameServerMetrics>> metrics = new LinkedHashMap<>();
 
@@ -42,7 +42,7 @@ public final class NameWatch implements AutoCloseable {
             ServerControl control,
             Map<Resolvers, List<NameServerMetrics>> previousMetrics) {
         Map<Resolvers, List<ServerGroup>> groups = groupServers(proxies, control);
-        RuleSections.in(proxies.config())
+        DoResolveSections.in(proxies.config())
                 .forEach(section -> groups.computeIfAbsent(section, _ -> new ArrayList<>()));
         Stream.concat(proxies.config().resolvers().stream(), groups.keySet().stream())
                 .forEach(
@@ -63,13 +63,13 @@ public final class NameWatch implements AutoCloseable {
                 (section, members) ->
                         sections.put(
                                 section,
-                                new SectionWatch(
+                                new SectionResolver(
                                         section,
                                         Check.present(metrics.get(section), "metrics"),
                                         loop,
                                         members,
                                         control::nowMs)));
-        sections.values().forEach(SectionWatch::start);
+        sections.values().forEach(SectionResolver::start);
     }
 
     /**
@@ -115,7 +115,7 @@ public final class NameWatch implements AutoCloseable {
             String host,
             boolean v4First,
             Consumer<@Nullable IpAddress> callback) {
-        SectionWatch watch = sections.get(section);
+        SectionResolver watch = sections.get(section);
         if (watch == null) {
             // A request that started before a reload refers to a section that no longer exists.
             callback.accept(null);
@@ -135,7 +135,7 @@ public final class NameWatch implements AutoCloseable {
     @Override
     public void close() {
         if (group != null && !group.isShuttingDown()) {
-            sections.values().forEach(SectionWatch::close);
+            sections.values().forEach(SectionResolver::close);
             Future<?> _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         }
     }

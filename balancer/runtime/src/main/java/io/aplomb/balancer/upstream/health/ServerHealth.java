@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Health state machine of one server, with HAProxy's states, messages and counters.
  *
- * <p>It has one {@link CheckMeter} for the health check and one for the agent check, whose rise and
- * fall are 1. The server is up when every enabled check reports it up.
+ * <p>It has one {@link RiseFallCounter} for the health check and one for the agent check, whose
+ * rise and fall are 1. The server is up when every enabled check reports it up.
  *
  * <p>Times are monotonic milliseconds supplied by the caller. Methods that change state return the
  * effects to apply, in order. Not thread-safe: the owner calls all methods under one lock.
@@ -27,8 +27,8 @@ public final class ServerHealth {
     static final int RAMP_STEPS = 16;
 
     private final HealthSettings settings;
-    private final CheckMeter check;
-    private final CheckMeter agent;
+    private final RiseFallCounter check;
+    private final RiseFallCounter agent;
     private final ServerStateMachine machine;
     private int userWeight;
     private int consecutiveErrors;
@@ -39,8 +39,8 @@ public final class ServerHealth {
     public ServerHealth(HealthSettings settings, long nowMs) {
         ServerCheck checks = settings.check();
         this.settings = settings;
-        this.check = new CheckMeter(false, checks.enabled(), checks.rise(), checks.fall());
-        this.agent = new CheckMeter(true, checks.agent() != null, 1, 1);
+        this.check = new RiseFallCounter(false, checks.enabled(), checks.rise(), checks.fall());
+        this.agent = new RiseFallCounter(true, checks.agent() != null, 1, 1);
         this.machine = new ServerStateMachine(settings, check, agent, nowMs);
         this.userWeight = settings.weight();
     }
@@ -239,7 +239,7 @@ public final class ServerHealth {
     }
 
     /** Counts a result and logs it if {@code option log-health-checks} is set. */
-    private void count(CheckMeter meter, CheckResult result, List<HealthEffect> effects) {
+    private void count(RiseFallCounter meter, CheckResult result, List<HealthEffect> effects) {
         boolean changed = meter.ended(result);
         boolean moved =
                 switch (result.status().verdict()) {
@@ -254,7 +254,7 @@ public final class ServerHealth {
     }
 
     /** Counts a failure. An unreachable agent does not count against its server. */
-    private boolean countFailure(CheckMeter meter, CheckResult result) {
+    private boolean countFailure(RiseFallCounter meter, CheckResult result) {
         if (meter.isAgent() && !result.status().hasCode()) {
             return false;
         }
@@ -266,7 +266,7 @@ public final class ServerHealth {
         return moved;
     }
 
-    private HealthEffect checkLog(CheckMeter meter, CheckResult result) {
+    private HealthEffect checkLog(RiseFallCounter meter, CheckResult result) {
         String outcome =
                 switch (result.status().verdict()) {
                     case FAILED, NEUTRAL, UNKNOWN -> "failed";
@@ -291,7 +291,7 @@ public final class ServerHealth {
      * Changes the server state according to a result. The server is up only if both checks agree.
      */
     private void applyVerdict(
-            CheckMeter meter, CheckResult result, List<HealthEffect> effects, long nowMs) {
+            RiseFallCounter meter, CheckResult result, List<HealthEffect> effects, long nowMs) {
         if (machine.inMaintenance()) {
             return;
         }

@@ -20,8 +20,8 @@ final class ServerStateMachine {
     private static final int RAMP_TICKS = 20;
 
     private final HealthSettings settings;
-    private final CheckMeter check;
-    private final CheckMeter agent;
+    private final RiseFallCounter check;
+    private final RiseFallCounter agent;
     private final Set<AdminMode> admin = EnumSet.noneOf(AdminMode.class);
     private ServerState state = ServerState.RUNNING;
     private @Nullable TrackedState tracked;
@@ -38,7 +38,8 @@ final class ServerStateMachine {
     private long timesDown;
     private long downTimeMs;
 
-    ServerStateMachine(HealthSettings settings, CheckMeter check, CheckMeter agent, long nowMs) {
+    ServerStateMachine(
+            HealthSettings settings, RiseFallCounter check, RiseFallCounter agent, long nowMs) {
         this.settings = settings;
         this.check = check;
         this.agent = agent;

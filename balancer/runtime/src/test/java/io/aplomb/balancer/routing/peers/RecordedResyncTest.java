@@ -97,7 +97,7 @@ class RecordedResyncTest {
 
     private static String definition(StickTable table, int id) {
         ByteBuf out = Unpooled.buffer();
-        MessageWriter.write(out, TableShape.of(id, table));
+        MessageWriter.write(out, TableDefinition.of(id, table));
         return ByteBufUtil.hexDump(out);
     }
 

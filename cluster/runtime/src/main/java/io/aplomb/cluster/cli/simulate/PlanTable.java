@@ -1,7 +1,7 @@
 package io.aplomb.cluster.cli.simulate;
 
 import io.aplomb.base.text.Messages;
-import io.aplomb.cluster.simulate.LossPlan;
+import io.aplomb.cluster.simulate.NodeFailureSimulation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,11 +20,11 @@ final class PlanTable {
         this.messages = messages;
     }
 
-    static String of(LossPlan.Plan plan, boolean french) {
+    static String of(NodeFailureSimulation.Plan plan, boolean french) {
         return new PlanTable(Messages.of(PlanTable.class, french)).text(plan);
     }
 
-    private String text(LossPlan.Plan plan) {
+    private String text(NodeFailureSimulation.Plan plan) {
         List<List<List<String>>> rows = new ArrayList<>();
         List<List<String>> titles = new ArrayList<>();
         COLUMNS.forEach(column -> titles.add(List.of(messages.get("column." + column))));
@@ -54,12 +54,13 @@ final class PlanTable {
         return text.toString();
     }
 
-    private String summary(LossPlan.Plan plan) {
-        long harmless = plan.losses().stream().filter(LossPlan.Loss::isHarmless).count();
+    private String summary(NodeFailureSimulation.Plan plan) {
+        long harmless =
+                plan.losses().stream().filter(NodeFailureSimulation.Loss::isHarmless).count();
         return messages.format("summary", harmless, plan.losses().size());
     }
 
-    private List<List<String>> row(LossPlan.Loss loss) {
+    private List<List<String>> row(NodeFailureSimulation.Loss loss) {
         List<String> overloads = loss.overloads().stream().map(this::overload).toList();
         return List.of(
                 List.of(String.join(" + ", loss.lost())),
@@ -70,7 +71,7 @@ final class PlanTable {
                 cell(loss.twice()));
     }
 
-    private String overload(LossPlan.Overload overload) {
+    private String overload(NodeFailureSimulation.Overload overload) {
         String kind = overload.kind().isEmpty() ? messages.get("resources") : overload.kind();
         return "%s: %s %d > %d".formatted(overload.node(), kind, overload.used(), overload.limit());
     }

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.cli.simulate;
 
-import io.aplomb.cluster.simulate.LossPlan;
+import io.aplomb.cluster.simulate.NodeFailureSimulation;
 import io.aplomb.host.text.MessageLanguage;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -78,7 +78,7 @@ public final class SimulateRun {
             err.flush();
             out.print(
                     PlanTable.of(
-                            LossPlan.of(state.cib(), state.time().now()),
+                            NodeFailureSimulation.of(state.cib(), state.time().now()),
                             MessageLanguage.isFrench(
                                     arguments.value(SimulateOption.LANGUAGE), environment)));
         } else {

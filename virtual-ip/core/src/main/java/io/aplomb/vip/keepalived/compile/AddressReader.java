@@ -177,7 +177,9 @@ final class AddressReader {
         IpAddress address = line.address(word);
         if (address.v6() != reference.v6()) {
             throw line.error(
-                    word, "'%s' is not %s".formatted(word.text(), Families.name(reference.v6())));
+                    word,
+                    "'%s' is not %s"
+                            .formatted(word.text(), AddressClassifier.name(reference.v6())));
         }
         return address;
     }

@@ -12,7 +12,7 @@ final class CheckerDirectives {
     private static final double MAX_SECONDS = 86_400;
 
     private final BlockReader blocks;
-    private final PageReader pages;
+    private final UrlBlockReader pages;
 
     /** One registry per scope. Keywords that all checks share have a scope of their own. */
     private final Registry<CheckerDraft> common = new Registry<>(Scope.CHECKER);
@@ -23,7 +23,7 @@ final class CheckerDirectives {
 
     CheckerDirectives(BlockReader blocks) {
         this.blocks = blocks;
-        this.pages = new PageReader(blocks);
+        this.pages = new UrlBlockReader(blocks);
         connection();
         http();
         misc();
@@ -38,7 +38,7 @@ final class CheckerDirectives {
                 Scope.DNS_CHECK, dns);
     }
 
-    PageReader pages() {
+    UrlBlockReader pages() {
         return pages;
     }
 

@@ -132,14 +132,14 @@ final class InstanceAssembler {
                         address.position(),
                         address.text().length(),
                         "'%s' is not %s, unlike the first address"
-                                .formatted(address.text(), Families.name(v6)),
+                                .formatted(address.text(), AddressClassifier.name(v6)),
                         "move it to virtual_ipaddress_excluded, or to an instance of its own");
             }
         }
         if (v6
                 && strict
                 && !draft.addresses.isEmpty()
-                && !Families.isLinkLocal(draft.addresses.getFirst().address())) {
+                && !AddressClassifier.isLinkLocal(draft.addresses.getFirst().address())) {
             VirtualAddress first = draft.addresses.getFirst();
             diagnostics.error(
                     first.position(),
@@ -154,7 +154,7 @@ final class InstanceAssembler {
             error(
                     draft.sourceWord,
                     "'%s' is not %s, unlike the virtual addresses"
-                            .formatted(source, Families.name(v6)),
+                            .formatted(source, AddressClassifier.name(v6)),
                     "write a source address of the same family");
         }
     }
@@ -227,7 +227,8 @@ final class InstanceAssembler {
             if (peer.address().v6() != v6 && unicast != null) {
                 error(
                         unicast,
-                        "the peer %s is not %s".formatted(peer.address(), Families.name(v6)),
+                        "the peer %s is not %s"
+                                .formatted(peer.address(), AddressClassifier.name(v6)),
                         "write peers of the family of the addresses");
             }
         }
@@ -246,7 +247,7 @@ final class InstanceAssembler {
         if (group != null && groupWord != null && group.v6() != v6) {
             error(
                     groupWord,
-                    "'%s' is not an %s group".formatted(group, Families.name(v6)),
+                    "'%s' is not an %s group".formatted(group, AddressClassifier.name(v6)),
                     "write a group of the family of the addresses");
         }
         return new Transport.Multicast(group != null ? group : v6 ? global.group6 : global.group4);

@@ -142,7 +142,7 @@ final class InstanceDirectives {
                 (line, draft) -> {
                     draft.groupWord = line.take("a multicast address");
                     draft.group = line.address(draft.groupWord);
-                    if (!Families.isMulticast(draft.group)) {
+                    if (!AddressClassifier.isMulticast(draft.group)) {
                         throw line.error(
                                 draft.groupWord,
                                 "'%s' is not a multicast address".formatted(draft.groupWord));

@@ -147,7 +147,8 @@ final class ServerAssembler {
                             0,
                             "the real server %s is not %s, unlike the virtual server"
                                     .formatted(
-                                            real.address, Families.name(addresses.first().v6())));
+                                            real.address,
+                                            AddressClassifier.name(addresses.first().v6())));
                 }
             }
         }
@@ -254,7 +255,7 @@ final class ServerAssembler {
         String host = draft.virtualHost == null ? inherited : draft.virtualHost;
         List<Checker.Page> pages = new ArrayList<>();
         for (PageDraft page : draft.pages) {
-            Checker.Page built = PageReader.build(page, host, diagnostics);
+            Checker.Page built = UrlBlockReader.build(page, host, diagnostics);
             if (built != null) {
                 pages.add(built);
             }
