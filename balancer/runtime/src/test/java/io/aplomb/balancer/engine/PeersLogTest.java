@@ -34,7 +34,7 @@ class PeersLogTest {
             for (String line :
                     List.of(
                             "other is connected",
-                            "'stranger' is no peer",
+                            "'stranger' is not a configured peer",
                             "other is disconnected")) {
                 Polling.await(line, () -> events.get().contains("Peers p: " + line), events::get);
             }
