@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and a webhook once per root cause.
  */
 @SystemTest
+@ClusterLabOptIn
 class ClusterAlertTest {
     private static final String SCRIPT = "/run/alert.sh";
     private static final String CALLS = "/run/alerts/calls";

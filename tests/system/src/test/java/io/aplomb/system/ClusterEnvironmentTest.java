@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a cluster under load with faults in its environment: wrong clocks and full disks. */
 @SystemTest
+@ClusterLabOptIn
 class ClusterEnvironmentTest {
     private static final long DAY_S = 86_400;
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @SystemTest
+@ClusterLabOptIn
 class ClusterFailureTest {
     @TempDir private static Path directory;
 

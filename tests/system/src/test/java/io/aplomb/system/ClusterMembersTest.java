@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * losing the majority.
  */
 @SystemTest
+@ClusterLabOptIn
 class ClusterMembersTest {
     @TempDir private Path directory;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * programs they call, on machines with the same names.
  */
 @SystemTest
+@ClusterLabOptIn
 class ClusterSeedTest {
     private static final Path SEEDS =
             ProjectDirectory.root().resolveSibling("shared").resolve("seed-configs");
