@@ -41,6 +41,11 @@ final class AccessOperations {
     record CreatedToken(String name, Role role, String token) {}
 
     void addTo(RoutingTable table) {
+        addSessionOperations(table);
+        addAdministratorOperations(table);
+    }
+
+    private void addSessionOperations(RoutingTable table) {
         table.add(
                 new ApiOperation(
                         Method.POST,
@@ -71,6 +76,9 @@ final class AccessOperations {
                         Done.class,
                         AuditMode.NEVER,
                         this::logOut));
+    }
+
+    private void addAdministratorOperations(RoutingTable table) {
         table.get(
                 "/tokens",
                 Role.ADMIN,

@@ -76,7 +76,8 @@ final class TokenCommandRunner {
                 text.orElseThrow(
                         () ->
                                 new IOException(
-                                        ("token '%1$s' already exists; remove it first: aplomb console token remove %1$s")
+                                        ("token '%1$s' already exists; remove it first:"
+                                                        + " aplomb console token remove %1$s")
                                                 .formatted(name))));
     }
 
