@@ -3,6 +3,7 @@ package io.aplomb.system;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SystemTest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the introductory demonstration. */
 @Timeout(600)
+@SystemTest
 class DemoTest {
     private static final int LIMIT_S = 480;
     private static final Pattern PROOF =
