@@ -301,7 +301,8 @@ final class CibReaderTest {
 
         assertThat(read(text)).isPresent();
         assertThat(diagnostics.render())
-                .contains("warning: the id 'a' is already used", "warning: there is no resource 'no'")
+                .contains(
+                        "warning: the id 'a' is already used", "warning: there is no resource 'no'")
                 .doesNotContain("error");
     }
 

@@ -1,63 +1,19 @@
 package io.aplomb.cluster.node;
 
-import io.aplomb.cluster.agent.AgentPaths;
-import io.aplomb.cluster.agent.AgentSpool;
-import io.aplomb.cluster.agent.Agents;
-import io.aplomb.cluster.agent.Executor;
-import io.aplomb.cluster.controller.ClusterEvent;
-import io.aplomb.cluster.controller.ClusterState;
-import io.aplomb.cluster.controller.Command;
-import io.aplomb.cluster.controller.CommandCodec;
-import io.aplomb.cluster.controller.Controller;
-import io.aplomb.cluster.controller.Effect;
-import io.aplomb.cluster.controller.FailoverWarmup;
-import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.Input;
-import io.aplomb.cluster.controller.Member;
-import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.NodeMessage;
-import io.aplomb.cluster.controller.OperationRequest;
-import io.aplomb.cluster.controller.OperationResult;
-import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.heartbeat.DownCause;
 import io.aplomb.cluster.heartbeat.LinkListener;
 import io.aplomb.cluster.heartbeat.LinkLoss;
-import io.aplomb.cluster.heartbeat.Links;
-import io.aplomb.cluster.model.SafetySettings;
-import io.aplomb.cluster.notify.AlertService;
-import io.aplomb.cluster.pki.ClusterIdentity;
-import io.aplomb.cluster.pki.NodeSubject;
-import io.aplomb.cluster.store.MemberId;
 import io.aplomb.cluster.store.Store;
-import io.aplomb.cluster.store.StoreListener;
-import io.aplomb.cluster.store.StoreStatus;
-import io.aplomb.cluster.watchdog.LeaseWatchdog;
-import io.aplomb.cluster.watchdog.LeaseWatchdogLog;
-import io.aplomb.cluster.watchdog.LeaseWatchdogSettings;
-import io.aplomb.cluster.watchdog.WatchdogReport;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-    /** Listener that turns the failure detector's notifications into controller inputs and log events. Called on the detector thread; never blocks. */
-    final class LinkEventHandler implements LinkListener {
+/**
+ * Listener that turns the failure detector's notifications into controller inputs and log events.
+ * Called on the detector thread; never blocks.
+ */
+final class LinkEventHandler implements LinkListener {
     private final String self;
     private final ControlLoop loop;
     private final EventLog events;
@@ -69,7 +25,12 @@ import org.slf4j.LoggerFactory;
      *
      * @param store returns the current store, or null if it has not been opened yet
      */
-    LinkEventHandler(String self, ControlLoop loop, EventLog events, ClusterEventEmitter emitter, Supplier<@Nullable Store> store) {
+    LinkEventHandler(
+            String self,
+            ControlLoop loop,
+            EventLog events,
+            ClusterEventEmitter emitter,
+            Supplier<@Nullable Store> store) {
         this.self = self;
         this.loop = loop;
         this.events = events;
@@ -77,52 +38,50 @@ import org.slf4j.LoggerFactory;
         this.store = store;
     }
 
-        @Override
-        public void peerUp(String peer) {
-            loop.submit(new Input.PeerUp(peer));
-        }
+    @Override
+    public void peerUp(String peer) {
+        loop.submit(new Input.PeerUp(peer));
+    }
 
-        @Override
-        public void peerDown(String peer, DownCause cause, long silentNs) {
-            emitter.peerDown(peer, cause, silentNs);
-            Input.Loss loss =
-                    switch (cause) {
-                        case PROCESS_DEATH -> Input.Loss.PROCESS_DEATH;
-                        case GOODBYE -> Input.Loss.GOODBYE;
-                        case SILENCE, GIVEN_UP, REMOVED -> Input.Loss.SILENCE;
-                    };
-            loop.submit(new Input.PeerDown(peer, loss));
-            Store known = store.get();
-            if (known != null) {
-                // the links start before the store
-                Thread.ofVirtual().start(() -> known.onPeerDead(peer));
-            }
-        }
-
-        @Override
-        public void linkDown(String peer, int link, LinkLoss reason) {
-            emitter.link(peer, link, false);
-            event(NodeEvent.Kind.LINK, peer, "link " + link + " is lost: " + reason);
-        }
-
-        @Override
-        public void linkUp(String peer, int link) {
-            emitter.link(peer, link, true);
-            event(NodeEvent.Kind.LINK, peer, "link " + link + " works");
-        }
-
-        private void event(NodeEvent.Kind kind, String peer, String text) {
-            long nowMs = System.currentTimeMillis();
-            Thread.ofVirtual()
-                    .start(() -> events.add(new NodeEvent(nowMs, kind, self, peer, text)));
-        }
-
-        @Override
-        public void message(String peer, byte[] bytes) {
-            NodeMessage message = NodeMessage.decode(bytes);
-            if (message != null) {
-                loop.submit(new Input.Received(peer, message));
-            }
+    @Override
+    public void peerDown(String peer, DownCause cause, long silentNs) {
+        emitter.peerDown(peer, cause, silentNs);
+        Input.Loss loss =
+                switch (cause) {
+                    case PROCESS_DEATH -> Input.Loss.PROCESS_DEATH;
+                    case GOODBYE -> Input.Loss.GOODBYE;
+                    case SILENCE, GIVEN_UP, REMOVED -> Input.Loss.SILENCE;
+                };
+        loop.submit(new Input.PeerDown(peer, loss));
+        Store known = store.get();
+        if (known != null) {
+            // the links start before the store
+            Thread.ofVirtual().start(() -> known.onPeerDead(peer));
         }
     }
 
+    @Override
+    public void linkDown(String peer, int link, LinkLoss reason) {
+        emitter.link(peer, link, false);
+        event(NodeEvent.Kind.LINK, peer, "link " + link + " is lost: " + reason);
+    }
+
+    @Override
+    public void linkUp(String peer, int link) {
+        emitter.link(peer, link, true);
+        event(NodeEvent.Kind.LINK, peer, "link " + link + " works");
+    }
+
+    private void event(NodeEvent.Kind kind, String peer, String text) {
+        long nowMs = System.currentTimeMillis();
+        Thread.ofVirtual().start(() -> events.add(new NodeEvent(nowMs, kind, self, peer, text)));
+    }
+
+    @Override
+    public void message(String peer, byte[] bytes) {
+        NodeMessage message = NodeMessage.decode(bytes);
+        if (message != null) {
+            loop.submit(new Input.Received(peer, message));
+        }
+    }
+}
