@@ -74,6 +74,7 @@
         <nullaway.version>0.14.3</nullaway.version>
         <picocli.version>4.7.7</picocli.version>
         <prometheus.version>1.10.0</prometheus.version>
+        <protobuf.version>4.36.2</protobuf.version>
         <ratis.version>3.3.0</ratis.version>
         <selenium.version>4.38.0</selenium.version>
         <slf4j.version>2.0.18</slf4j.version>
@@ -89,6 +90,7 @@
         <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
         <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
         <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
+        <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
         <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
     </properties>
 
@@ -263,6 +265,11 @@
                 <version>${gson.version}</version>
             </dependency>
             <dependency>
+                <groupId>com.google.protobuf</groupId>
+                <artifactId>protobuf-javalite</artifactId>
+                <version>${protobuf.version}</version>
+            </dependency>
+            <dependency>
                 <groupId>io.prometheus</groupId>
                 <artifactId>prometheus-metrics-model</artifactId>
                 <version>${prometheus.version}</version>
@@ -271,8 +278,8 @@
                 <groupId>io.prometheus</groupId>
                 <artifactId>prometheus-metrics-exposition-textformats</artifactId>
                 <version>${prometheus.version}</version>
-        </dependency>
-        <dependency>
+            </dependency>
+            <dependency>
                 <groupId>com.fasterxml.jackson.core</groupId>
                 <artifactId>jackson-core</artifactId>
                 <version>${jackson.version}</version>
@@ -449,7 +456,7 @@
                         <arg>-XDcompilePolicy=simple</arg>
                         <arg>--should-stop=ifError=FLOW</arg>
                         <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                        <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:EqualsGetClass:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:InvalidParam:OFF -Xep:EnumOrdinal:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:ReferenceEquality:OFF -Xep:ImmutableEnumChecker:OFF</arg>
+                        <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:EqualsGetClass:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:InvalidParam:OFF -Xep:EnumOrdinal:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:ReferenceEquality:OFF -Xep:ImmutableEnumChecker:OFF</arg>
                     </compilerArgs>
                     <annotationProcessorPaths>
                         <path>
@@ -494,6 +501,8 @@
                 </dependencies>
                 <configuration>
                     <configLocation>${maven.multiModuleProjectDirectory}/build-tools/sizes.checkstyle.xml</configLocation>
+                    <!-- Leaves out generated sources. -->
+                    <sourceDirectories>${project.build.sourceDirectory}</sourceDirectories>
                     <includeTestSourceDirectory>true</includeTestSourceDirectory>
                     <consoleOutput>true</consoleOutput>
                     <violationSeverity>warning</violationSeverity>
@@ -548,6 +557,9 @@
                     <version>${forbiddenapis.version}</version>
                     <configuration>
                         <failOnUnsupportedJava>false</failOnUnsupportedJava>
+                        <excludes>
+                            <exclude>**/proto/*.class</exclude>
+                        </excludes>
                         <signaturesFiles>
                             <signaturesFile>${maven.multiModuleProjectDirectory}/build-tools/pure-module.forbidden.txt</signaturesFile>
                         </signaturesFiles>
@@ -558,6 +570,28 @@
                             <phase>process-classes</phase>
                             <goals>
                                 <goal>check</goal>
+                            </goals>
+                        </execution>
+                    </executions>
+                </plugin>
+                <plugin>
+                    <!-- Compiles src/main/proto. Each file names a Java package that ends in ".proto". -->
+                    <groupId>io.github.ascopes</groupId>
+                    <artifactId>protobuf-maven-plugin</artifactId>
+                    <version>${protobuf-maven-plugin.version}</version>
+                    <configuration>
+                        <protocVersion>${protobuf.version}</protocVersion>
+                        <liteOnly>true</liteOnly>
+                        <sourceDirectories>
+                            <sourceDirectory>${project.basedir}/src/main/proto</sourceDirectory>
+                        </sourceDirectories>
+                        <ignoreProjectDependencies>true</ignoreProjectDependencies>
+                    </configuration>
+                    <executions>
+                        <execution>
+                            <id>protobuf</id>
+                            <goals>
+                                <goal>generate</goal>
                             </goals>
                         </execution>
                     </executions>
@@ -591,6 +625,7 @@
                 <enforcer.skip>true</enforcer.skip>
                 <maven.main.skip>true</maven.main.skip>
                 <maven.resources.skip>true</maven.resources.skip>
+                <protobuf.skip>true</protobuf.skip>
             </properties>
         </profile>
         <profile>

@@ -85,6 +85,7 @@ class ArchitectureTest {
                     "com.dynatrace.hash4j.hashing.",
                     "com.fasterxml.jackson.core.",
                     "com.google.gson.",
+                    "com.google.protobuf.",
                     "io.aplomb.",
                     "io.netty.buffer.",
                     "org.bouncycastle.asn1.",
@@ -177,6 +178,7 @@ class ArchitectureTest {
                                                 type.isTopLevelClass()
                                                         && isPublic(type.getModifiers()))
                                 .filter(type -> type.tryGetMethod("main", String[].class).isEmpty())
+                                .filter(type -> !isGenerated(type))
                                 .map(JavaClass::getName)
                                 .filter(name -> !needed.contains(name)))
                 .isEmpty();
@@ -234,6 +236,11 @@ class ArchitectureTest {
 
     private static boolean isPublic(Set<JavaModifier> modifiers) {
         return modifiers.contains(JavaModifier.PUBLIC);
+    }
+
+    /** Returns whether protoc generated the type. It makes every type public. */
+    private static boolean isGenerated(JavaClass type) {
+        return type.getPackageName().endsWith(".proto");
     }
 
     private static boolean isPure(JavaClass type) {

@@ -1,15 +1,16 @@
 package io.aplomb.cluster.controller;
 
-import static io.aplomb.cluster.controller.Cibs.element;
+import io.aplomb.cluster.controller.proto.CommandProto;
 
-import io.aplomb.cluster.model.Element;
-import org.jspecify.annotations.Nullable;
-
-/** Binary codec for the commands and replies of the replicated log. Pure. */
+/**
+ * Protobuf codec for the commands and replies of the replicated log ({@code command.proto}). Pure.
+ *
+ * <p>A new command needs a message and a member of {@code Entry.command} in the schema, a case in
+ * both switches, and a {@code write} and a {@code read} method here. A new field needs a line in
+ * the schema and in those two methods.
+ */
 public final class CommandCodec {
     private CommandCodec() {}
-
-    private static final String SUBMITTED_AT = "given";
 
     /**
      * A log entry.
@@ -20,7 +21,7 @@ public final class CommandCodec {
 
     /** Encodes a command without a timestamp. */
     public static byte[] encode(Command command) {
-        return ElementCodec.encode(tree(command));
+        return encode(command, 0);
     }
 
     /**
@@ -29,36 +30,36 @@ public final class CommandCodec {
      * @param atMs the submission time, in milliseconds since the epoch
      */
     public static byte[] encode(Command command, long atMs) {
-        return ElementCodec.encode(tree(command).with(SUBMITTED_AT, number(atMs)));
+        return entry(command).setAtMs(atMs).build().toByteArray();
+    }
+
+    /** Encodes a reply. */
+    public static byte[] encode(Reply reply) {
+        CommandProto.Reply.Builder out = CommandProto.Reply.newBuilder();
+        switch (reply) {
+            case Reply.Accepted it -> out.setAcceptedVersion(it.version());
+            case Reply.Refused it -> out.setRefusedReason(it.reason());
+        }
+        return out.build().toByteArray();
     }
 
     /**
      * Decodes a log entry.
      *
-     * @throws IllegalArgumentException if the bytes are malformed
+     * @throws IllegalArgumentException if the bytes are malformed or the command is unknown
      */
     public static Entry decodeEntry(byte[] bytes) {
-        Element tree = ElementCodec.decode(bytes);
-        return new Entry(command(tree), Trees.number(tree, SUBMITTED_AT));
+        CommandProto.Entry entry = RecordCodec.parse(CommandProto.Entry.parser(), bytes);
+        return new Entry(command(entry), entry.getAtMs());
     }
 
     /**
      * Decodes a command.
      *
-     * @throws IllegalArgumentException if the bytes are malformed
+     * @throws IllegalArgumentException if the bytes are malformed or the command is unknown
      */
     public static Command decode(byte[] bytes) {
-        return command(ElementCodec.decode(bytes));
-    }
-
-    /** Encodes a reply. */
-    public static byte[] encode(Reply reply) {
-        return ElementCodec.encode(
-                switch (reply) {
-                    case Reply.Accepted accepted ->
-                            element("accepted", "version", accepted.version());
-                    case Reply.Refused refused -> element("refused", "why", refused.reason());
-                });
+        return decodeEntry(bytes).command();
     }
 
     /**
@@ -67,209 +68,325 @@ public final class CommandCodec {
      * @throws IllegalArgumentException if the bytes are malformed
      */
     public static Reply decodeReply(byte[] bytes) {
-        Element tree = ElementCodec.decode(bytes);
-        return tree.is("accepted")
-                ? new Reply.Accepted(Trees.text(tree, "version"))
-                : new Reply.Refused(Trees.text(tree, "why"));
+        CommandProto.Reply reply = RecordCodec.parse(CommandProto.Reply.parser(), bytes);
+        return switch (reply.getOutcomeCase()) {
+            case ACCEPTED_VERSION -> new Reply.Accepted(reply.getAcceptedVersion());
+            case REFUSED_REASON -> new Reply.Refused(reply.getRefusedReason());
+            case OUTCOME_NOT_SET -> throw new IllegalArgumentException("unknown reply");
+        };
     }
 
-    private static Element tree(Command command) {
+    private static CommandProto.Entry.Builder entry(Command command) {
+        CommandProto.Entry.Builder out = CommandProto.Entry.newBuilder();
         return switch (command) {
-            case Command.ReplaceConfiguration it ->
-                    optional(
-                                    authored("replace", it.author(), it.comment(), it.atMs()),
-                                    "expected",
-                                    it.expectedVersion())
-                            .withChild(it.configuration());
-            case Command.ChangeMembership it -> {
-                Element tree = element("members").withChild(Trees.ofMembership(it.membership()));
-                Membership known = it.expected();
-                yield known == null
-                        ? tree
-                        : tree.withChild(element("known").withChild(Trees.ofMembership(known)));
-            }
-            case Command.BecomeLeader it -> becomeLeader(it);
-            case Command.NodeUp it ->
-                    element(
-                                    "up",
-                                    "node",
-                                    it.node(),
-                                    "incarnation",
-                                    it.incarnation(),
-                                    "at",
-                                    number(it.atMs()))
-                            .withChild(Trees.ofPairs("attributes", it.attributes()));
-            case Command.RevokeSession it ->
-                    session("bar", it.node(), it.session())
-                            .with("barred", Trees.flag(it.revoked()));
-            case Command.NodeDown it ->
-                    session("down", it.node(), it.session())
-                            .with("clean", Trees.flag(it.clean()))
-                            .with("cause", it.cause())
-                            .with("at", number(it.atMs()));
-            case Command.RequestShutdown it ->
-                    element("leave", "node", it.node(), "at", number(it.atMs()));
-            case Command.DispatchOperations it ->
-                    element("orders", "term", number(it.term()))
-                            .withChildren(it.requests().stream().map(Trees::ofPending).toList());
-            case Command.RecordResults it ->
-                    session("results", it.node(), it.session())
-                            .with("first", number(it.first()))
-                            .with("at", number(it.atMs()))
-                            .withChildren(it.results().stream().map(Trees::ofResult).toList());
-            case Command.ExpireOperation it ->
-                    element("expire", "node", it.node(), "at", number(it.atMs()))
-                            .withChild(Trees.ofRequest(it.request()));
-            case Command.SetAttribute it ->
-                    optional(
-                            element("attribute", "node", it.node(), "name", it.name()),
-                            "value",
-                            it.value());
-            case Command.CleanUp it -> cleanUp(it);
-            case Command.ClearFailures it ->
-                    element("clear", "resource", it.resource(), "node", it.node());
-            case Command.ForgetResource it ->
-                    element("forget", "node", it.node(), "resource", it.resource());
-            case Command.RecordFencing it ->
-                    element("fenced", "session", Long.toString(it.session()))
-                            .withChild(Trees.ofFencing(it.fencing()));
-            case Command.SetTicket it -> ticket(it);
-            case Command.PutDocument it ->
-                    authored("document", it.author(), it.comment(), it.atMs())
-                            .with("name", it.name())
-                            .with("content", it.content())
-                            .with("expected", number(it.expectedVersion()));
-            case Command.AlertsDelivered it -> AlertLogTrees.ofOffsets("told", it.offsets());
+            case Command.ReplaceConfiguration it -> out.setReplaceConfiguration(write(it));
+            case Command.ChangeMembership it -> out.setChangeMembership(write(it));
+            case Command.BecomeLeader it -> out.setBecomeLeader(write(it));
+            case Command.NodeUp it -> out.setNodeUp(write(it));
+            case Command.RevokeSession it -> out.setRevokeSession(write(it));
+            case Command.NodeDown it -> out.setNodeDown(write(it));
+            case Command.RequestShutdown it -> out.setRequestShutdown(write(it));
+            case Command.DispatchOperations it -> out.setDispatchOperations(write(it));
+            case Command.RecordResults it -> out.setRecordResults(write(it));
+            case Command.ExpireOperation it -> out.setExpireOperation(write(it));
+            case Command.SetAttribute it -> out.setSetAttribute(write(it));
+            case Command.CleanUp it -> out.setCleanUp(write(it));
+            case Command.ClearFailures it -> out.setClearFailures(write(it));
+            case Command.ForgetResource it -> out.setForgetResource(write(it));
+            case Command.RecordFencing it -> out.setRecordFencing(write(it));
+            case Command.SetTicket it -> out.setSetTicket(write(it));
+            case Command.PutDocument it -> out.setPutDocument(write(it));
+            case Command.AlertsDelivered it -> out.setAlertsDelivered(write(it));
         };
     }
 
-    private static Element becomeLeader(Command.BecomeLeader command) {
-        Element tree = element("office", "node", command.node(), "term", number(command.term()));
-        Membership initialMembers = command.initialMembers();
-        return initialMembers == null ? tree : tree.withChild(Trees.ofMembership(initialMembers));
-    }
-
-    private static Element ticket(Command.SetTicket it) {
-        return element("ticket", "ticket", it.ticket())
-                .with("attribute", it.attribute())
-                .with("value", it.value());
-    }
-
-    private static Element session(String name, String node, long session) {
-        return element(name, "node", node, "session", number(session));
-    }
-
-    private static String number(long number) {
-        return Long.toString(number);
-    }
-
-    private static Element cleanUp(Command.CleanUp it) {
-        Element tree = element("cleanup", "history", Trees.flag(it.includeHistory()));
-        tree = optional(tree, "resource", it.resource());
-        tree = optional(tree, "node", it.node());
-        return optional(tree, "operation", it.operation());
-    }
-
-    private static Element authored(String name, String author, String comment, long atMs) {
-        return element(name, "author", author, "comment", comment, "at", number(atMs));
-    }
-
-    private static Element optional(Element tree, String name, @Nullable String value) {
-        return value == null ? tree : tree.with(name, value);
-    }
-
-    private static Command command(Element tree) {
-        String node = Trees.text(tree, "node");
-        long atMs = Trees.number(tree, "at");
-        return switch (tree.name()) {
-            case "replace" ->
-                    new Command.ReplaceConfiguration(
-                            tree.childOrEmpty("configuration"),
-                            tree.attribute("expected"),
-                            Trees.text(tree, "author"),
-                            Trees.text(tree, "comment"),
-                            atMs);
-            case "members" ->
-                    new Command.ChangeMembership(
-                            tree.child("known")
-                                    .map(
-                                            known ->
-                                                    Trees.membership(
-                                                            known.childOrEmpty("membership")))
-                                    .orElse(null),
-                            Trees.membership(tree.childOrEmpty("membership")));
-            case "office" ->
-                    new Command.BecomeLeader(
-                            node,
-                            Trees.number(tree, "term"),
-                            tree.child("membership").map(Trees::membership).orElse(null));
-            case "up" ->
-                    new Command.NodeUp(
-                            node,
-                            Trees.text(tree, "incarnation"),
-                            Trees.pairs(tree.childOrEmpty("attributes")),
-                            atMs);
-            case "bar" ->
-                    new Command.RevokeSession(
-                            node, Trees.number(tree, "session"), Trees.flag(tree, "barred"));
-            case "down" ->
-                    new Command.NodeDown(
-                            node,
-                            Trees.number(tree, "session"),
-                            Trees.flag(tree, "clean"),
-                            Trees.text(tree, "cause"),
-                            atMs);
-            case "leave" -> new Command.RequestShutdown(node, atMs);
-            case "orders" ->
-                    new Command.DispatchOperations(
-                            Trees.number(tree, "term"),
-                            tree.children("pending").stream().map(Trees::pending).toList());
-            case "results" ->
-                    new Command.RecordResults(
-                            node,
-                            Trees.number(tree, "session"),
-                            Trees.number(tree, "first"),
-                            tree.children("result").stream().map(Trees::result).toList(),
-                            atMs);
-            case "expire" ->
-                    new Command.ExpireOperation(
-                            node, Trees.request(tree.childOrEmpty("order")), atMs);
-            default -> smallCommand(tree, node, atMs);
+    private static Command command(CommandProto.Entry entry) {
+        return switch (entry.getCommandCase()) {
+            case REPLACE_CONFIGURATION -> read(entry.getReplaceConfiguration());
+            case CHANGE_MEMBERSHIP -> read(entry.getChangeMembership());
+            case BECOME_LEADER -> read(entry.getBecomeLeader());
+            case NODE_UP -> read(entry.getNodeUp());
+            case REVOKE_SESSION -> read(entry.getRevokeSession());
+            case NODE_DOWN -> read(entry.getNodeDown());
+            case REQUEST_SHUTDOWN -> read(entry.getRequestShutdown());
+            case DISPATCH_OPERATIONS -> read(entry.getDispatchOperations());
+            case RECORD_RESULTS -> read(entry.getRecordResults());
+            case EXPIRE_OPERATION -> read(entry.getExpireOperation());
+            case SET_ATTRIBUTE -> read(entry.getSetAttribute());
+            case CLEAN_UP -> read(entry.getCleanUp());
+            case CLEAR_FAILURES -> read(entry.getClearFailures());
+            case FORGET_RESOURCE -> read(entry.getForgetResource());
+            case RECORD_FENCING -> read(entry.getRecordFencing());
+            case SET_TICKET -> read(entry.getSetTicket());
+            case PUT_DOCUMENT -> read(entry.getPutDocument());
+            case ALERTS_DELIVERED -> read(entry.getAlertsDelivered());
+            case COMMAND_NOT_SET -> throw new IllegalArgumentException("unknown command");
         };
     }
 
-    private static Command smallCommand(Element tree, String node, long atMs) {
-        return switch (tree.name()) {
-            case "attribute" ->
-                    new Command.SetAttribute(
-                            node, Trees.text(tree, "name"), tree.attribute("value"));
-            case "cleanup" ->
-                    new Command.CleanUp(
-                            tree.attribute("resource"),
-                            tree.attribute("node"),
-                            tree.attribute("operation"),
-                            Trees.flag(tree, "history"));
-            case "clear" -> new Command.ClearFailures(Trees.text(tree, "resource"), node);
-            case "forget" -> new Command.ForgetResource(node, Trees.text(tree, "resource"));
-            case "fenced" ->
-                    new Command.RecordFencing(
-                            Trees.fencing(tree.childOrEmpty("fencing")),
-                            Long.parseLong(tree.attribute("session", "-1")));
-            case "told" -> new Command.AlertsDelivered(AlertLogTrees.offsets(tree));
-            case "ticket" ->
-                    new Command.SetTicket(
-                            Trees.text(tree, "ticket"),
-                            Trees.text(tree, "attribute"),
-                            Trees.text(tree, "value"));
-            case "document" ->
-                    new Command.PutDocument(
-                            Trees.text(tree, "name"),
-                            Trees.text(tree, "content"),
-                            Trees.number(tree, "expected"),
-                            Trees.text(tree, "author"),
-                            Trees.text(tree, "comment"),
-                            atMs);
-            default -> throw new IllegalArgumentException("unknown command '" + tree.name() + "'");
-        };
+    private static CommandProto.ReplaceConfiguration write(Command.ReplaceConfiguration it) {
+        CommandProto.ReplaceConfiguration.Builder out =
+                CommandProto.ReplaceConfiguration.newBuilder()
+                        .setConfiguration(ElementCodec.write(it.configuration()))
+                        .setAuthor(it.author())
+                        .setComment(it.comment())
+                        .setAtMs(it.atMs());
+        if (it.expectedVersion() != null) {
+            out.setExpectedVersion(it.expectedVersion());
+        }
+        return out.build();
+    }
+
+    private static Command.ReplaceConfiguration read(CommandProto.ReplaceConfiguration it) {
+        return new Command.ReplaceConfiguration(
+                ElementCodec.read(it.getConfiguration()),
+                it.hasExpectedVersion() ? it.getExpectedVersion() : null,
+                it.getAuthor(),
+                it.getComment(),
+                it.getAtMs());
+    }
+
+    private static CommandProto.ChangeMembership write(Command.ChangeMembership it) {
+        CommandProto.ChangeMembership.Builder out =
+                CommandProto.ChangeMembership.newBuilder()
+                        .setMembership(MembershipCodec.write(it.membership()));
+        if (it.expected() != null) {
+            out.setExpected(MembershipCodec.write(it.expected()));
+        }
+        return out.build();
+    }
+
+    private static Command.ChangeMembership read(CommandProto.ChangeMembership it) {
+        return new Command.ChangeMembership(
+                it.hasExpected() ? MembershipCodec.read(it.getExpected()) : null,
+                MembershipCodec.read(it.getMembership()));
+    }
+
+    private static CommandProto.BecomeLeader write(Command.BecomeLeader it) {
+        CommandProto.BecomeLeader.Builder out =
+                CommandProto.BecomeLeader.newBuilder().setNode(it.node()).setTerm(it.term());
+        if (it.initialMembers() != null) {
+            out.setInitialMembers(MembershipCodec.write(it.initialMembers()));
+        }
+        return out.build();
+    }
+
+    private static Command.BecomeLeader read(CommandProto.BecomeLeader it) {
+        return new Command.BecomeLeader(
+                it.getNode(),
+                it.getTerm(),
+                it.hasInitialMembers() ? MembershipCodec.read(it.getInitialMembers()) : null);
+    }
+
+    private static CommandProto.NodeUp write(Command.NodeUp it) {
+        return CommandProto.NodeUp.newBuilder()
+                .setNode(it.node())
+                .setIncarnation(it.incarnation())
+                .addAllAttributes(RecordCodec.writePairs(it.attributes()))
+                .setAtMs(it.atMs())
+                .build();
+    }
+
+    private static Command.NodeUp read(CommandProto.NodeUp it) {
+        return new Command.NodeUp(
+                it.getNode(),
+                it.getIncarnation(),
+                RecordCodec.readPairs(it.getAttributesList()),
+                it.getAtMs());
+    }
+
+    private static CommandProto.RevokeSession write(Command.RevokeSession it) {
+        return CommandProto.RevokeSession.newBuilder()
+                .setNode(it.node())
+                .setSession(it.session())
+                .setRevoked(it.revoked())
+                .build();
+    }
+
+    private static Command.RevokeSession read(CommandProto.RevokeSession it) {
+        return new Command.RevokeSession(it.getNode(), it.getSession(), it.getRevoked());
+    }
+
+    private static CommandProto.NodeDown write(Command.NodeDown it) {
+        return CommandProto.NodeDown.newBuilder()
+                .setNode(it.node())
+                .setSession(it.session())
+                .setClean(it.clean())
+                .setCause(it.cause())
+                .setAtMs(it.atMs())
+                .build();
+    }
+
+    private static Command.NodeDown read(CommandProto.NodeDown it) {
+        return new Command.NodeDown(
+                it.getNode(), it.getSession(), it.getClean(), it.getCause(), it.getAtMs());
+    }
+
+    private static CommandProto.RequestShutdown write(Command.RequestShutdown it) {
+        return CommandProto.RequestShutdown.newBuilder()
+                .setNode(it.node())
+                .setAtMs(it.atMs())
+                .build();
+    }
+
+    private static Command.RequestShutdown read(CommandProto.RequestShutdown it) {
+        return new Command.RequestShutdown(it.getNode(), it.getAtMs());
+    }
+
+    private static CommandProto.DispatchOperations write(Command.DispatchOperations it) {
+        return CommandProto.DispatchOperations.newBuilder()
+                .setTerm(it.term())
+                .addAllRequests(it.requests().stream().map(RecordCodec::write).toList())
+                .build();
+    }
+
+    private static Command.DispatchOperations read(CommandProto.DispatchOperations it) {
+        return new Command.DispatchOperations(
+                it.getTerm(), it.getRequestsList().stream().map(RecordCodec::read).toList());
+    }
+
+    private static CommandProto.RecordResults write(Command.RecordResults it) {
+        return CommandProto.RecordResults.newBuilder()
+                .setNode(it.node())
+                .setSession(it.session())
+                .setFirst(it.first())
+                .addAllResults(it.results().stream().map(RecordCodec::write).toList())
+                .setAtMs(it.atMs())
+                .build();
+    }
+
+    private static Command.RecordResults read(CommandProto.RecordResults it) {
+        return new Command.RecordResults(
+                it.getNode(),
+                it.getSession(),
+                it.getFirst(),
+                it.getResultsList().stream().map(RecordCodec::read).toList(),
+                it.getAtMs());
+    }
+
+    private static CommandProto.ExpireOperation write(Command.ExpireOperation it) {
+        return CommandProto.ExpireOperation.newBuilder()
+                .setNode(it.node())
+                .setRequest(RecordCodec.write(it.request()))
+                .setAtMs(it.atMs())
+                .build();
+    }
+
+    private static Command.ExpireOperation read(CommandProto.ExpireOperation it) {
+        return new Command.ExpireOperation(
+                it.getNode(), RecordCodec.read(it.getRequest()), it.getAtMs());
+    }
+
+    private static CommandProto.SetAttribute write(Command.SetAttribute it) {
+        CommandProto.SetAttribute.Builder out =
+                CommandProto.SetAttribute.newBuilder().setNode(it.node()).setName(it.name());
+        if (it.value() != null) {
+            out.setValue(it.value());
+        }
+        return out.build();
+    }
+
+    private static Command.SetAttribute read(CommandProto.SetAttribute it) {
+        return new Command.SetAttribute(
+                it.getNode(), it.getName(), it.hasValue() ? it.getValue() : null);
+    }
+
+    private static CommandProto.CleanUp write(Command.CleanUp it) {
+        CommandProto.CleanUp.Builder out =
+                CommandProto.CleanUp.newBuilder().setIncludeHistory(it.includeHistory());
+        if (it.resource() != null) {
+            out.setResource(it.resource());
+        }
+        if (it.node() != null) {
+            out.setNode(it.node());
+        }
+        if (it.operation() != null) {
+            out.setOperation(it.operation());
+        }
+        return out.build();
+    }
+
+    private static Command.CleanUp read(CommandProto.CleanUp it) {
+        return new Command.CleanUp(
+                it.hasResource() ? it.getResource() : null,
+                it.hasNode() ? it.getNode() : null,
+                it.hasOperation() ? it.getOperation() : null,
+                it.getIncludeHistory());
+    }
+
+    private static CommandProto.ClearFailures write(Command.ClearFailures it) {
+        return CommandProto.ClearFailures.newBuilder()
+                .setResource(it.resource())
+                .setNode(it.node())
+                .build();
+    }
+
+    private static Command.ClearFailures read(CommandProto.ClearFailures it) {
+        return new Command.ClearFailures(it.getResource(), it.getNode());
+    }
+
+    private static CommandProto.ForgetResource write(Command.ForgetResource it) {
+        return CommandProto.ForgetResource.newBuilder()
+                .setNode(it.node())
+                .setResource(it.resource())
+                .build();
+    }
+
+    private static Command.ForgetResource read(CommandProto.ForgetResource it) {
+        return new Command.ForgetResource(it.getNode(), it.getResource());
+    }
+
+    private static CommandProto.RecordFencing write(Command.RecordFencing it) {
+        return CommandProto.RecordFencing.newBuilder()
+                .setFencing(RecordCodec.write(it.fencing()))
+                .setSession(it.session())
+                .build();
+    }
+
+    private static Command.RecordFencing read(CommandProto.RecordFencing it) {
+        return new Command.RecordFencing(RecordCodec.read(it.getFencing()), it.getSession());
+    }
+
+    private static CommandProto.SetTicket write(Command.SetTicket it) {
+        return CommandProto.SetTicket.newBuilder()
+                .setTicket(it.ticket())
+                .setAttribute(it.attribute())
+                .setValue(it.value())
+                .build();
+    }
+
+    private static Command.SetTicket read(CommandProto.SetTicket it) {
+        return new Command.SetTicket(it.getTicket(), it.getAttribute(), it.getValue());
+    }
+
+    private static CommandProto.PutDocument write(Command.PutDocument it) {
+        return CommandProto.PutDocument.newBuilder()
+                .setName(it.name())
+                .setContent(it.content())
+                .setExpectedVersion(it.expectedVersion())
+                .setAuthor(it.author())
+                .setComment(it.comment())
+                .setAtMs(it.atMs())
+                .build();
+    }
+
+    private static Command.PutDocument read(CommandProto.PutDocument it) {
+        return new Command.PutDocument(
+                it.getName(),
+                it.getContent(),
+                it.getExpectedVersion(),
+                it.getAuthor(),
+                it.getComment(),
+                it.getAtMs());
+    }
+
+    private static CommandProto.AlertsDelivered write(Command.AlertsDelivered it) {
+        return CommandProto.AlertsDelivered.newBuilder()
+                .addAllOffsets(RecordCodec.writeOffsets(it.offsets()))
+                .build();
+    }
+
+    private static Command.AlertsDelivered read(CommandProto.AlertsDelivered it) {
+        return new Command.AlertsDelivered(RecordCodec.readOffsets(it.getOffsetsList()));
     }
 }

@@ -1,33 +1,30 @@
 package io.aplomb.cluster.controller;
 
-import static io.aplomb.cluster.controller.Cibs.element;
-
-import io.aplomb.cluster.model.Element;
-import java.util.ArrayList;
+import io.aplomb.cluster.controller.proto.StateProto;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Set;
 
-/** Binary codec for snapshots of the cluster state. Pure. */
+/** Protobuf codec for snapshots of the cluster state ({@code state.proto}). Pure. */
 public final class StateCodec {
     private StateCodec() {}
 
     /** Encodes a state. */
     public static byte[] encode(ClusterState state) {
-        List<Element> parts = new ArrayList<>();
-        parts.add(element("information").withChild(state.cib()));
-        parts.add(Trees.ofMembership(state.membership()));
-        state.sessions().forEach((node, session) -> parts.add(ofSession(node, session)));
-        state.pending().forEach(pending -> parts.add(Trees.ofPending(pending)));
-        state.history().forEach(version -> parts.add(ofVersion(version)));
-        state.fencings().forEach(fencing -> parts.add(Trees.ofFencing(fencing)));
-        state.documents().values().forEach(document -> parts.add(ofDocument(document)));
-        parts.add(AlertLogTrees.of(state.alertLog()));
-        state.departed().forEach(identity -> parts.add(element("departed", "id", identity)));
-        return ElementCodec.encode(
-                element("state", "leader", state.leader(), "term", Long.toString(state.term()))
-                        .withChildren(parts));
+        StateProto.ClusterState.Builder out =
+                StateProto.ClusterState.newBuilder()
+                        .setCib(ElementCodec.write(state.cib()))
+                        .setMembership(MembershipCodec.write(state.membership()))
+                        .setLeader(state.leader())
+                        .setTerm(state.term())
+                        .setAlertLog(AlertLogCodec.write(state.alertLog()))
+                        .addAllDeparted(state.departed());
+        state.sessions().forEach((node, session) -> out.addSessions(named(node, session)));
+        state.pending().forEach(pending -> out.addPending(RecordCodec.write(pending)));
+        state.history().forEach(version -> out.addHistory(write(version)));
+        state.fencings().forEach(fencing -> out.addFencings(RecordCodec.write(fencing)));
+        state.documents().values().forEach(document -> out.addDocuments(write(document)));
+        return out.build().toByteArray();
     }
 
     /**
@@ -36,103 +33,90 @@ public final class StateCodec {
      * @throws IllegalArgumentException if the bytes are malformed
      */
     public static ClusterState decode(byte[] bytes) {
-        Element tree = ElementCodec.decode(bytes);
+        StateProto.ClusterState it = RecordCodec.parse(StateProto.ClusterState.parser(), bytes);
         Map<String, NodeSession> sessions = new LinkedHashMap<>();
-        tree.children("session")
-                .forEach(each -> sessions.put(Trees.text(each, "node"), session(each)));
+        it.getSessionsList().forEach(each -> sessions.put(each.getNode(), read(each.getSession())));
         Map<String, StoredDocument> documents = new LinkedHashMap<>();
-        tree.children("document")
-                .forEach(each -> documents.put(Trees.text(each, "name"), document(each)));
+        it.getDocumentsList().forEach(each -> documents.put(each.getName(), read(each)));
         return new ClusterState(
-                tree.childOrEmpty("information").childOrEmpty("cib"),
-                Trees.membership(tree.childOrEmpty("membership")),
+                ElementCodec.read(it.getCib()),
+                MembershipCodec.read(it.getMembership()),
                 sessions,
-                tree.children("pending").stream().map(Trees::pending).toList(),
-                tree.children("version").stream().map(StateCodec::version).toList(),
-                tree.children("fencing").stream().map(Trees::fencing).toList(),
+                it.getPendingList().stream().map(RecordCodec::read).toList(),
+                it.getHistoryList().stream().map(StateCodec::read).toList(),
+                it.getFencingsList().stream().map(RecordCodec::read).toList(),
                 documents,
-                Trees.text(tree, "leader"),
-                Trees.number(tree, "term"),
-                AlertLogTrees.alertLog(tree.childOrEmpty("bulletin")),
-                tree.children("departed").stream().map(Element::id).collect(Collectors.toSet()));
+                it.getLeader(),
+                it.getTerm(),
+                AlertLogCodec.read(it.getAlertLog()),
+                Set.copyOf(it.getDepartedList()));
     }
 
-    private static Element ofSession(String node, NodeSession session) {
-        return element(
-                "session",
-                "node",
-                node,
-                "number",
-                Long.toString(session.number()),
-                "incarnation",
-                session.incarnation(),
-                "up",
-                Trees.flag(session.up()),
-                "barred",
-                Trees.flag(session.withRevoked()),
-                "bars",
-                Integer.toString(session.revocations()),
-                "last",
-                Long.toString(session.lastResult()));
+    private static StateProto.NamedSession named(String node, NodeSession session) {
+        return StateProto.NamedSession.newBuilder()
+                .setNode(node)
+                .setSession(write(session))
+                .build();
     }
 
-    private static NodeSession session(Element tree) {
+    private static StateProto.NodeSession write(NodeSession it) {
+        return StateProto.NodeSession.newBuilder()
+                .setNumber(it.number())
+                .setIncarnation(it.incarnation())
+                .setUp(it.up())
+                .setRevoked(it.withRevoked())
+                .setRevocations(it.revocations())
+                .setLastResult(it.lastResult())
+                .build();
+    }
+
+    private static NodeSession read(StateProto.NodeSession it) {
         return new NodeSession(
-                Trees.number(tree, "number"),
-                Trees.text(tree, "incarnation"),
-                Trees.flag(tree, "up"),
-                Trees.flag(tree, "barred"),
-                (int) Trees.number(tree, "bars"),
-                Trees.number(tree, "last"));
+                it.getNumber(),
+                it.getIncarnation(),
+                it.getUp(),
+                it.getRevoked(),
+                it.getRevocations(),
+                it.getLastResult());
     }
 
-    private static Element ofVersion(ConfigurationVersion version) {
-        return element(
-                        "version",
-                        "version",
-                        version.version(),
-                        "at",
-                        Long.toString(version.atMs()),
-                        "author",
-                        version.author(),
-                        "comment",
-                        version.comment())
-                .withChild(version.configuration());
+    private static StateProto.ConfigurationVersion write(ConfigurationVersion it) {
+        return StateProto.ConfigurationVersion.newBuilder()
+                .setVersion(it.version())
+                .setAtMs(it.atMs())
+                .setAuthor(it.author())
+                .setComment(it.comment())
+                .setConfiguration(ElementCodec.write(it.configuration()))
+                .build();
     }
 
-    private static ConfigurationVersion version(Element tree) {
+    private static ConfigurationVersion read(StateProto.ConfigurationVersion it) {
         return new ConfigurationVersion(
-                Trees.text(tree, "version"),
-                Trees.number(tree, "at"),
-                Trees.text(tree, "author"),
-                Trees.text(tree, "comment"),
-                tree.childOrEmpty("configuration"));
+                it.getVersion(),
+                it.getAtMs(),
+                it.getAuthor(),
+                it.getComment(),
+                ElementCodec.read(it.getConfiguration()));
     }
 
-    private static Element ofDocument(StoredDocument document) {
-        return element(
-                "document",
-                "name",
-                document.name(),
-                "version",
-                Long.toString(document.version()),
-                "content",
-                document.content(),
-                "author",
-                document.author(),
-                "comment",
-                document.comment(),
-                "at",
-                Long.toString(document.atMs()));
+    private static StateProto.StoredDocument write(StoredDocument it) {
+        return StateProto.StoredDocument.newBuilder()
+                .setName(it.name())
+                .setVersion(it.version())
+                .setContent(it.content())
+                .setAuthor(it.author())
+                .setComment(it.comment())
+                .setAtMs(it.atMs())
+                .build();
     }
 
-    private static StoredDocument document(Element tree) {
+    private static StoredDocument read(StateProto.StoredDocument it) {
         return new StoredDocument(
-                Trees.text(tree, "name"),
-                Trees.number(tree, "version"),
-                Trees.text(tree, "content"),
-                Trees.text(tree, "author"),
-                Trees.text(tree, "comment"),
-                Trees.number(tree, "at"));
+                it.getName(),
+                it.getVersion(),
+                it.getContent(),
+                it.getAuthor(),
+                it.getComment(),
+                it.getAtMs());
     }
 }

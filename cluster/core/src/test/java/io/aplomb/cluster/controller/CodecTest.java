@@ -149,7 +149,7 @@ class CodecTest {
 
     @Test
     void invalidBytes_areRejected() {
-        assertThatThrownBy(() -> ElementCodec.decode(new byte[0]))
+        assertThatThrownBy(() -> StateCodec.decode(new byte[0]))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -1,8 +1,9 @@
 package io.aplomb.cluster.store;
 
-import java.nio.ByteBuffer;
+import com.google.protobuf.ByteString;
+import io.aplomb.cluster.store.proto.StoreProto;
+import java.io.IOException;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -62,40 +63,38 @@ final class ClientSessions {
     }
 
     byte[] encode() {
-        int length = Integer.BYTES;
-        for (Session session : sessionsByUse.values()) {
-            length += 2 * Long.BYTES + Integer.BYTES;
-            for (byte[] reply : session.replies.values()) {
-                length += Long.BYTES + Integer.BYTES + reply.length;
-            }
-        }
-        ByteBuffer out = ByteBuffer.allocate(length).putInt(sessionsByUse.size());
-        for (Map.Entry<Long, Session> entry : sessionsByUse.entrySet()) {
-            Session session = entry.getValue();
-            out.putLong(entry.getKey()).putLong(session.settled).putInt(session.replies.size());
-            session.replies.forEach(
-                    (sequence, reply) -> out.putLong(sequence).putInt(reply.length).put(reply));
-        }
-        return out.array();
+        StoreProto.ClientSessions.Builder out = StoreProto.ClientSessions.newBuilder();
+        sessionsByUse.forEach((id, session) -> out.addSessions(write(id, session)));
+        return out.build().toByteArray();
     }
 
-    /** Forgets all and becomes what was encoded. */
-    void decode(byte[] bytes) {
+    private static StoreProto.ClientSession write(long id, Session session) {
+        StoreProto.ClientSession.Builder out =
+                StoreProto.ClientSession.newBuilder().setId(id).setSettled(session.settled);
+        session.replies.forEach(
+                (sequence, reply) ->
+                        out.addReplies(
+                                StoreProto.ClientSession.Reply.newBuilder()
+                                        .setSequence(sequence)
+                                        .setReply(ByteString.copyFrom(reply))));
+        return out.build();
+    }
+
+    /**
+     * Replaces all sessions with the encoded ones.
+     *
+     * @throws IOException if the bytes are malformed
+     */
+    void decode(byte[] bytes) throws IOException {
         sessionsByUse.clear();
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        int sessions = in.getInt();
-        for (int i = 0; i < sessions; i++) {
-            long index = in.getLong();
+        for (StoreProto.ClientSession it :
+                StoreProto.ClientSessions.parseFrom(bytes).getSessionsList()) {
             Session session = new Session();
-            session.settled = in.getLong();
-            int replies = in.getInt();
-            for (int j = 0; j < replies; j++) {
-                long sequence = in.getLong();
-                byte[] reply = new byte[in.getInt()];
-                in.get(reply);
-                session.replies.put(sequence, reply);
+            session.settled = it.getSettled();
+            for (StoreProto.ClientSession.Reply reply : it.getRepliesList()) {
+                session.replies.put(reply.getSequence(), reply.getReply().toByteArray());
             }
-            sessionsByUse.put(index, session);
+            sessionsByUse.put(it.getId(), session);
         }
     }
 }

@@ -30,6 +30,11 @@ import java.util.Properties;
 final class StoreDirectory {
     private static final String IDENTITY = "identity";
 
+    /**
+     * The format of the log and the snapshots. Format 1 preceded protobuf and was never released.
+     */
+    private static final String FORMAT = "2";
+
     private final Path root;
 
     StoreDirectory(Path root) {
@@ -69,6 +74,7 @@ final class StoreDirectory {
         Properties properties = new Properties();
         try (StringReader in = new StringReader(Files.readString(file))) {
             properties.load(in);
+            checkFormat(properties.getProperty("format", "1"));
             StoreIdentity identity =
                     new StoreIdentity(
                             required(properties, "cluster"),
@@ -81,6 +87,15 @@ final class StoreDirectory {
             return Optional.of(new Marker(identity, initialMembers));
         } catch (IllegalArgumentException broken) {
             throw new IOException(file + " cannot be read: " + broken.getMessage(), broken);
+        }
+    }
+
+    private void checkFormat(String format) throws IOException {
+        if (!format.equals(FORMAT)) {
+            throw new IOException(
+                    ("%s is in format %s, and this build of Aplomb reads only format %s."
+                                    + " Start the build that wrote it, or set up the cluster again")
+                            .formatted(root, format, FORMAT));
         }
     }
 
@@ -193,6 +208,7 @@ final class StoreDirectory {
         StoreIdentity identity = marker.identity();
         return """
                 # Owner of the data in this directory. Written once; do not copy it to another machine.
+                format=%s
                 cluster=%s
                 generation=%d
                 self=%s
@@ -200,6 +216,7 @@ final class StoreDirectory {
                 listeners=%s
                 """
                 .formatted(
+                        FORMAT,
                         identity.clusterId(),
                         identity.generation(),
                         identity.self(),

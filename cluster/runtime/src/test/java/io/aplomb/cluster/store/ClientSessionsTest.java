@@ -2,6 +2,7 @@ package io.aplomb.cluster.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -59,7 +60,7 @@ class ClientSessionsTest {
     }
 
     @Test
-    void sessions_roundTrip() {
+    void sessions_roundTrip() throws IOException {
         for (int i = 1; i <= ClientSessions.SESSIONS_MAX; i++) {
             apply(i, CommandEnvelope.NEW_SESSION, 0, 1, "");
             apply(1000 + i, i, 7, 3, "b" + i + "=" + i);
