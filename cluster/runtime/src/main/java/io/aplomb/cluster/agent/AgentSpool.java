@@ -134,11 +134,23 @@ public final class AgentSpool implements Closeable {
         return "'" + path.toString().replace("'", "'\\''") + "'";
     }
 
+    /** Empties the directory. Agents that still wait for an earlier daemon receive an error. */
     private static void removeStaleFiles(Path directory) throws IOException {
         try (DirectoryStream<Path> all = Files.newDirectoryStream(directory)) {
             for (Path file : all) {
-                Files.delete(file);
+                if (file.toString().endsWith(REPLY_SUFFIX)) {
+                    refuse(file);
+                }
+                boolean _ = Files.deleteIfExists(file);
             }
+        }
+    }
+
+    private static void refuse(Path pipe) {
+        try {
+            send(pipe, ToolResult.failure(ToolResult.ERROR, "the cluster daemon has restarted\n"));
+        } catch (IOException noReader) {
+            LOG.debug("{}: {}", pipe, noReader.getMessage());
         }
     }
 

@@ -4,6 +4,7 @@ import io.aplomb.base.Clock;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.controller.OperationResult;
+import io.aplomb.linux.ProcessTable;
 import java.io.Closeable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,12 +12,15 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -29,6 +33,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@link OperationSchedule} makes the decisions. One dispatcher thread applies them and notifies
  * the listener. Each running operation has its own thread, because agents block in system calls.
+ *
+ * <p>The executor saves its state before it reports a result, so that the next daemon can {@link
+ * #adopt} the resources however this one ends.
  *
  * <p>Thread-safe. Only {@link #debug} and {@link #stopAll} wait for an agent.
  */
@@ -45,6 +52,17 @@ public final class Executor implements Closeable {
     private final AgentOutputHistory outputs = new AgentOutputHistory();
     private final Map<Long, Interruption> interruptions = new ConcurrentHashMap<>();
 
+    private final ExecutorStateFile stateFile;
+
+    /** The state that an earlier daemon left, until it is adopted or discarded. */
+    private final AtomicReference<Optional<ExecutorState>> earlier;
+
+    /** The agent processes of one-off operations, by run. */
+    private final Map<Long, AgentProcess> agentProcesses = new ConcurrentHashMap<>();
+
+    /** The requests that registered fence devices, by resource. */
+    private final Map<String, OperationRequest> devices = new ConcurrentHashMap<>();
+
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
@@ -60,11 +78,18 @@ public final class Executor implements Closeable {
             Thread.ofPlatform().name("executor").daemon().unstarted(this::run);
 
     private Executor(
-            Clock clock, Agents agents, ExecutorListener listener, OperationSchedule schedule) {
+            Clock clock, Agents agents, ExecutorListener listener, int limit, long firstCallId) {
         this.clock = clock;
         this.agents = agents;
         this.listener = listener;
-        this.schedule = schedule;
+        this.stateFile = new ExecutorStateFile(agents.paths());
+        Optional<ExecutorState> saved = stateFile.read();
+        this.earlier = new AtomicReference<>(saved);
+        this.schedule =
+                new OperationSchedule(
+                        bound -> ThreadLocalRandom.current().nextLong(bound),
+                        limit,
+                        Math.max(firstCallId, saved.map(ExecutorState::lastCallId).orElse(0L) + 1));
         this.heldResources = new HeldResources(listener);
         this.processes =
                 new MainProcessWatch(
@@ -74,15 +99,13 @@ public final class Executor implements Closeable {
     /**
      * Starts an executor. The processes that it runs inherit the namespaces of the calling thread.
      *
-     * @param limit the maximum number of concurrent operations (node-action-limit)
-     * @param firstCallId the call ID of the first request
+     * @param limit the maximum number of concurrent one-off operations (node-action-limit)
+     * @param firstCallId the lowest call ID to use; IDs also continue after those of an earlier
+     *     daemon
      */
     public static Executor start(
             Clock clock, Agents agents, ExecutorListener listener, int limit, long firstCallId) {
-        OperationSchedule schedule =
-                new OperationSchedule(
-                        bound -> ThreadLocalRandom.current().nextLong(bound), limit, firstCallId);
-        Executor executor = new Executor(clock, agents, listener, schedule);
+        Executor executor = new Executor(clock, agents, listener, limit, firstCallId);
         executor.dispatcher.start();
         return executor;
     }
@@ -92,8 +115,83 @@ public final class Executor implements Closeable {
         return 2 * Runtime.getRuntime().availableProcessors();
     }
 
+    /**
+     * Takes over from the previous daemon. Reports its resources to the listener, on the calling
+     * thread, watches their processes and runs their recurring operations at once, reporting the
+     * first results. If one of its agent processes still runs, later operations of that resource
+     * wait until it exits or is killed at its timeout.
+     *
+     * <p>Must be called before the first request, which discards the previous daemon's state.
+     *
+     * @return false if there is no such state: the previous daemon ran no operation, or could not
+     *     write its run directory
+     */
+    public boolean adopt() {
+        Optional<ExecutorState> saved = earlier.get();
+        saved.ifPresent(
+                state -> {
+                    state.held().forEach(this::adoptResource);
+                    state.devices().forEach(start -> devices.put(start.resource(), start));
+                    updateSchedule(() -> resume(state));
+                    LOG.info("adopted the resources {}", held());
+                });
+        earlier.set(Optional.empty());
+        save();
+        return saved.isPresent();
+    }
+
+    private void adoptResource(ExecutorState.Held held) {
+        Agent agent = agents.of(held.call().agent());
+        try {
+            heldResources.adopt(agent, held);
+        } catch (RuntimeException refused) {
+            // The next successful monitor registers the resource again.
+            LOG.warn("cannot register {}: {}", held.call().resource(), refused.toString());
+        }
+        if (held.started()) {
+            processes.adopt(agent, held.call());
+        }
+    }
+
+    private List<ScheduleEffect> resume(ExecutorState state) {
+        List<ScheduleEffect> more = new ArrayList<>();
+        for (AgentProcess process : state.processes()) {
+            if (process.isRunning()) {
+                long run = schedule.inherit(process.request(), process.deadlineMs(), now());
+                agentProcesses.put(run, process);
+                more.add(new ScheduleEffect.Start(run, process.request()));
+            }
+        }
+        state.devices().forEach(start -> more.addAll(schedule.resume(start, now())));
+        state.recurring().forEach(request -> more.addAll(schedule.resume(request, now())));
+        return more;
+    }
+
+    private void save() {
+        if (earlier.get().isEmpty()) {
+            stateFile.save(this::state);
+        }
+    }
+
+    private ExecutorState state() {
+        List<ExecutorState.Held> held =
+                heldResources.all().stream().map(HeldResources.HeldResource::saved).toList();
+        lock.lock();
+        try {
+            return new ExecutorState(
+                    schedule.lastCallId(),
+                    held,
+                    schedule.recurring(),
+                    List.copyOf(devices.values()),
+                    List.copyOf(agentProcesses.values()));
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Submits a request. Its results are reported to the listener. */
     public void execute(OperationRequest request) {
+        earlier.set(Optional.empty());
         updateSchedule(() -> schedule.submit(request, now()));
     }
 
@@ -115,7 +213,16 @@ public final class Executor implements Closeable {
         }
     }
 
-    /** Sets the maximum number of concurrent operations. Values below 1 count as 1. */
+    /**
+     * Cancels all requests, recurring or not, and kills the agents that are running. The listener
+     * receives {@link OperationResult.Status#CANCELLED} for each. Stops no resource, and does not
+     * wait.
+     */
+    public void cancelAll() {
+        updateSchedule(() -> schedule.cancelAll(now()));
+    }
+
+    /** Sets the maximum number of concurrent one-off operations. Values below 1 count as 1. */
     public void limit(int maxConcurrent) {
         updateSchedule(() -> schedule.limit(Math.max(1, maxConcurrent), now()));
     }
@@ -178,23 +285,36 @@ public final class Executor implements Closeable {
                 agents.of(agent), new AgentCall(resource, agent, operation, timeoutMs, all));
     }
 
+    /** Like {@link #stopAll(Set)}, without exceptions. */
+    public List<String> stopAll() throws InterruptedException {
+        return stopAll(Set.of());
+    }
+
     /**
-     * Cancels all recurring operations and stops every resource of this node, dependents first.
-     * Used when the node leaves the cluster. Blocks until all stops have finished.
+     * Cancels the recurring operations and stops the resources of this node, dependents first. Used
+     * when the node leaves the cluster. Blocks until all stops have finished.
      *
+     * @param except the resources to leave running, with their recurring operations
      * @return the resources that could not be stopped
      */
-    public List<String> stopAll() throws InterruptedException {
+    public List<String> stopAll(Set<String> except) throws InterruptedException {
         for (OperationRequest request : recurring()) {
-            boolean _ = cancel(request.resource(), request.operation(), request.intervalMs());
+            if (!except.contains(request.resource())) {
+                boolean _ = cancel(request.resource(), request.operation(), request.intervalMs());
+            }
         }
-        return new StopAll(heldResources.all(), operations, this::stop).run();
+        List<HeldResources.HeldResource> toStop =
+                heldResources.all().stream()
+                        .filter(held -> !except.contains(held.call().resource()))
+                        .toList();
+        return new StopAll(toStop, operations, this::stop).run();
     }
 
     private boolean stop(HeldResources.HeldResource held) throws InterruptedException {
         AgentCall call = held.call().withOperation("stop");
         AgentResult result = performWithTimeout(held.agent(), call);
         heldResources.after(held.agent(), call, result, false);
+        save();
         LOG.info("stop of {} finished: {} {}", call.resource(), result.rc(), result.exitReason());
         return result.rc() == Ocf.SUCCESS;
     }
@@ -242,6 +362,9 @@ public final class Executor implements Closeable {
                 if (due.isEmpty()) {
                     return;
                 }
+                if (due.stream().anyMatch(ScheduleEffect.Report.class::isInstance)) {
+                    save();
+                }
                 due.forEach(this::perform);
             }
         } catch (InterruptedException interrupted) {
@@ -283,7 +406,8 @@ public final class Executor implements Closeable {
     private void perform(ScheduleEffect effect) {
         switch (effect) {
             case ScheduleEffect.Start(long run, OperationRequest request) -> {
-                Interruption interruption = new Interruption();
+                Interruption interruption =
+                        new Interruption(pid -> recordProcess(run, request, pid));
                 interruptions.put(run, interruption);
                 launch(run, request, interruption);
             }
@@ -298,6 +422,18 @@ public final class Executor implements Closeable {
                 listener.result(result);
             }
         }
+    }
+
+    /** Saves the agent process of an operation that the next daemon would have to wait for. */
+    private void recordProcess(long run, OperationRequest request, int pid) {
+        if (request.intervalMs() > 0 || request.isProbe()) {
+            return;
+        }
+        long deadlineMs = now().ms() + AgentCall.of(request).timeoutMs();
+        ProcessTable.running(pid)
+                .map(status -> new AgentProcess(request, pid, status.startTicks(), deadlineMs))
+                .ifPresent(process -> agentProcesses.put(run, process));
+        save();
     }
 
     private void launch(long run, OperationRequest request, Interruption interruption) {
@@ -335,7 +471,7 @@ public final class Executor implements Closeable {
         long startNs = clock.monotonicNs();
         Agent agent = agents.of(request.agent());
         AgentResult result =
-                trackResult(agent, call, invokeAgent(agent, call, interruption), request.isProbe());
+                trackResult(agent, request, invokeAgent(run, agent, call, interruption));
         outputs.record(
                 new PastRun(
                         request.resource(),
@@ -348,13 +484,22 @@ public final class Executor implements Closeable {
                         result.output().text(),
                         result.output().error()));
         interruptions.remove(run);
+        agentProcesses.remove(run);
         updateSchedule(() -> schedule.finished(run, result, now()));
         processes.after(agent, call, result);
+        if (stateFile.isFailing()) {
+            save();
+        }
     }
 
-    private AgentResult invokeAgent(Agent agent, AgentCall call, Interruption interruption) {
+    private AgentResult invokeAgent(
+            long run, Agent agent, AgentCall call, Interruption interruption) {
         try {
             interruption.attachThread();
+            AgentProcess inherited = agentProcesses.get(run);
+            if (inherited != null) {
+                return inherited.await(interruption);
+            }
             heldResources.before(agent, call);
             processes.before(call);
             return agent.perform(call, interruption);
@@ -371,10 +516,17 @@ public final class Executor implements Closeable {
      * Reports the consequences of a result to the watchdog and returns the result, or a failure if
      * reporting fails.
      */
-    private AgentResult trackResult(
-            Agent agent, AgentCall call, AgentResult result, boolean probe) {
+    private AgentResult trackResult(Agent agent, OperationRequest request, AgentResult result) {
+        AgentCall call = AgentCall.of(request);
+        if (agent instanceof StonithAgent && result.rc() == Ocf.SUCCESS) {
+            switch (request.operation()) {
+                case "start" -> devices.put(request.resource(), request);
+                case "stop" -> devices.remove(request.resource());
+                default -> {}
+            }
+        }
         try {
-            heldResources.after(agent, call, result, probe);
+            heldResources.after(agent, call, result, request.isProbe());
             return result;
         } catch (RuntimeException | Error defect) {
             return internalError(call, defect);
@@ -386,7 +538,11 @@ public final class Executor implements Closeable {
         return AgentResult.failed("defect: " + defect);
     }
 
-    /** Aborts the running operations and starts no new ones. Resources are left running. */
+    /**
+     * Kills the running monitors and starts no new operations. Resources are left running. Other
+     * agents are not signalled, because the service that one is starting may be in its process
+     * group. They get five seconds to finish and are then left to the next daemon.
+     */
     @Override
     public void close() {
         lock.lock();
@@ -399,13 +555,23 @@ public final class Executor implements Closeable {
         try {
             dispatcher.join(STOP_TIMEOUT_MS);
             operations.shutdown();
-            interruptions.values().forEach(each -> each.abort(true));
+            interruptions.forEach(
+                    (run, interruption) -> {
+                        if (!agentProcesses.containsKey(run)) {
+                            interruption.abort(true);
+                        }
+                    });
             if (!operations.awaitTermination(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-                LOG.warn("an agent does not end");
+                LOG.warn(
+                        "agents are still running: {}",
+                        running().stream().map(OperationRequest::key).toList());
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+        save();
+        stateFile.close();
+        List<Runnable> _ = operations.shutdownNow();
         processes.close();
     }
 }

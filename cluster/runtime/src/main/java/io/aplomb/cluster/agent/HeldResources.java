@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Tracks the resources that are active on this node according to operation results, and how the
@@ -46,6 +47,10 @@ final class HeldResources {
             needs.remove(needed);
             return new HeldResource(
                     call, agent, leased.withDependencies(needs), started, promoted, reported);
+        }
+
+        ExecutorState.Held saved() {
+            return new ExecutorState.Held(call, leased.dependencies(), started, promoted);
         }
 
         HeldResource asReported() {
@@ -113,11 +118,26 @@ final class HeldResources {
         return entry != null && entry.reported() && entry.started() && entry.promoted() == promoted;
     }
 
+    /** Restores a resource that an earlier daemon held, and reports it to the listener. */
+    void adopt(Agent agent, ExecutorState.Held saved) {
+        hold(agent, saved.call(), saved.promoted(), saved.started(), saved::dependencies);
+    }
+
     private void hold(Agent agent, AgentCall call, boolean promoted, boolean started) {
+        hold(agent, call, promoted, started, this::startedBefore);
+    }
+
+    private void hold(
+            Agent agent,
+            AgentCall call,
+            boolean promoted,
+            boolean started,
+            Supplier<Set<String>> dependencies) {
         LeasedResource leased;
         synchronized (this) {
             HeldResource former = held.get(call.resource());
-            Set<String> needs = former == null ? startedBefore() : former.leased().dependencies();
+            Set<String> needs =
+                    former == null ? dependencies.get() : former.leased().dependencies();
             EmergencyStopPlan plan = agent.emergencyStopPlan(call.withStopTimeout()).orElse(null);
             if (plan == null) {
                 return;

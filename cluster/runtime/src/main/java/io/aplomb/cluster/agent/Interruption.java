@@ -3,6 +3,7 @@ package io.aplomb.cluster.agent;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.SystemCallException;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,10 +18,24 @@ final class Interruption implements ProcessRunner.Supervisor {
 
     private static final Logger LOG = LoggerFactory.getLogger(Interruption.class);
 
+    private final IntConsumer onProcess;
     private @Nullable ChildProcess child;
     private @Nullable Thread thread;
     private boolean abortRequested;
     private boolean forced;
+
+    Interruption() {
+        this(_ -> {});
+    }
+
+    /**
+     * Creates a handle that reports the operation's child processes.
+     *
+     * @param onProcess receives the PID of each, on the operation's thread
+     */
+    Interruption(IntConsumer onProcess) {
+        this.onProcess = onProcess;
+    }
 
     /**
      * Aborts the operation.
@@ -53,11 +68,14 @@ final class Interruption implements ProcessRunner.Supervisor {
 
     /** Registers the child process that the operation is waiting for. */
     @Override
-    public synchronized void attachProcess(ChildProcess program) {
-        child = program;
-        if (abortRequested) {
-            signal(program);
+    public void attachProcess(ChildProcess program) {
+        synchronized (this) {
+            child = program;
+            if (abortRequested) {
+                signal(program);
+            }
         }
+        onProcess.accept(program.pid());
     }
 
     /** Unregisters the child process. */

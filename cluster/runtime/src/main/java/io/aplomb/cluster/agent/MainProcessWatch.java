@@ -82,6 +82,11 @@ final class MainProcessWatch implements AutoCloseable {
         }
     }
 
+    /** Starts watching a resource that an earlier daemon started. */
+    void adopt(Agent agent, AgentCall call) {
+        after(agent, call.withOperation("monitor"), AgentResult.of(Ocf.SUCCESS));
+    }
+
     private void unwatch(String resource) {
         known.remove(resource);
         exitWatcher.unwatch(owner(resource));

@@ -5,11 +5,13 @@ import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.cluster.controller.OperationResult.Status;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
@@ -25,9 +27,10 @@ import org.jspecify.annotations.Nullable;
  *                                       +- interval, jitter -+  (recurring)
  * </pre>
  *
- * <p><b>Ordering.</b> The operations of one resource run one at a time, in submission order.
- * Operations of different resources run concurrently, up to a limit. When the limit is reached, new
- * requests take priority over repetitions, so that slow monitors cannot delay a stop.
+ * <p><b>Ordering.</b> The one-off operations of one resource run one at a time, in submission
+ * order. Those of different resources run concurrently, up to a limit. Recurring operations are not
+ * subject to the limit. They wait only for an operation that changes the state of their own
+ * resource, during which their result would be meaningless.
  *
  * <p><b>Recurring operations.</b> A recurring operation runs immediately and then one interval
  * after the end of each run. A jitter of up to 1/{@value #JITTER_PARTS} of the interval spreads out
@@ -35,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * changed results. A request with the same operation and interval replaces the previous one, runs
  * immediately and reports its first result. As in Pacemaker, an operation that changes the resource
  * cancels its recurring operations. That applies to every one-off operation except monitor, status,
- * notify, meta-data and validate-all.
+ * notify, meta-data and validate-all. A reload cancels them only when it ends, because the resource
+ * stays active meanwhile.
  *
  * <p><b>Immediate monitors.</b> When a process of a resource exits, its monitors run immediately
  * instead of at the next interval, at most once per second.
@@ -63,6 +67,8 @@ final class OperationSchedule {
     private static final Set<String> READ_ONLY_OPERATIONS =
             Set.of("monitor", "notify", "meta-data", "validate-all", "status");
 
+    private static final Set<String> RELOADS = Set.of("reload", "reload-agent");
+
     private final LongUnaryOperator random;
     private final Map<String, ResourceJobs> jobsByResource = new LinkedHashMap<>();
     private final Map<Long, Running> runs = new HashMap<>();
@@ -76,7 +82,7 @@ final class OperationSchedule {
      *
      * @param random returns a number from 0 (inclusive) to its argument (exclusive), which is at
      *     least 1
-     * @param limit the maximum number of concurrent runs, at least 1
+     * @param limit the maximum number of concurrent one-off runs, at least 1
      * @param firstCallId the call ID of the first request
      */
     OperationSchedule(LongUnaryOperator random, int limit, long firstCallId) {
@@ -102,6 +108,9 @@ final class OperationSchedule {
 
         private @Nullable Outcome reported;
 
+        /** Whether the job continues the work of an earlier daemon and has no result to report. */
+        private boolean inherited;
+
         Job(OperationRequest request, long callId, long dueMs) {
             this.request = request;
             this.callId = callId;
@@ -110,6 +119,20 @@ final class OperationSchedule {
 
         boolean recurring() {
             return request.intervalMs() > 0;
+        }
+
+        boolean changesState() {
+            return !recurring()
+                    && !READ_ONLY_OPERATIONS.contains(request.operation())
+                    && !RELOADS.contains(request.operation());
+        }
+
+        /** Returns whether the two jobs, which belong to one resource, must not overlap. */
+        boolean excludes(Job other) {
+            return changesState()
+                    || other.changesState()
+                    || (!recurring() && !other.recurring())
+                    || is(other.request.operation(), other.request.intervalMs());
         }
 
         boolean is(String operation, long intervalMs) {
@@ -134,20 +157,33 @@ final class OperationSchedule {
     private static final class ResourceJobs {
         private final Deque<Job> queue = new ArrayDeque<>();
         private final List<Job> waiting = new ArrayList<>();
-        private @Nullable Running running;
+        private final List<Running> running = new ArrayList<>();
         private long immediateMonitorMs = Long.MIN_VALUE / 2;
 
         boolean isEmpty() {
-            return queue.isEmpty() && waiting.isEmpty() && running == null;
+            return queue.isEmpty() && waiting.isEmpty() && running.isEmpty();
         }
 
         Stream<Job> all() {
-            Running now = running;
-            return Stream.of(
-                            queue.stream(),
-                            waiting.stream(),
-                            now == null ? Stream.<Job>empty() : Stream.of(now.job))
+            return Stream.of(queue.stream(), waiting.stream(), running.stream().map(run -> run.job))
                     .flatMap(jobs -> jobs);
+        }
+
+        /** Returns the queued jobs that no running or earlier job excludes. */
+        List<Job> eligible() {
+            if (queue.isEmpty()) {
+                return List.of();
+            }
+            List<Job> ahead = new ArrayList<>();
+            running.forEach(run -> ahead.add(run.job));
+            List<Job> eligible = new ArrayList<>();
+            for (Job job : queue) {
+                if (ahead.stream().noneMatch(job::excludes)) {
+                    eligible.add(job);
+                }
+                ahead.add(job);
+            }
+            return eligible;
         }
     }
 
@@ -181,14 +217,12 @@ final class OperationSchedule {
         List<ScheduleEffect> effects = new ArrayList<>();
         ResourceJobs resourceJobs =
                 jobsByResource.computeIfAbsent(request.resource(), _ -> new ResourceJobs());
-        if (request.intervalMs() > 0) {
-            replace(resourceJobs, request);
-        } else if (!READ_ONLY_OPERATIONS.contains(request.operation())) {
-            for (Job former : resourceJobs.all().filter(Job::recurring).toList()) {
-                cancelJob(resourceJobs, former, effects, now);
-            }
-        }
         Job job = new Job(request, ++lastCallId, now.ms() + request.startDelayMs());
+        if (job.recurring()) {
+            replace(resourceJobs, request);
+        } else if (job.changesState()) {
+            cancelRecurringBefore(resourceJobs, job, effects, now);
+        }
         job.queuedMs = now.ms();
         if (request.startDelayMs() > 0) {
             resourceJobs.waiting.add(job);
@@ -197,6 +231,47 @@ final class OperationSchedule {
         }
         startEligible(effects, now);
         return effects;
+    }
+
+    /**
+     * Submits a request of an earlier daemon, without its start delay. The result is reported only
+     * if the operation is recurring.
+     */
+    List<ScheduleEffect> resume(OperationRequest request, ClockReading now) {
+        Job job = new Job(request, ++lastCallId, now.ms());
+        job.inherited = !job.recurring();
+        queue(
+                jobsByResource.computeIfAbsent(request.resource(), _ -> new ResourceJobs()),
+                job,
+                now.ms());
+        return advance(now);
+    }
+
+    /**
+     * Occupies a resource with an operation that an earlier daemon began and that is still running.
+     * Its result is not reported.
+     *
+     * @return the number of the run, which the caller must pass to {@link #finished}
+     */
+    long inherit(OperationRequest request, long deadlineMs, ClockReading now) {
+        Job job = new Job(request, ++lastCallId, now.ms());
+        job.inherited = true;
+        Running running =
+                start(
+                        jobsByResource.computeIfAbsent(request.resource(), _ -> new ResourceJobs()),
+                        job,
+                        now);
+        running.deadlineMs = Math.min(running.deadlineMs, deadlineMs);
+        return running.run;
+    }
+
+    private void cancelRecurringBefore(
+            ResourceJobs resourceJobs, Job job, List<ScheduleEffect> effects, ClockReading now) {
+        for (Job former : resourceJobs.all().filter(Job::recurring).toList()) {
+            if (former.callId < job.callId) {
+                cancelJob(resourceJobs, former, effects, now);
+            }
+        }
     }
 
     /**
@@ -248,24 +323,37 @@ final class OperationSchedule {
         return !found.isEmpty();
     }
 
+    /** Cancels every job, including the one-off operations that are running. */
+    List<ScheduleEffect> cancelAll(ClockReading now) {
+        List<ScheduleEffect> effects = new ArrayList<>();
+        for (ResourceJobs resourceJobs : jobsByResource.values()) {
+            resourceJobs.all().toList().forEach(job -> cancelJob(resourceJobs, job, effects, now));
+        }
+        jobsByResource.values().removeIf(ResourceJobs::isEmpty);
+        return effects;
+    }
+
     private void cancelJob(
             ResourceJobs resourceJobs, Job job, List<ScheduleEffect> effects, ClockReading now) {
-        Running running = resourceJobs.running;
-        if (running != null && running.job == job) {
-            if (job.state == JobState.RUNNING) {
-                job.state = JobState.ENDING;
-                job.reported = CANCELLED;
-                effects.add(new ScheduleEffect.Abort(running.run, true));
-                running.killed = true;
-                running.deadlineMs = Long.MAX_VALUE;
+        for (Running running : resourceJobs.running) {
+            if (running.job == job) {
+                if (job.state == JobState.RUNNING) {
+                    job.state = JobState.ENDING;
+                    job.reported = CANCELLED;
+                    effects.add(new ScheduleEffect.Abort(running.run, true));
+                    running.killed = true;
+                    running.deadlineMs = Long.MAX_VALUE;
+                }
+                return;
             }
-            return;
         }
         resourceJobs.queue.remove(job);
         resourceJobs.waiting.remove(job);
-        effects.add(
-                new ScheduleEffect.Report(
-                        result(job, CANCELLED, now.ms() - job.queuedMs, 0, now.epochS())));
+        if (!job.inherited) {
+            effects.add(
+                    new ScheduleEffect.Report(
+                            result(job, CANCELLED, now.ms() - job.queuedMs, 0, now.epochS())));
+        }
     }
 
     private static final Outcome CANCELLED = new Outcome(Ocf.UNKNOWN, Status.CANCELLED, "");
@@ -312,32 +400,19 @@ final class OperationSchedule {
         }
         ResourceJobs resourceJobs = running.resourceJobs;
         Job job = running.job;
-        resourceJobs.running = null;
-        long executedMs = now.ms() - running.startedAt.ms();
-        long queuedMs = Math.max(0, running.startedAt.ms() - job.queuedMs);
+        resourceJobs.running.remove(running);
+        if (!job.inherited && RELOADS.contains(job.request.operation())) {
+            cancelRecurringBefore(resourceJobs, job, effects, now);
+        }
         if (job.state == JobState.ENDING) {
             if (job.reported != null) { // cancelled, not replaced
-                effects.add(
-                        new ScheduleEffect.Report(
-                                result(
-                                        job,
-                                        CANCELLED,
-                                        queuedMs,
-                                        executedMs,
-                                        running.startedAt.epochS())));
+                report(running, CANCELLED, effects, now);
             }
         } else {
             Outcome outcome = outcome(running, agentResult);
             if (!outcome.equals(job.reported)) {
                 job.reported = outcome;
-                effects.add(
-                        new ScheduleEffect.Report(
-                                result(
-                                        job,
-                                        outcome,
-                                        queuedMs,
-                                        executedMs,
-                                        running.startedAt.epochS())));
+                report(running, outcome, effects, now);
             }
             if (job.recurring()) {
                 waitForNext(resourceJobs, job, now);
@@ -346,6 +421,18 @@ final class OperationSchedule {
         dropIfEmpty(job.request.resource(), resourceJobs);
         effects.addAll(advance(now));
         return effects;
+    }
+
+    private static void report(
+            Running running, Outcome outcome, List<ScheduleEffect> effects, ClockReading now) {
+        Job job = running.job;
+        if (!job.inherited) {
+            ClockReading start = running.startedAt;
+            long queuedMs = Math.max(0, start.ms() - job.queuedMs);
+            effects.add(
+                    new ScheduleEffect.Report(
+                            result(job, outcome, queuedMs, now.ms() - start.ms(), start.epochS())));
+        }
     }
 
     private void waitForNext(ResourceJobs resourceJobs, Job job, ClockReading now) {
@@ -424,44 +511,31 @@ final class OperationSchedule {
         resourceJobs.queue.add(job);
     }
 
+    /** Starts the eligible jobs in arrival order, one-off operations only up to the limit. */
     private void startEligible(List<ScheduleEffect> effects, ClockReading now) {
-        while (runs.size() < limit) {
-            ResourceJobs resourceJobs = next();
-            if (resourceJobs == null) {
-                return;
+        long free = limit - runs.values().stream().filter(run -> !run.job.recurring()).count();
+        List<Job> eligible =
+                jobsByResource.values().stream()
+                        .flatMap(resourceJobs -> resourceJobs.eligible().stream())
+                        .sorted(Comparator.comparingLong(job -> job.sequence))
+                        .toList();
+        for (Job job : eligible) {
+            if (job.recurring() || free-- > 0) {
+                ResourceJobs resourceJobs =
+                        Objects.requireNonNull(jobsByResource.get(job.request.resource()));
+                resourceJobs.queue.remove(job);
+                effects.add(
+                        new ScheduleEffect.Start(start(resourceJobs, job, now).run, job.request));
             }
-            Job job = resourceJobs.queue.remove();
-            job.state = JobState.RUNNING;
-            Running running = new Running(++lastRun, resourceJobs, job, now);
-            resourceJobs.running = running;
-            runs.put(running.run, running);
-            effects.add(new ScheduleEffect.Start(running.run, job.request));
         }
     }
 
-    /**
-     * Returns the resource whose operation should start next: new requests before repetitions, then
-     * in arrival order.
-     */
-    private @Nullable ResourceJobs next() {
-        ResourceJobs best = null;
-        Job first = null;
-        for (ResourceJobs resourceJobs : jobsByResource.values()) {
-            Job head = resourceJobs.queue.peek();
-            if (head != null
-                    && resourceJobs.running == null
-                    && (first == null || before(head, first))) {
-                best = resourceJobs;
-                first = head;
-            }
-        }
-        return best;
-    }
-
-    private static boolean before(Job one, Job other) {
-        boolean repetition = one.reported != null;
-        boolean otherRepetition = other.reported != null;
-        return repetition == otherRepetition ? one.sequence < other.sequence : otherRepetition;
+    private Running start(ResourceJobs resourceJobs, Job job, ClockReading now) {
+        job.state = JobState.RUNNING;
+        Running running = new Running(++lastRun, resourceJobs, job, now);
+        resourceJobs.running.add(running);
+        runs.put(running.run, running);
+        return running;
     }
 
     private void dropIfEmpty(String resource, ResourceJobs resourceJobs) {
@@ -507,13 +581,8 @@ final class OperationSchedule {
                 .toList();
     }
 
-    /**
-     * Returns whether a resource has no queued or running operation. Jobs that are not yet due do
-     * not count.
-     */
-    boolean isIdle(String resource) {
-        ResourceJobs resourceJobs = jobsByResource.get(resource);
-        return resourceJobs == null
-                || (resourceJobs.running == null && resourceJobs.queue.isEmpty());
+    /** Returns the call ID of the latest request. */
+    long lastCallId() {
+        return lastCallId;
     }
 }

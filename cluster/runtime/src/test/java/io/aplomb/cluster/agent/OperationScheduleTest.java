@@ -119,22 +119,54 @@ class OperationScheduleTest {
     }
 
     @Test
-    void limit_boundsConcurrency_andNewRequestsPrecedeRepetitions() {
+    void limit_boundsOneOffOperations_butNotMonitors() {
         schedule = new OperationSchedule(_ -> 0, 1, 1);
         submit("a", "monitor", INTERVAL_MS);
-        finish("a_monitor_10000");
-        submit("b", "monitor", INTERVAL_MS);
-        finish("b_monitor_10000");
         submit("slow", "start", 0);
-        advance(INTERVAL_MS);
+        submit("b", "monitor", INTERVAL_MS);
         submit("c", "stop", 0);
-        assertThat(started()).containsExactly("slow_start_0");
+        submit("d", "stop", 0);
+        assertThat(started()).containsExactly("a_monitor_10000", "slow_start_0", "b_monitor_10000");
+        finish("a_monitor_10000");
+        finish("b_monitor_10000");
         finish("slow_start_0");
         assertThat(started()).containsExactly("c_stop_0");
-        finish("c_stop_0");
-        assertThat(started()).containsExactly("a_monitor_10000");
         effects.addAll(schedule.limit(2, now()));
-        assertThat(started()).containsExactly("a_monitor_10000", "b_monitor_10000");
+        assertThat(started()).containsExactly("c_stop_0", "d_stop_0");
+    }
+
+    @Test
+    void monitor_runsDuringANotificationAndAnotherMonitor() {
+        submit("a", "notify", 0);
+        submit("a", "monitor", 60_000);
+        submit("a", "monitor", 1_000);
+        finish("a_monitor_1000");
+        advance(1_000);
+        assertThat(started()).containsExactly("a_notify_0", "a_monitor_60000", "a_monitor_1000");
+    }
+
+    @Test
+    void monitor_runsDuringAReload_andIsCancelledAtItsEnd() {
+        submit("a", "monitor", 1_000);
+        finish("a_monitor_1000");
+        submit("a", "reload", 0);
+        advance(1_000);
+        finish("a_monitor_1000");
+        assertThat(reported().status()).isEqualTo(Status.DONE);
+        finish("a_reload_0");
+        assertThat(schedule.recurring()).isEmpty();
+    }
+
+    @Test
+    void monitor_waitsForAChangeOfItsOwnResource() {
+        submit("a", "notify", 0);
+        submit("a", "promote", 0);
+        submit("a", "monitor", INTERVAL_MS);
+        assertThat(started()).containsExactly("a_notify_0");
+        finish("a_notify_0");
+        assertThat(started()).containsExactly("a_promote_0");
+        finish("a_promote_0");
+        assertThat(started()).containsExactly("a_monitor_10000");
     }
 
     @Test
@@ -384,15 +416,28 @@ class OperationScheduleTest {
             }
         }
 
+        /** Only a recurring monitor and a one-off operation that changes nothing may overlap. */
+        private static boolean conflict(OperationRequest one, OperationRequest other) {
+            return one.resource().equals(other.resource())
+                    && (one.intervalMs() == other.intervalMs()
+                            || one.operation().startsWith("st")
+                            || other.operation().startsWith("st"));
+        }
+
         private void take(List<ScheduleEffect> effects) {
             for (ScheduleEffect effect : effects) {
                 switch (effect) {
                     case ScheduleEffect.Start(long run, OperationRequest request) -> {
                         assertThat(running.values())
                                 .as("%s: two of one resource", name)
-                                .noneMatch(other -> other.resource().equals(request.resource()));
+                                .noneMatch(other -> conflict(other, request));
                         running.put(run, request);
-                        assertThat(running.size()).as(name).isLessThanOrEqualTo(limit);
+                        assertThat(
+                                        running.values().stream()
+                                                .filter(one -> one.intervalMs() == 0)
+                                                .count())
+                                .as(name)
+                                .isLessThanOrEqualTo(limit);
                     }
                     case ScheduleEffect.Abort(long run, boolean _) ->
                             assertThat(running).as(name).containsKey(run);
