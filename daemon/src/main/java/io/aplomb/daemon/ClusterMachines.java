@@ -7,6 +7,7 @@ import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.cli.command.ClusterWait;
 import io.aplomb.cluster.cli.command.MachineOperations;
 import io.aplomb.cluster.cli.status.BootSettings;
+import io.aplomb.cluster.controller.ClusterVersion;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
@@ -311,14 +312,18 @@ final class ClusterMachines implements MachineOperations {
             }
         }
         try (EnrolChannel channel = others.connect(member.name(), member.addresses())) {
-            prepare(channel, member, membership, authority);
+            prepare(channel, member, membership, authority, ClusterVersion.FIRST);
         } catch (IOException failed) {
             throw RemoteMachineClient.failure(member.name(), failed);
         }
     }
 
     private void prepare(
-            EnrolChannel channel, Member member, Membership membership, ClusterAuthority authority)
+            EnrolChannel channel,
+            Member member,
+            Membership membership,
+            ClusterAuthority authority,
+            int clusterVersion)
             throws CommandFailure, GeneralSecurityException {
         EnrolReply key = RemoteMachineClient.send(channel, new EnrolRequest.NewKey(member.name()));
         if (!(key instanceof EnrolReply.Key generated)) {
@@ -337,7 +342,8 @@ final class ClusterMachines implements MachineOperations {
                                 certificate.getEncoded(),
                                 authority.certificate().getEncoded(),
                                 Optional.of(authority.encoded()),
-                                MembershipCodec.encode(membership)));
+                                MembershipCodec.encode(membership),
+                                clusterVersion));
     }
 
     private static NodeSubject subject(Member member, Membership membership) {
@@ -555,7 +561,7 @@ final class ClusterMachines implements MachineOperations {
             Membership now = node.state().membership();
             Member member = wanted.apply(now).withDataGeneration(now.generation());
             Membership extended = Networks.reachable(withMember(now, member));
-            prepare(channel, member, extended, authority());
+            prepare(channel, member, extended, authority(), node.state().clusterVersion().number());
             EnrolReply _ = RemoteMachineClient.send(channel, new EnrolRequest.Start());
             if (LiveCluster.await(node.changeMembership(now, extended))
                     instanceof Reply.Refused refused) {

@@ -1,7 +1,9 @@
 package io.aplomb.daemon;
 
+import io.aplomb.cluster.controller.IncompatibleVersionException;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.MembershipCodec;
+import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.join.EnrolHandler;
 import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
@@ -110,7 +112,7 @@ final class LocalMachine implements EnrolHandler {
                 case EnrolRequest.Forward _, EnrolRequest.Join _ ->
                         new EnrolReply.Refused("this request is not supported by " + name);
             };
-        } catch (IOException | GeneralSecurityException failed) {
+        } catch (IOException | GeneralSecurityException | IncompatibleVersionException failed) {
             return new EnrolReply.Refused(name + ": " + failed.getMessage());
         }
     }
@@ -132,6 +134,7 @@ final class LocalMachine implements EnrolHandler {
 
     private EnrolReply prepare(EnrolRequest.Prepare prepare)
             throws IOException, GeneralSecurityException {
+        VersionRange.SUPPORTED.require(prepare.clusterVersion());
         KeyPair pair = pendingKey;
         if (pair == null) {
             return new EnrolReply.Refused(name + " has not generated a key for the certificate");

@@ -3,7 +3,12 @@ package io.aplomb.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.cli.client.ClusterRun;
+import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.controller.Reply;
+import io.aplomb.cluster.controller.VersionRange;
+import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.node.AgentDebugResult;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNodeFactory;
@@ -21,6 +26,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -146,6 +152,38 @@ class ClusterCommandsTest {
     }
 
     @Test
+    void fullStatus_showsTheClusterVersion_andWhatEachNodeSupports() throws Exception {
+        Reply _ = node.submit(new Command.AnnounceVersions("node1", new VersionRange(1, 2))).get();
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(pcs("status", "--full")).isZero();
+            assertThat(text(out))
+                    .contains(
+                            """
+        Cluster Version: 1
+          node1: supports versions 1 to 2
+          node2: not announced yet
+        """);
+        }
+    }
+
+    @Test
+    void machine_thatDoesNotSupportTheClusterVersion_refusesToJoin() throws Exception {
+        int later = VersionRange.SUPPORTED.highest() + 1;
+        byte[] none = {};
+        try (ClusterDaemon daemon = daemon()) {
+            EnrolReply reply =
+                    new LocalMachine(settings(), daemon.lifecycle())
+                            .handle(
+                                    new EnrolRequest.Prepare(
+                                            none, none, Optional.empty(), none, later),
+                                    "node2");
+
+            assertThat(((EnrolReply.Refused) reply).reason())
+                    .contains("node1: the cluster has version " + later, "upgrade Aplomb");
+        }
+    }
+
+    @Test
     void programs_answerFromTheNode() throws Exception {
         try (ClusterDaemon _ = daemon()) {
             assertThat(run("crm_node", "-n")).isZero();
@@ -241,17 +279,21 @@ class ClusterCommandsTest {
         StateDirectory state = new StateDirectory(directory);
         Files.writeString(state.enabled(), "");
         return ClusterDaemon.start(
-                new DaemonSettings(
-                        state,
-                        "node1",
-                        "1",
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        directory.resolve("no-token"),
-                        Map.of()),
+                settings(),
                 new OneNode(node),
                 AgentCatalog.none(),
                 MachineServices.of(Map.of()),
                 InstantSource.system());
+    }
+
+    private DaemonSettings settings() {
+        return new DaemonSettings(
+                new StateDirectory(directory),
+                "node1",
+                "1",
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                directory.resolve("no-token"),
+                Map.of());
     }
 
     private int pcs(String... arguments) {

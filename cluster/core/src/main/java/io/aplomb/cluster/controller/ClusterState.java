@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cib the cluster information base: the configuration, and the status that the scheduler
  *     reads
+ * @param clusterVersion the version that all members support
  * @param membership the cluster members
  * @param sessions the node sessions, by node name
  * @param pending the operation requests without a result, in dispatch order
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterState(
         Element cib,
+        ClusterVersion clusterVersion,
         Membership membership,
         Map<String, NodeSession> sessions,
         List<PendingRequest> pending,
@@ -64,6 +66,7 @@ public record ClusterState(
     public static ClusterState initial(Membership membership) {
         return new ClusterState(
                 Cibs.empty(membership),
+                ClusterVersion.INITIAL,
                 membership,
                 Map.of(),
                 List.of(),
@@ -114,6 +117,7 @@ public record ClusterState(
      */
     private static final class Draft {
         private Element cib;
+        private ClusterVersion clusterVersion;
         private Membership membership;
         private Map<String, NodeSession> sessions;
         private List<PendingRequest> pending;
@@ -127,6 +131,7 @@ public record ClusterState(
 
         Draft(ClusterState from) {
             cib = from.cib;
+            clusterVersion = from.clusterVersion;
             membership = from.membership;
             sessions = from.sessions;
             pending = from.pending;
@@ -142,6 +147,7 @@ public record ClusterState(
         ClusterState state() {
             return new ClusterState(
                     cib,
+                    clusterVersion,
                     membership,
                     sessions,
                     pending,
@@ -166,6 +172,10 @@ public record ClusterState(
         return changed(draft -> draft.cib = changed);
     }
 
+    ClusterState with(ClusterVersion changed) {
+        return changed(draft -> draft.clusterVersion = changed);
+    }
+
     ClusterState with(AlertLog changed) {
         return changed(draft -> draft.alertLog = changed);
     }
@@ -179,6 +189,7 @@ public record ClusterState(
         changed.members().forEach(member -> gone.remove(member.certificateId()));
         return changed(
                 draft -> {
+                    draft.clusterVersion = clusterVersion.afterChange(membership, changed);
                     draft.membership = changed;
                     draft.departed = gone;
                 });

@@ -14,6 +14,14 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Command {
 
     /**
+     * Returns the lowest {@link ClusterVersion} at which this command is accepted. A command
+     * overrides this if it is newer than the first version, or if it sets a field that is.
+     */
+    default int requiredVersion() {
+        return ClusterVersion.FIRST;
+    }
+
+    /**
      * Replaces the configuration.
      *
      * @param expectedVersion the command is refused if the current version differs; null to replace
@@ -76,6 +84,9 @@ public sealed interface Command {
      */
     record NodeDown(String node, long session, boolean clean, String cause, long atMs)
             implements Command {}
+
+    /** Records the cluster versions that a node supports, which can raise the cluster version. */
+    record AnnounceVersions(String node, VersionRange supported) implements Command {}
 
     /** Requests a clean shutdown of a node; its resources are moved first. */
     record RequestShutdown(String node, long atMs) implements Command {}

@@ -30,7 +30,11 @@ public final class CommandCodec {
      * @param atMs the submission time, in milliseconds since the epoch
      */
     public static byte[] encode(Command command, long atMs) {
-        return entry(command).setAtMs(atMs).build().toByteArray();
+        return entry(command)
+                .setAtMs(atMs)
+                .setRequiredVersion(command.requiredVersion())
+                .build()
+                .toByteArray();
     }
 
     /** Encodes a reply. */
@@ -49,7 +53,10 @@ public final class CommandCodec {
      * @throws IllegalArgumentException if the bytes are malformed or the command is unknown
      */
     public static Entry decodeEntry(byte[] bytes) {
-        CommandProto.Entry entry = RecordCodec.parse(CommandProto.Entry.parser(), bytes);
+        return decodeEntry(RecordCodec.parse(CommandProto.Entry.parser(), bytes));
+    }
+
+    static Entry decodeEntry(CommandProto.Entry entry) {
         return new Entry(command(entry), entry.getAtMs());
     }
 
@@ -79,6 +86,7 @@ public final class CommandCodec {
     private static CommandProto.Entry.Builder entry(Command command) {
         CommandProto.Entry.Builder out = CommandProto.Entry.newBuilder();
         return switch (command) {
+            case Command.AnnounceVersions it -> out.setAnnounceVersions(write(it));
             case Command.ReplaceConfiguration it -> out.setReplaceConfiguration(write(it));
             case Command.ChangeMembership it -> out.setChangeMembership(write(it));
             case Command.BecomeLeader it -> out.setBecomeLeader(write(it));
@@ -102,6 +110,7 @@ public final class CommandCodec {
 
     private static Command command(CommandProto.Entry entry) {
         return switch (entry.getCommandCase()) {
+            case ANNOUNCE_VERSIONS -> read(entry.getAnnounceVersions());
             case REPLACE_CONFIGURATION -> read(entry.getReplaceConfiguration());
             case CHANGE_MEMBERSHIP -> read(entry.getChangeMembership());
             case BECOME_LEADER -> read(entry.getBecomeLeader());
@@ -122,6 +131,17 @@ public final class CommandCodec {
             case ALERTS_DELIVERED -> read(entry.getAlertsDelivered());
             case COMMAND_NOT_SET -> throw new IllegalArgumentException("unknown command");
         };
+    }
+
+    private static CommandProto.AnnounceVersions write(Command.AnnounceVersions it) {
+        return CommandProto.AnnounceVersions.newBuilder()
+                .setNode(it.node())
+                .setSupported(RecordCodec.write(it.supported()))
+                .build();
+    }
+
+    private static Command.AnnounceVersions read(CommandProto.AnnounceVersions it) {
+        return new Command.AnnounceVersions(it.getNode(), RecordCodec.read(it.getSupported()));
     }
 
     private static CommandProto.ReplaceConfiguration write(Command.ReplaceConfiguration it) {

@@ -267,6 +267,7 @@ public final class Controller {
                     Command.ClearFailures _,
                     Command.SetTicket _,
                     Command.AlertsDelivered _,
+                    Command.AnnounceVersions _,
                     Command.PutDocument _ -> {
                 // These need no local action, or a later step derives it from the state.
             }

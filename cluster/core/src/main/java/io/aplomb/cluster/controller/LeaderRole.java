@@ -195,7 +195,10 @@ final class LeaderRole {
                     dispatched.requests().stream()
                             .filter(request -> isInCurrentTransition(request.request()))
                             .forEach(request -> current().committed(request.request().step()));
-            case Command.PutDocument _, Command.RevokeSession _, Command.AlertsDelivered _ -> {
+            case Command.PutDocument _,
+                    Command.RevokeSession _,
+                    Command.AlertsDelivered _,
+                    Command.AnnounceVersions _ -> {
                 // These are already handled, or do not affect placement.
             }
             case Command.ReplaceConfiguration _,

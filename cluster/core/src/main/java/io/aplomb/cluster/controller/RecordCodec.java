@@ -145,6 +145,17 @@ final class RecordCodec {
                 it.getDetail());
     }
 
+    static RecordProto.VersionRange write(VersionRange it) {
+        return RecordProto.VersionRange.newBuilder()
+                .setLowest(it.lowest())
+                .setHighest(it.highest())
+                .build();
+    }
+
+    static VersionRange read(RecordProto.VersionRange it) {
+        return new VersionRange(it.getLowest(), it.getHighest());
+    }
+
     static List<RecordProto.Pair> writePairs(Map<String, String> pairs) {
         return pairs.entrySet().stream()
                 .map(

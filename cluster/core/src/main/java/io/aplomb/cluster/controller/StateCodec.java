@@ -13,6 +13,7 @@ public final class StateCodec {
     public static byte[] encode(ClusterState state) {
         StateProto.ClusterState.Builder out =
                 StateProto.ClusterState.newBuilder()
+                        .setClusterVersion(write(state.clusterVersion()))
                         .setCib(ElementCodec.write(state.cib()))
                         .setMembership(MembershipCodec.write(state.membership()))
                         .setLeader(state.leader())
@@ -31,15 +32,25 @@ public final class StateCodec {
      * Decodes a state.
      *
      * @throws IllegalArgumentException if the bytes are malformed
+     * @throws IncompatibleVersionException if this build does not support the state's version
      */
     public static ClusterState decode(byte[] bytes) {
+        return decode(bytes, VersionRange.SUPPORTED);
+    }
+
+    static ClusterState decode(byte[] bytes, VersionRange supported) {
         StateProto.ClusterState it = RecordCodec.parse(StateProto.ClusterState.parser(), bytes);
+        if (!it.hasClusterVersion()) {
+            throw new IllegalArgumentException("damaged: no cluster version");
+        }
+        supported.require(it.getClusterVersion().getNumber());
         Map<String, NodeSession> sessions = new LinkedHashMap<>();
         it.getSessionsList().forEach(each -> sessions.put(each.getNode(), read(each.getSession())));
         Map<String, StoredDocument> documents = new LinkedHashMap<>();
         it.getDocumentsList().forEach(each -> documents.put(each.getName(), read(each)));
         return new ClusterState(
                 ElementCodec.read(it.getCib()),
+                read(it.getClusterVersion()),
                 MembershipCodec.read(it.getMembership()),
                 sessions,
                 it.getPendingList().stream().map(RecordCodec::read).toList(),
@@ -50,6 +61,26 @@ public final class StateCodec {
                 it.getTerm(),
                 AlertLogCodec.read(it.getAlertLog()),
                 Set.copyOf(it.getDepartedList()));
+    }
+
+    private static StateProto.ClusterVersion write(ClusterVersion it) {
+        StateProto.ClusterVersion.Builder out = StateProto.ClusterVersion.newBuilder();
+        it.announced()
+                .forEach(
+                        (node, range) ->
+                                out.addAnnounced(
+                                        StateProto.ClusterVersion.Announcement.newBuilder()
+                                                .setNode(node)
+                                                .setSupported(RecordCodec.write(range))));
+        return out.setNumber(it.number()).build();
+    }
+
+    private static ClusterVersion read(StateProto.ClusterVersion it) {
+        Map<String, VersionRange> announced = new LinkedHashMap<>();
+        for (StateProto.ClusterVersion.Announcement each : it.getAnnouncedList()) {
+            announced.put(each.getNode(), RecordCodec.read(each.getSupported()));
+        }
+        return new ClusterVersion(it.getNumber(), announced);
     }
 
     private static StateProto.NamedSession named(String node, NodeSession session) {

@@ -99,6 +99,7 @@ public final class StateMachine {
                                             Histories.withoutResources(
                                                     node, forget.resource()::equals)));
             case Command.RecordFencing record -> recordFencing(state, record);
+            case Command.AnnounceVersions versions -> ClusterVersion.apply(state, versions);
             case Command.SetTicket ticket -> accepted(ticket(state, ticket));
             case Command.PutDocument document -> document(state, document);
             case Command.AlertsDelivered _ -> accepted(state);

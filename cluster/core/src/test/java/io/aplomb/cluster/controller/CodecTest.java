@@ -69,6 +69,7 @@ class CodecTest {
                 new Command.NodeUp("n1", "inc", Map.of("a", "b"), 4),
                 new Command.RevokeSession("n1", 4, true),
                 new Command.NodeDown("n1", 4, false, "cause", 9),
+                new Command.AnnounceVersions("n1", new VersionRange(1, 3)),
                 new Command.RequestShutdown("n1", 4),
                 new Command.DispatchOperations(5, List.of(new PendingRequest("n1", 4, REQUEST, 8))),
                 new Command.RecordResults("n1", 4, 2, List.of(RESULT), 8),

@@ -70,6 +70,11 @@ public final class EnrolChannel implements Closeable {
             EnrolRequest request;
             try {
                 request = EnrolCodec.request(receive(MESSAGE_BYTES));
+            } catch (EnrolCodec.UnknownRequestException unknown) {
+                send(
+                        EnrolCodec.encode(
+                                new EnrolReply.Refused(String.valueOf(unknown.getMessage()))));
+                continue;
             } catch (EOFException end) {
                 return;
             }
@@ -96,7 +101,7 @@ public final class EnrolChannel implements Closeable {
         }
         byte[] frame =
                 // send as a single TLS record
-                EnrolCodec.toBytes(framed -> EnrolCodec.bytes(framed, message));
+                HandshakeCodec.toBytes(framed -> HandshakeCodec.bytes(framed, message));
         out.write(frame);
         out.flush();
     }

@@ -26,17 +26,17 @@ record EnrolHello(String host, Optional<String> token) {
     private static final int VERSION = 1;
 
     byte[] encoded() {
-        return EnrolCodec.toBytes(
+        return HandshakeCodec.toBytes(
                 out -> {
                     out.writeByte(VERSION);
-                    EnrolCodec.text(out, host);
+                    HandshakeCodec.text(out, host);
                     out.writeBoolean(token.isPresent());
-                    EnrolCodec.text(out, token.orElse(""));
+                    HandshakeCodec.text(out, token.orElse(""));
                 });
     }
 
     static EnrolHello decoded(byte[] bytes) throws IOException {
-        return EnrolCodec.read(
+        return HandshakeCodec.read(
                 bytes,
                 in -> {
                     if (in.readUnsignedByte() != VERSION) {
@@ -44,9 +44,9 @@ record EnrolHello(String host, Optional<String> token) {
                                 EnrolException.Reason.PROTOCOL,
                                 "the peer runs an incompatible version of Aplomb");
                     }
-                    String host = EnrolCodec.text(in);
+                    String host = HandshakeCodec.text(in);
                     boolean withToken = in.readBoolean();
-                    String token = EnrolCodec.text(in);
+                    String token = HandshakeCodec.text(in);
                     return new EnrolHello(host, withToken ? Optional.of(token) : Optional.empty());
                 });
     }
@@ -61,21 +61,21 @@ record EnrolHello(String host, Optional<String> token) {
     record Verdict(Optional<EnrolException.Reason> refusal, String host, byte[] confirmation) {
 
         byte[] encoded() {
-            return EnrolCodec.toBytes(
+            return HandshakeCodec.toBytes(
                     out -> {
-                        EnrolCodec.text(out, refusal.map(Enum::name).orElse(""));
-                        EnrolCodec.text(out, host);
-                        EnrolCodec.bytes(out, confirmation);
+                        HandshakeCodec.text(out, refusal.map(Enum::name).orElse(""));
+                        HandshakeCodec.text(out, host);
+                        HandshakeCodec.bytes(out, confirmation);
                     });
         }
 
         static Verdict decoded(byte[] bytes) throws IOException {
-            return EnrolCodec.read(
+            return HandshakeCodec.read(
                     bytes,
                     in -> {
-                        String reason = EnrolCodec.text(in);
-                        String host = EnrolCodec.text(in);
-                        return new Verdict(reason(reason), host, EnrolCodec.bytes(in));
+                        String reason = HandshakeCodec.text(in);
+                        String host = HandshakeCodec.text(in);
+                        return new Verdict(reason(reason), host, HandshakeCodec.bytes(in));
                     });
         }
 

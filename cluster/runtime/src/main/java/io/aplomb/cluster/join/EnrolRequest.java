@@ -24,9 +24,15 @@ public sealed interface EnrolRequest {
      * @param authorityKey the CA with its private key ({@code ClusterAuthority.encoded}), for a
      *     node that may admit others
      * @param membership the encoded cluster membership
+     * @param clusterVersion the committed cluster version; a machine that does not support it
+     *     refuses
      */
     record Prepare(
-            byte[] certificate, byte[] authority, Optional<byte[]> authorityKey, byte[] membership)
+            byte[] certificate,
+            byte[] authority,
+            Optional<byte[]> authorityKey,
+            byte[] membership,
+            int clusterVersion)
             implements EnrolRequest {}
 
     /** Starts the node. */

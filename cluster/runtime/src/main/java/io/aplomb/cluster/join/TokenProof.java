@@ -75,7 +75,7 @@ final class TokenProof {
     /** Returns this end's first message. */
     byte[] first() {
         JPAKERound1Payload round = participant.createRound1PayloadToSend();
-        return EnrolCodec.toBytes(
+        return HandshakeCodec.toBytes(
                 out -> {
                     number(out, round.getGx1());
                     number(out, round.getGx2());
@@ -87,7 +87,7 @@ final class TokenProof {
     /** Validates the peer's first message and returns this end's second. */
     byte[] second(byte[] first) throws IOException, GeneralSecurityException {
         JPAKERound1Payload other =
-                EnrolCodec.read(
+                HandshakeCodec.read(
                         first,
                         in ->
                                 new JPAKERound1Payload(
@@ -102,7 +102,7 @@ final class TokenProof {
             throw new GeneralSecurityException("invalid proof in the first message", refused);
         }
         JPAKERound2Payload round = participant.createRound2PayloadToSend();
-        return EnrolCodec.toBytes(
+        return HandshakeCodec.toBytes(
                 out -> {
                     number(out, round.getA());
                     numbers(out, round.getKnowledgeProofForX2s());
@@ -112,7 +112,7 @@ final class TokenProof {
     /** Validates the peer's second message and returns the confirmation key. */
     SecretKeySpec key(byte[] second) throws IOException, GeneralSecurityException {
         JPAKERound2Payload other =
-                EnrolCodec.read(
+                HandshakeCodec.read(
                         second,
                         in -> new JPAKERound2Payload(role.other().id(), number(in), numbers(in)));
         try {
@@ -144,11 +144,11 @@ final class TokenProof {
     }
 
     private static void number(DataOutputStream out, BigInteger number) throws IOException {
-        EnrolCodec.bytes(out, number.toByteArray());
+        HandshakeCodec.bytes(out, number.toByteArray());
     }
 
     private static BigInteger number(DataInputStream in) throws IOException {
-        byte[] bytes = EnrolCodec.bytes(in);
+        byte[] bytes = HandshakeCodec.bytes(in);
         if (bytes.length == 0 || bytes.length > MAX_NUMBER_BYTES) {
             throw new IOException("invalid group element");
         }

@@ -93,6 +93,7 @@ final class LiveNode implements ClusterNode {
     private final Links links;
     private final SafetyTuning tuning;
     private final HardwareWatchdogPublisher hardwareWatchdog = new HardwareWatchdogPublisher(this);
+    private final VersionAnnouncer versions;
     private final NodeRejoins rejoins = new NodeRejoins(this);
     private final ReplicationMonitor stores = new ReplicationMonitor();
     private final AlertService alerts;
@@ -149,7 +150,9 @@ final class LiveNode implements ClusterNode {
         this.loop =
                 new ControlLoop(
                         self, controller, this::poll, this::applyEffect, LiveNode::haltOnError);
-        this.stateMachine = new ReplicatedClusterState(membership, this::changed);
+        this.stateMachine =
+                new ReplicatedClusterState(membership, settings.versions(), this::changed);
+        this.versions = new VersionAnnouncer(this, settings.versions());
         this.localStore = createLocalStore(membership);
         try (StartupComponents parts = new StartupComponents()) {
             LeaseWatchdogLog reportLog = files.watchdogLog();
@@ -532,6 +535,7 @@ final class LiveNode implements ClusterNode {
             lastPollNs = System.nanoTime();
             tuning.poll();
             checkCertificate();
+            versions.poll();
             hardwareWatchdog.poll();
             StoreStatus status = store.status();
             LeadershipReconciler.correction(status, controller.leader(), controller.leaderTerm())

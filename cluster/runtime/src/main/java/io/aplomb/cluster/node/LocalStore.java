@@ -2,6 +2,7 @@ package io.aplomb.cluster.node;
 
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.NodeSubject;
@@ -119,7 +120,8 @@ final class LocalStore {
      * @param known the membership to use if nothing has been committed yet
      */
     Membership continueAlone(Membership known) throws IOException {
-        ReplicatedClusterState all = new ReplicatedClusterState(known, _ -> {});
+        ReplicatedClusterState all =
+                new ReplicatedClusterState(known, VersionRange.SUPPORTED, _ -> {});
         long generation = Store.rebuild(settings, all).generation();
         // The rebuilt state may include entries that this node had not applied yet.
         Membership alone =

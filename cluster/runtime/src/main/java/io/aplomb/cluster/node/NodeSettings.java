@@ -1,6 +1,7 @@
 package io.aplomb.cluster.node;
 
 import io.aplomb.api.event.EventSink;
+import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.fenceagent.FenceAgents;
 import io.aplomb.cluster.heartbeat.LinkSettings;
 import io.aplomb.cluster.store.StoreTimings;
@@ -13,13 +14,15 @@ import java.util.function.Function;
  * @param fencing creates the fencing for the named node
  * @param program the main executable, which agents may call under its other names
  * @param eventSink receives timeline events
+ * @param versions the cluster versions that the node supports
  */
 public record NodeSettings(
         LinkSettings links,
         StoreTimings store,
         Function<String, NodeFencing> fencing,
         Path program,
-        EventSink eventSink) {
+        EventSink eventSink,
+        VersionRange versions) {
 
     /**
      * Returns the defaults: failover in well under half a second, and fencing with the configured
@@ -31,11 +34,17 @@ public record NodeSettings(
                 StoreTimings.STANDARD,
                 self -> new DeviceFencing(self, FenceAgents.ofThisMachine()),
                 program,
-                EventSink.NONE);
+                EventSink.NONE,
+                VersionRange.SUPPORTED);
     }
 
     /** Returns a copy that emits events to the given sink. */
     public NodeSettings withEventSink(EventSink sink) {
-        return new NodeSettings(links, store, fencing, program, sink);
+        return new NodeSettings(links, store, fencing, program, sink, versions);
+    }
+
+    /** Returns a copy that behaves like a build with another range of cluster versions. */
+    NodeSettings withVersions(VersionRange range) {
+        return new NodeSettings(links, store, fencing, program, eventSink, range);
     }
 }

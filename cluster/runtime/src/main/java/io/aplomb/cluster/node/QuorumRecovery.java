@@ -2,6 +2,7 @@ package io.aplomb.cluster.node;
 
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.store.Store;
 import java.io.IOException;
@@ -59,7 +60,7 @@ final class QuorumRecovery {
                                                 state, identity, InstantSource.system()),
                                         settings,
                                         _ -> true),
-                                new ReplicatedClusterState(known, _ -> {}))
+                                new ReplicatedClusterState(known, VersionRange.SUPPORTED, _ -> {}))
                         .generation();
         files.write(reduced(survivors, me, generation));
         files.markRecovered();

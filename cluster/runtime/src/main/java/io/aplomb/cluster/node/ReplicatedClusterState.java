@@ -3,25 +3,24 @@ package io.aplomb.cluster.node;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.CommandCodec;
+import io.aplomb.cluster.controller.IncompatibleVersionException;
 import io.aplomb.cluster.controller.Input;
+import io.aplomb.cluster.controller.LogInterpreter;
 import io.aplomb.cluster.controller.Membership;
-import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.controller.StateCodec;
-import io.aplomb.cluster.controller.StateMachine;
+import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.store.ReplicatedStateMachine;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Supplier;
 
 /**
  * This node's copy of the replicated cluster state. The store applies commands to it one at a time,
  * and any thread may read it.
  */
 final class ReplicatedClusterState implements ReplicatedStateMachine {
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicatedClusterState.class);
-
+    private final LogInterpreter interpreter;
     private final Consumer<Input> listener;
     private final AtomicLong index = new AtomicLong();
     private final CompletableFuture<Void> bootstrapped = new CompletableFuture<>();
@@ -30,9 +29,12 @@ final class ReplicatedClusterState implements ReplicatedStateMachine {
     /**
      * Creates the initial state.
      *
+     * @param supported the cluster versions that this node supports
      * @param listener notified of every change, in order, on the store's thread; must not block
      */
-    ReplicatedClusterState(Membership membership, Consumer<Input> listener) {
+    ReplicatedClusterState(
+            Membership membership, VersionRange supported, Consumer<Input> listener) {
+        this.interpreter = new LogInterpreter(supported);
         this.listener = listener;
         this.state = ClusterState.initial(membership);
     }
@@ -56,22 +58,24 @@ final class ReplicatedClusterState implements ReplicatedStateMachine {
 
     @Override
     public Applied apply(long term, long entry, byte[] bytes) {
-        CommandCodec.Entry decoded;
-        try {
-            decoded = CommandCodec.decodeEntry(bytes);
-        } catch (IllegalArgumentException unknown) {
-            // Written by a newer version. Refuse it instead of guessing its meaning.
-            LOG.error("unknown log entry: {}", unknown.getMessage());
-            Reply refused = new Reply.Refused("unknown log entry: " + unknown.getMessage());
-            return new Applied(CommandCodec.encode(refused));
-        }
-        StateMachine.Applied applied = StateMachine.apply(state, decoded.command(), decoded.atMs());
-        setState(applied.state());
+        LogInterpreter.Outcome outcome = compatible(() -> interpreter.apply(state, bytes));
+        setState(outcome.state());
         index.set(entry);
-        listener.accept(
-                new Input.Applied(
-                        decoded.command(), applied.reply(), applied.state(), decoded.atMs()));
-        return new Applied(CommandCodec.encode(applied.reply()));
+        CommandCodec.Entry decoded = outcome.entry();
+        if (decoded != null) {
+            listener.accept(
+                    new Input.Applied(
+                            decoded.command(), outcome.reply(), outcome.state(), decoded.atMs()));
+        }
+        return new Applied(CommandCodec.encode(outcome.reply()));
+    }
+
+    private static <T> T compatible(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (IncompatibleVersionException incompatible) {
+            throw new IncompatibleDataException(incompatible);
+        }
     }
 
     private void setState(ClusterState next) {
@@ -88,7 +92,7 @@ final class ReplicatedClusterState implements ReplicatedStateMachine {
 
     @Override
     public void restore(byte[] snapshot) {
-        setState(StateCodec.decode(snapshot));
+        setState(compatible(() -> interpreter.restore(snapshot)));
         listener.accept(new Input.Restored(state));
     }
 }

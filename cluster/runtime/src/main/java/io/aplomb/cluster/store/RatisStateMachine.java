@@ -73,6 +73,9 @@ final class RatisStateMachine extends SnapshotStateMachine {
             Snapshot snapshot = Snapshot.decode(Files.readAllBytes(file));
             sessions.decode(snapshot.sessions());
             machine.restore(snapshot.machine());
+        } catch (ReplicatedStateMachine.IncompatibleDataException incompatible) {
+            events.broken(String.valueOf(incompatible.getMessage()));
+            throw new IOException(incompatible.getMessage(), incompatible);
         } catch (IOException broken) {
             throw new StoreDamagedException(file, String.valueOf(broken.getMessage()), identity);
         }
@@ -107,6 +110,9 @@ final class RatisStateMachine extends SnapshotStateMachine {
             applier.newlyApplied()
                     .ifPresent(command -> events.applied(term, index, command, result.reply()));
             return result.encode();
+        } catch (ReplicatedStateMachine.IncompatibleDataException incompatible) {
+            events.broken(String.valueOf(incompatible.getMessage()));
+            throw incompatible;
         } catch (RuntimeException failure) {
             LOG.error("the command at {} could not be applied", index, failure);
             events.broken(

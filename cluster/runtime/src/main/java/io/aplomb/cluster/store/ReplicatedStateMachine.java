@@ -31,6 +31,19 @@ public interface ReplicatedStateMachine {
     void restore(byte[] snapshot);
 
     /**
+     * Thrown by {@link #apply} and {@link #restore} if this build cannot interpret data that other
+     * builds can. It stops the store on this node only. The message is meant for the operator.
+     */
+    final class IncompatibleDataException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        /** Creates an exception with the message of its cause. */
+        public IncompatibleDataException(RuntimeException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
+    /**
      * Result of a command.
      *
      * @param reply the reply for the submitter

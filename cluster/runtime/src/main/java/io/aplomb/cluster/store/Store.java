@@ -233,10 +233,14 @@ public final class Store implements AutoCloseable {
      */
     public static StoreIdentity rebuild(StoreSettings settings, ReplicatedStateMachine machine)
             throws IOException {
-        return Rebuild.nextGeneration(
-                settings,
-                checkedMarker(settings, new StoreDirectory(settings.directory())),
-                machine);
+        try {
+            return Rebuild.nextGeneration(
+                    settings,
+                    checkedMarker(settings, new StoreDirectory(settings.directory())),
+                    machine);
+        } catch (ReplicatedStateMachine.IncompatibleDataException incompatible) {
+            throw new IOException(incompatible.getMessage(), incompatible);
+        }
     }
 
     /**

@@ -223,7 +223,8 @@ class EnrolTest {
                             .getEncoded(),
                     authority.certificate().getEncoded(),
                     Optional.of(authority.encoded()),
-                    "members".getBytes(UTF_8));
+                    "members".getBytes(UTF_8),
+                    1);
         } catch (GeneralSecurityException refused) {
             throw new IOException(refused);
         }

@@ -8,6 +8,7 @@ import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.Reply;
+import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.controller.Watchdogs;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.pki.ClusterAuthority;
@@ -135,6 +136,58 @@ class LiveNodeTest {
             assertThat(node.stop(Duration.ofSeconds(60)))
                     .as("%s%n%s", node.self(), eventLog(nodes))
                     .isTrue();
+        }
+    }
+
+    @Test
+    void rollingUpgrade_raisesTheVersionAtTheLastNode_andAnOldBuildCannotReturn() throws Exception {
+        VersionRange old = VersionRange.SUPPORTED;
+        VersionRange next = new VersionRange(old.lowest(), old.highest() + 1);
+        List<ClusterNode> nodes = new ArrayList<>();
+        for (Member member : setUp(3, Instant.now())) {
+            nodes.add(start(member.name(), member.name().equals("node3") ? old : next));
+        }
+        ClusterNode first = nodes.getFirst();
+        await(first, state -> state.clusterVersion().announced().size() == 3);
+        assertThat(first.state().clusterVersion().number()).isEqualTo(old.highest());
+
+        assertThat(nodes.get(2).stop(Duration.ofSeconds(60))).isTrue();
+        ClusterNode upgraded = start("node3", next);
+        await(upgraded, state -> state.clusterVersion().number() == next.highest());
+
+        assertThat(upgraded.stop(Duration.ofSeconds(60))).isTrue();
+        assertThat(refusalToStart("node3", old))
+                .contains("the cluster has version " + next.highest(), "upgrade Aplomb");
+        assertThat(set(first, currentState(first), Map.of())).isInstanceOf(Reply.Accepted.class);
+        for (ClusterNode node : nodes.subList(0, 2).reversed()) {
+            boolean _ = node.stop(Duration.ofSeconds(1)); // the last one has no majority
+        }
+    }
+
+    private ClusterNode start(String name, VersionRange versions) throws IOException {
+        return new SupervisedNode(
+                directory.resolve(name),
+                NodeSettings.defaults(Path.of("aplomb")).withVersions(versions));
+    }
+
+    /**
+     * Returns why a node fails to start, whether it finds the cause in its snapshot or in the log.
+     */
+    private String refusalToStart(String name, VersionRange versions) throws Exception {
+        ClusterNode node;
+        try {
+            node = start(name, versions);
+        } catch (IOException refused) {
+            return String.valueOf(refused.getMessage());
+        }
+        try {
+            Polling.await(
+                    "the refusal",
+                    () -> node.view().lackOfQuorum().orElse("").contains("version"),
+                    () -> node.view().toString());
+            return node.view().lackOfQuorum().orElseThrow();
+        } finally {
+            boolean _ = node.stop(Duration.ZERO);
         }
     }
 

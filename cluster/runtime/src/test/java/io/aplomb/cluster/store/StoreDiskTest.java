@@ -41,6 +41,16 @@ class StoreDiskTest {
     }
 
     @Test
+    void storeInTheFormatBeforeProtobuf_isRefusedWithAReason(@TempDir Path root) throws Exception {
+        Files.writeString(root.resolve("identity"), "cluster=test\ngeneration=1\n");
+
+        assertThatThrownBy(() -> Store.identity(root))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(
+                        "is in format 1, and this build of Aplomb reads only format 2");
+    }
+
+    @Test
     void tornLastWrite_isRemovedWithoutDataLoss(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode node = cluster.others(cluster.leader()).getFirst();

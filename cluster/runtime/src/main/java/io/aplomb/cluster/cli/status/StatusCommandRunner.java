@@ -140,6 +140,7 @@ public final class StatusCommandRunner {
         text.append(MonitorText.of(snapshot, view(show.full(), !show.hideInactive())));
         if (call.cluster().isLive()) {
             if (show.full()) {
+                text.append(ClusterVersionText.of(call.cluster().node().state()));
                 text.append("\nPCSD Status:\n").append(reachable(call));
             }
             text.append(daemons(bootSettings.get()));

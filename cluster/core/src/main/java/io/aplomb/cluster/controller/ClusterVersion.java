@@ -1,0 +1,68 @@
+package io.aplomb.cluster.controller;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The committed cluster version, which determines the commands that may be applied. It is the
+ * highest version that all members have supported at the same time, and it never falls. Immutable.
+ *
+ * @param number the version, from {@link #FIRST}
+ * @param announced the range that each member last announced, by name. A member that has not
+ *     announced one is absent, and keeps the version from rising
+ */
+public record ClusterVersion(int number, Map<String, VersionRange> announced) {
+    /** The version with which every cluster starts. */
+    public static final int FIRST = 1;
+
+    static final ClusterVersion INITIAL = new ClusterVersion(FIRST, Map.of());
+
+    /** Copies the map. */
+    public ClusterVersion {
+        announced = Collections.unmodifiableMap(new TreeMap<>(announced));
+    }
+
+    /** Applies an announcement. It is refused if the range excludes the current version. */
+    static StateMachine.Applied apply(ClusterState state, Command.AnnounceVersions announcement) {
+        ClusterVersion current = state.clusterVersion();
+        String node = announcement.node();
+        if (state.membership().find(node).isEmpty()) {
+            return StateMachine.refused(state, "'" + node + "' does not belong to this cluster");
+        }
+        if (!announcement.supported().contains(current.number)) {
+            return StateMachine.refused(
+                    state,
+                    "the cluster has version %d, but '%s' supports only %s"
+                            .formatted(current.number, node, announcement.supported()));
+        }
+        Map<String, VersionRange> all = new TreeMap<>(current.announced);
+        all.put(node, announcement.supported());
+        return StateMachine.accepted(state.with(current.raised(all, state.membership())));
+    }
+
+    /**
+     * Returns the version after a membership change. A member that was removed, or replaced by
+     * another machine of the same name, loses its announcement.
+     */
+    ClusterVersion afterChange(Membership before, Membership after) {
+        Map<String, VersionRange> kept = new TreeMap<>(announced);
+        kept.keySet()
+                .removeIf(node -> !certificateId(before, node).equals(certificateId(after, node)));
+        return raised(kept, after);
+    }
+
+    private static String certificateId(Membership membership, String node) {
+        return membership.find(node).map(Member::certificateId).orElse("");
+    }
+
+    private ClusterVersion raised(Map<String, VersionRange> ranges, Membership membership) {
+        int common =
+                membership.members().stream()
+                        .map(member -> ranges.get(member.name()))
+                        .mapToInt(range -> range == null ? number : range.highest())
+                        .min()
+                        .orElse(number);
+        return new ClusterVersion(Math.max(number, common), ranges);
+    }
+}
