@@ -461,6 +461,7 @@ final class LiveNode implements ClusterNode {
         closed = true;
         loop.close();
         alerts.close();
+        store.handOverLeadership();
         links.close(true);
         synchronized (replacing) {
             store.close();

@@ -62,16 +62,16 @@ final class RaftSettings {
         TimeDuration max = millis(timings.electionMax().toMillis());
         RaftServerConfigKeys.Rpc.setTimeoutMin(to, min);
         RaftServerConfigKeys.Rpc.setTimeoutMax(to, max);
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
-                to, millis(timings.electionMin().toMillis() * 2 / 3));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
-                to, millis(timings.electionMax().toMillis() * 5 / 6));
+        // These also limit the wait for votes, so they must not be shorter. Elections starts the
+        // first election early.
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(to, min);
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(to, max);
         RaftServerConfigKeys.Rpc.setRequestTimeout(to, millis(1000));
-        RaftServerConfigKeys.Rpc.setSlownessTimeout(to, millis(500));
+        RaftServerConfigKeys.Rpc.setSlownessTimeout(to, min);
         RaftServerConfigKeys.LeaderElection.setPreVote(to, true);
         // The default of ten seconds would keep a briefly partitioned leader out of elections for
-        // too long.
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(to, millis(500));
+        // too long. A leader also steps down after a pause of this length.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(to, max);
         RaftServerConfigKeys.Notification.setNoLeaderTimeout(to, millis(2000));
         // With less than ten seconds, adding a node fails if its machine is busy.
         RaftServerConfigKeys.setStagingTimeout(to, millis(10_000));

@@ -1,6 +1,5 @@
 package io.aplomb.cluster.store;
 
-import io.aplomb.cluster.store.ratis.ForcedElection;
 import io.aplomb.cluster.store.ratis.RatisProcess;
 import java.io.Closeable;
 import java.io.IOException;
@@ -242,11 +241,6 @@ final class RatisServer implements Closeable {
         return peerClient.sendRequest(request) instanceof GroupListReply reply
                 ? reply.getGroupIds()
                 : List.of();
-    }
-
-    /** Starts an election immediately, and returns whether it did; see {@link ForcedElection}. */
-    boolean startElection() throws IOException {
-        return ForcedElection.start(server, division);
     }
 
     /**

@@ -57,6 +57,7 @@ public final class Store implements AutoCloseable {
     private final StoreEventDispatcher events;
     private final ScheduledThreadPoolExecutor timer;
     private final RatisServer server;
+    private final Elections elections;
     private final Submissions submissions;
     private final ReadBarriers barriers;
     private final CommitIndexPropagator commitPropagator =
@@ -93,7 +94,9 @@ public final class Store implements AutoCloseable {
             events.close();
             throw failed;
         }
+        this.elections = new Elections(server.division(), settings.timings());
         started = true;
+        elections.start();
         events.membersChanged(members());
     }
 
@@ -328,72 +331,51 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Starts an election immediately. This is always safe, although it may needlessly replace a
-     * live leader.
-     *
-     * @return whether an election was started; false if this node is already the leader or has no
-     *     vote
-     */
-    public CompletableFuture<Boolean> startElection() {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return !stopped && server.startElection();
-                    } catch (IOException failure) {
-                        LOG.debug("cannot start an election", failure);
-                        return false;
-                    }
-                },
-                task -> Thread.ofVirtual().start(task));
-    }
-
-    /**
-     * Reports the failure detector's verdict that a node has died or stopped responding. If it was
-     * the leader, the first surviving voter starts an election immediately, the second after {@link
-     * StoreTimings#electionStagger}, and so on, each only if there is no new leader by then.
-     * Witnesses come last. Call this on every node.
+     * Reports that a node has died or stopped responding. If it is the leader and a majority of the
+     * voters call this within {@link StoreTimings#electionMin}, they elect another one immediately.
+     * Calls on a minority leave the leader in place.
      *
      * @param name the name of the failed node
      */
     public void onPeerDead(String name) {
-        if (!isLeader(name)) {
-            return;
+        if (!stopped) {
+            elections.suspect(name);
         }
-        List<Member> survivors =
-                members().voters().stream()
-                        .filter(member -> !member.name().equals(name))
-                        .sorted(Comparator.comparing(Member::isWitness).thenComparing(Member::id))
+    }
+
+    /**
+     * Transfers leadership to the most up-to-date voter, if this node is the leader and a majority
+     * responds without it. Call this before an orderly {@link #close}. Blocks for at most {@link
+     * StoreTimings#electionMin}. If the transfer fails, the others hold an election later.
+     */
+    public void handOverLeadership() {
+        StoreStatus status = status();
+        long timeoutMs = settings.timings().electionMin().toMillis();
+        List<Member> responsive =
+                status.peers().stream()
+                        .filter(peer -> peer.silentMs() < timeoutMs)
+                        .sorted(
+                                Comparator.comparingLong(StoreStatus.Peer::lag)
+                                        .thenComparingLong(StoreStatus.Peer::silentMs))
+                        .filter(peer -> status.members().votes(peer.id()))
+                        .flatMap(peer -> status.members().find(peer.id()).stream())
                         .toList();
-        int rank = survivors.stream().map(Member::id).toList().indexOf(identity.self());
-        if (rank < 0) {
-            return;
-        }
-        if (rank == 0) {
-            campaign();
-        } else {
-            var _ =
-                    timer.schedule(
-                            () -> {
-                                if (isLeader(name)) {
-                                    campaign();
-                                }
-                            },
-                            settings.timings().electionStagger().toMillis() * rank,
-                            TimeUnit.MILLISECONDS);
+        Optional<Member> successor = responsive.stream().filter(it -> !it.isWitness()).findFirst();
+        if (successor.isPresent() && responsive.size() > status.members().voters().size() / 2) {
+            try {
+                RaftClientReply _ =
+                        server.transfer(
+                                RatisConversions.peerId(identity.self()),
+                                RatisConversions.peerId(successor.get().id()),
+                                timeoutMs);
+            } catch (IOException failed) {
+                LOG.debug("cannot transfer leadership", failed);
+            }
         }
     }
 
     private CompletableFuture<?> propagateCommitIndex() {
         return stopped ? CompletableFuture.completedFuture(null) : server.read();
-    }
-
-    private void campaign() {
-        var _ = startElection();
-    }
-
-    /** Returns whether the named node is the leader as far as this node knows. */
-    private boolean isLeader(String name) {
-        return leader().map(MemberId::name).filter(name::equals).isPresent();
     }
 
     private Optional<MemberId> leader() {
@@ -494,6 +476,7 @@ public final class Store implements AutoCloseable {
             return;
         }
         stopped = true;
+        elections.close();
         submissions.close();
         try {
             server.close();

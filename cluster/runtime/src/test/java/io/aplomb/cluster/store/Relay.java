@@ -4,12 +4,18 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
@@ -30,6 +36,12 @@ final class Relay implements Closeable {
         DEAD
     }
 
+    /** What Linux adds to the round-trip time to get its retransmission timeout. */
+    private static final long MIN_RETRANSMISSION_NS = 200_000_000;
+
+    private final Random random = new Random();
+    private volatile long roundTripNs;
+    private volatile double loss;
     private final ServerSocket serverSocket;
     private final IntSupplier target;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
@@ -58,6 +70,25 @@ final class Relay implements Closeable {
 
     void silence() {
         setState(State.SILENT);
+    }
+
+    /**
+     * Delays all data by half a round trip. A lost segment, and all data behind it, is delayed by
+     * TCP's retransmission timeout as well, which doubles with each further loss (RFC 6298).
+     */
+    void impair(Duration roundTrip, double loss) {
+        this.roundTripNs = roundTrip.toNanos();
+        this.loss = loss;
+    }
+
+    private long delayNs() {
+        long delayNs = roundTripNs / 2;
+        for (long timeoutNs = roundTripNs + MIN_RETRANSMISSION_NS;
+                random.nextDouble() < loss;
+                timeoutNs *= 2) {
+            delayNs += timeoutNs;
+        }
+        return delayNs;
     }
 
     void kill() {
@@ -120,13 +151,14 @@ final class Relay implements Closeable {
 
     private void copy(Socket from, Socket to) {
         byte[] buffer = new byte[16_384];
+        CompletableFuture<Void> delivered = CompletableFuture.completedFuture(null);
         try {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             for (int length = in.read(buffer);
                     length >= 0 && awaitOpen();
                     length = in.read(buffer)) {
-                out.write(buffer, 0, length);
+                delivered = forward(Arrays.copyOf(buffer, length), out, delivered);
             }
         } catch (IOException | InterruptedException gone) {
             // the other direction is closed too
@@ -136,6 +168,26 @@ final class Relay implements Closeable {
             sockets.remove(from);
             sockets.remove(to);
         }
+    }
+
+    /** Writes data after its delay, and after the data before it. */
+    private CompletableFuture<Void> forward(
+            byte[] data, OutputStream out, CompletableFuture<Void> previous) throws IOException {
+        if (roundTripNs == 0 && previous.isDone()) {
+            out.write(data);
+            return previous;
+        }
+        return new CompletableFuture<Void>()
+                .completeOnTimeout(null, delayNs(), TimeUnit.NANOSECONDS)
+                .runAfterBoth(
+                        previous,
+                        () -> {
+                            try {
+                                out.write(data);
+                            } catch (IOException closed) {
+                                throw new UncheckedIOException(closed);
+                            }
+                        });
     }
 
     private static void reset(Socket socket) {

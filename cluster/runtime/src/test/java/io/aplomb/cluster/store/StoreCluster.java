@@ -28,8 +28,13 @@ final class StoreCluster implements AutoCloseable {
     /** Fast elections, with a command deadline that only a failing test reaches. */
     static final StoreTimings QUICK = timings(150);
 
-    /** Slow elections, which occur only on request or when a node is down for seconds. */
-    static final StoreTimings STEADY = timings(2000);
+    /** The shipped election timers, with a command deadline that only a failing test reaches. */
+    static final StoreTimings STEADY =
+            new StoreTimings(
+                    StoreTimings.STANDARD.electionMin(),
+                    StoreTimings.STANDARD.electionMax(),
+                    Duration.ofSeconds(50),
+                    StoreTimings.STANDARD.electionStagger());
 
     /** Polling interval for conditions that raise no event. */
     private static final long POLL_INTERVAL_MS = 5;
@@ -52,7 +57,7 @@ final class StoreCluster implements AutoCloseable {
                 Duration.ofMillis(electionMs),
                 Duration.ofMillis(2 * electionMs),
                 Duration.ofSeconds(50),
-                Duration.ofMillis(electionMs));
+                StoreTimings.STANDARD.electionStagger());
     }
 
     /** Bootstraps a cluster with the given number of voters and waits for a leader. */
@@ -163,6 +168,16 @@ final class StoreCluster implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** Gives every link a round-trip time and a loss rate; see {@link Relay#impair}. */
+    void impair(Duration roundTrip, double loss) {
+        relays.values().forEach(relay -> relay.impair(roundTrip, loss));
+    }
+
+    /** Cuts all traffic. */
+    void blackOut() {
+        relays.values().forEach(Relay::silence);
     }
 
     void heal() {

@@ -2,19 +2,30 @@ package io.aplomb.cluster.store.ratis;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * entries (SegmentedRaftLogWorker.syncWithSnapshot). The follower then shuts down, or waits forever
  * for a write that was dropped.
  *
- * <p>Ratis instantiates this class by name.
+ * <p>It also applies {@link ListenerTimer} and {@link VoteRequests}. Ratis instantiates this class
+ * by name.
  */
 public final class GatedGrpc implements RpcType {
     /** Releases gRPC's threads if the disk hangs. The leader then retries. */
@@ -42,7 +54,19 @@ public final class GatedGrpc implements RpcType {
         return new GrpcFactory(parameters) {
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
-                return super.newRaftServerRpc(gated(server, new LogGate(TIMEOUT)));
+                RaftServer gated = gated(server, new LogGate(TIMEOUT));
+                return VoteRequests.wrap((GrpcServicesImpl) super.newRaftServerRpc(gated));
+            }
+
+            @Override
+            public LogAppender newLogAppender(
+                    RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+                return new GrpcLogAppender(division, leader, follower) {
+                    @Override
+                    public GrpcServicesImpl getServerRpc() {
+                        return VoteRequests.of(getServer().getRaftServer()).transport();
+                    }
+                };
             }
         };
     }
@@ -69,7 +93,7 @@ public final class GatedGrpc implements RpcType {
             }
             if (request instanceof AppendEntriesRequestProto append
                     && append.getEntriesCount() > 0) {
-                var reply = gate.pass(() -> server.appendEntriesAsync(append));
+                var reply = gate.pass(() -> append(append));
                 return method.getReturnType().isInstance(reply) ? reply : reply.join();
             }
             try {
@@ -77,6 +101,16 @@ public final class GatedGrpc implements RpcType {
             } catch (InvocationTargetException failed) {
                 throw failed.getCause();
             }
+        }
+
+        private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
+                throws IOException, InterruptedException {
+            if (request.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
+                RaftGroupId group =
+                        ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
+                ListenerTimer.stop(server.getDivision(group), TIMEOUT);
+            }
+            return server.appendEntriesAsync(request);
         }
     }
 }

@@ -15,8 +15,12 @@
  *       the old one wrote.
  *   <li>{@code SnapshotStateMachine}: the classes in {@code statemachine.impl}, and the life cycle
  *       states that Ratis expects around a snapshot installation.
- *   <li>{@code ForcedElection}: a follower accepts a {@code StartLeaderElection} request that its
- *       leader did not send.
+ *   <li>{@code EarlyElection}: the private methods that it calls, that the division is the server's
+ *       monitor, and that a follower without a leader grants pre-votes.
+ *   <li>{@code VoteRequests}: the channel field of the gRPC client, and that only the log appender
+ *       needs the transport's own class.
+ *   <li>{@code ListenerTimer}: the class of the timer thread, and that a listener does not need it.
+ *       Remove this once Ratis promotes a listener without waiting under its monitor.
  *   <li>{@code RatisProcess}: {@code ExitUtils} is the only way in which Ratis exits the process or
  *       replaces the uncaught exception handler.
  * </ul>

@@ -8,21 +8,30 @@ import io.aplomb.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -30,6 +39,7 @@ import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.NetUtils;
+import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests each use of Ratis's internals against real Ratis servers. Their election timeout is one
- * hour, so only a forced election can produce a leader.
+ * hour, so only an early election can produce a leader.
  */
 @Timeout(120)
 class RatisInternalsTest {
@@ -92,10 +102,10 @@ class RatisInternalsTest {
     }
 
     @Test
-    void entry_afterAForcedElection_passesTheGateAndIsFoundOnDisk() throws Exception {
+    void entry_afterAnEarlyElection_passesTheGateAndIsFoundOnDisk() throws Exception {
         Node leader = start(peers.getFirst());
         Node follower = start(peers.getLast());
-        assertThat(ForcedElection.start(leader.server(), leader.division())).isTrue();
+        assertThat(EarlyElection.start(leader.division())).isTrue();
         leader.machine().leading.get(60, SECONDS);
 
         RaftClientRequest request =
@@ -124,11 +134,58 @@ class RatisInternalsTest {
                 .contains("command");
     }
 
+    @Test
+    void promotion_ofAListenerWhoseTimerExpires_doesNotDeadlock() throws Exception {
+        RaftPeer self =
+                RaftPeer.newBuilder(peer("c")).setStartupRole(RaftPeerRole.LISTENER).build();
+        Node listener = start(self, List.of(self), TimeDuration.ONE_MILLISECOND);
+        List<Thread> timers = ListenerTimer.threads(listener.division());
+        assertThat(timers).hasSize(1);
+        // Keep the server's monitor until the timer waits for it, or has ended.
+        Set<Thread.State> settled = Set.of(Thread.State.BLOCKED, Thread.State.TERMINATED);
+        listener.machine().underMonitor =
+                () -> {
+                    while (!settled.contains(timers.getFirst().getState())) {
+                        Thread.onSpinWait();
+                    }
+                };
+        RaftServer gated = GatedGrpc.gated(listener.server(), new LogGate(Duration.ZERO));
+        FutureTask<AppendEntriesReplyProto> reply =
+                new FutureTask<>(() -> gated.appendEntries(promotion(self)));
+
+        Thread _ = Thread.ofPlatform().daemon().start(reply);
+
+        assertThat(reply.get(30, SECONDS).getServerReply().getSuccess()).isTrue();
+        assertThat(listener.division().getInfo().isListener()).isFalse();
+    }
+
+    private AppendEntriesRequestProto promotion(RaftPeer listener) throws IOException {
+        List<RaftPeer> voters = new ArrayList<>(peers);
+        voters.add(RaftPeer.newBuilder(listener).setStartupRole(RaftPeerRole.FOLLOWER).build());
+        return AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(
+                        RaftRpcRequestProto.newBuilder()
+                                .setRequestorId(peers.getFirst().getId().toByteString())
+                                .setReplyId(listener.getId().toByteString())
+                                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group)))
+                .setLeaderTerm(TERM)
+                .setPreviousLog(TermIndex.valueOf(TERM, INDEX).toProto())
+                .addEntries(
+                        LogEntryProto.parseFrom(
+                                GroupFiles.encodeConfiguration(TERM, INDEX + 1, voters, List.of())))
+                .build();
+    }
+
     private static RaftPeer peer(String name) {
         return RaftPeer.newBuilder().setId(name).setAddress("127.0.0.1:" + Ports.free()).build();
     }
 
     private Node start(RaftPeer self) throws IOException {
+        return start(self, List.of(), TimeDuration.valueOf(1, TimeUnit.HOURS));
+    }
+
+    private Node start(RaftPeer self, List<RaftPeer> listeners, TimeDuration electionTimeout)
+            throws IOException {
         RatisProcess.disableGlobalSideEffects();
         Path directory = root.resolve(self.getId().toString());
         GroupFiles files = new GroupFiles(directory.resolve(group.getUuid().toString()));
@@ -137,15 +194,18 @@ class RatisInternalsTest {
         Files.write(files.metadata(), GroupFiles.encodeMetadata(TERM));
         Files.write(
                 files.configuration(),
-                GroupFiles.encodeConfiguration(TERM, INDEX, peers, List.of()));
+                GroupFiles.encodeConfiguration(TERM, INDEX, peers, listeners));
         GroupFiles.writeChecksum(Files.writeString(files.snapshot(TERM, INDEX), "state"));
         Machine machine = new Machine();
         RaftServer server =
                 RaftServer.newBuilder()
                         .setServerId(self.getId())
-                        .setGroup(RaftGroup.valueOf(group, peers))
+                        .setGroup(
+                                RaftGroup.valueOf(
+                                        group,
+                                        Stream.concat(peers.stream(), listeners.stream()).toList()))
                         .setStateMachine(machine)
-                        .setProperties(properties(directory, self))
+                        .setProperties(properties(directory, self, electionTimeout))
                         .setOption(StartupOption.RECOVER)
                         .build();
         servers.add(server);
@@ -153,13 +213,15 @@ class RatisInternalsTest {
         return new Node(server, server.getDivision(group), machine, files);
     }
 
-    private static RaftProperties properties(Path directory, RaftPeer self) {
+    private static RaftProperties properties(
+            Path directory, RaftPeer self, TimeDuration electionTimeout) {
         RaftProperties to = new RaftProperties();
         RaftConfigKeys.Rpc.setType(to, new GatedGrpc());
         RaftServerConfigKeys.setStorageDir(to, List.of(directory.toFile()));
-        RaftServerConfigKeys.Rpc.setTimeoutMin(to, TimeDuration.valueOf(1, TimeUnit.HOURS));
-        RaftServerConfigKeys.Rpc.setTimeoutMax(to, TimeDuration.valueOf(2, TimeUnit.HOURS));
+        RaftServerConfigKeys.Rpc.setTimeoutMin(to, electionTimeout);
+        RaftServerConfigKeys.Rpc.setTimeoutMax(to, electionTimeout.multiply(2));
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(to, false);
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(to, false);
         GrpcConfigKeys.setUseEpoll(to, false);
         GrpcConfigKeys.Server.setHost(to, "127.0.0.1");
         GrpcConfigKeys.Server.setPort(to, NetUtils.createSocketAddr(self.getAddress()).getPort());
@@ -182,6 +244,13 @@ class RatisInternalsTest {
                     StackWalker.getInstance()
                             .walk(frames -> frames.anyMatch(f -> f.getClassName().equals(gate))));
             return super.startTransaction(entry, role);
+        }
+
+        private volatile Runnable underMonitor = () -> {};
+
+        @Override
+        public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
+            underMonitor.run();
         }
 
         @Override

@@ -1,0 +1,165 @@
+package io.aplomb.cluster.store;
+
+import io.aplomb.cluster.store.ratis.EarlyElection;
+import io.aplomb.cluster.store.ratis.VoteRequests;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts elections without waiting for Raft's timers: at startup, and when the leader is suspected.
+ *
+ * <p>The voters take turns, {@link StoreTimings#electionStagger} apart and witnesses last, because
+ * simultaneous candidates split the vote. The turns repeat, because a candidate loses if its log is
+ * behind or if the others do not suspect the leader yet. They end when there is a leader, or after
+ * {@link StoreTimings#electionMin}, when Raft's timers take over.
+ *
+ * <p>Thread-safe. Methods do not block.
+ */
+final class Elections implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Elections.class);
+
+    /** Interval between attempts to connect to the other voters. */
+    private static final Duration CONNECT_INTERVAL = Duration.ofSeconds(1);
+
+    private final RaftServer.Division division;
+    private final VoteRequests votes;
+    private final StoreTimings timings;
+    private final MemberId self;
+    private final CountDownLatch closed = new CountDownLatch(1);
+
+    /** The number of the latest campaign. A new campaign ends the previous one. */
+    private final AtomicLong campaigns = new AtomicLong();
+
+    Elections(RaftServer.Division division, StoreTimings timings) {
+        this.division = division;
+        this.votes = VoteRequests.of(division.getRaftServer());
+        this.timings = timings;
+        this.self = RatisConversions.memberId(division.getId());
+    }
+
+    /** Starts the first election, and keeps connections to the other voters open from now on. */
+    void start() {
+        Thread.ofVirtual().name("store-connect").start(this::keepConnected);
+        startCampaign(Optional.empty());
+    }
+
+    /** Replaces the named node if it is the leader, provided that a majority calls this. */
+    void suspect(String name) {
+        for (MemberId voter : voters()) {
+            if (voter.name().equals(name) && !voter.equals(self)) {
+                RaftPeerId peer = RatisConversions.peerId(voter);
+                votes.suspect(peer, timings.electionMin());
+                if (lacksLeader(Optional.of(peer))) {
+                    startCampaign(Optional.of(peer));
+                }
+            }
+        }
+    }
+
+    private void startCampaign(Optional<RaftPeerId> suspect) {
+        long number = campaigns.incrementAndGet();
+        Thread.ofVirtual()
+                .name("store-election")
+                .start(
+                        () -> {
+                            try {
+                                campaign(number, suspect);
+                            } catch (IllegalStateException failed) {
+                                LOG.debug("cannot start an election", failed);
+                            }
+                        });
+    }
+
+    private void campaign(long number, Optional<RaftPeerId> suspect) {
+        List<MemberId> candidates =
+                voters().stream()
+                        .filter(id -> !suspect.equals(Optional.of(RatisConversions.peerId(id))))
+                        .toList();
+        if (!candidates.contains(self)) {
+            return;
+        }
+        long endNs = System.nanoTime() + timings.electionMin().toNanos();
+        long term = division.getInfo().getCurrentTerm();
+        suspect.ifPresent(leader -> EarlyElection.forgetLeader(division, leader));
+        Duration delay = timings.electionStagger().multipliedBy(candidates.indexOf(self));
+        while (isOpenAfter(delay) && campaigns.get() == number && lacksLeader(suspect)) {
+            long previousTerm = term;
+            term = division.getInfo().getCurrentTerm();
+            // A new term means that an election is under way. Give it one more turn to finish.
+            if (term == previousTerm) {
+                // A late message from the suspect may have made it the leader again.
+                suspect.ifPresent(leader -> EarlyElection.forgetLeader(division, leader));
+                connect();
+                boolean _ = EarlyElection.start(division);
+            }
+            if (System.nanoTime() - endNs > 0) {
+                return;
+            }
+            delay = round(candidates.size());
+        }
+    }
+
+    /** Returns the time between a node's turns. It varies, so that a collision does not repeat. */
+    private Duration round(int candidates) {
+        long staggerNs = timings.electionStagger().toNanos();
+        return Duration.ofNanos(
+                staggerNs * candidates + ThreadLocalRandom.current().nextLong(staggerNs));
+    }
+
+    private boolean lacksLeader(Optional<RaftPeerId> suspect) {
+        RaftPeerId leader = division.getInfo().getLeaderId();
+        return leader == null || suspect.equals(Optional.of(leader));
+    }
+
+    /** Returns the voters in the order of their turns. */
+    private List<MemberId> voters() {
+        return RatisConversions.members(division.getRaftConf()).voters().stream()
+                .sorted(Comparator.comparing(Member::isWitness).thenComparing(Member::id))
+                .map(Member::id)
+                .toList();
+    }
+
+    private void keepConnected() {
+        while (isOpenAfter(CONNECT_INTERVAL)) {
+            connect();
+        }
+    }
+
+    private void connect() {
+        List<MemberId> voters = voters();
+        for (MemberId voter : voters) {
+            try {
+                if (!voter.equals(self) && voters.contains(self)) {
+                    votes.connect(RatisConversions.peerId(voter));
+                }
+            } catch (IOException closing) {
+                LOG.debug("cannot connect to {}", voter, closing);
+            }
+        }
+    }
+
+    private boolean isOpenAfter(Duration delay) {
+        try {
+            return !closed.await(delay.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+}

@@ -1,0 +1,144 @@
+package io.aplomb.cluster.store;
+
+import static io.aplomb.cluster.store.StoreCluster.failure;
+import static io.aplomb.cluster.store.StoreCluster.get;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that the shipped timers tolerate bad links, and that failover does not wait for them. */
+class StoreTimingsTest {
+    /** Timers that never expire during a test, so that every election must be an early one. */
+    private static final StoreTimings WITHOUT_TIMERS =
+            new StoreTimings(
+                    Duration.ofMinutes(5),
+                    Duration.ofMinutes(6),
+                    Duration.ofSeconds(50),
+                    StoreTimings.STANDARD.electionStagger());
+
+    private static final byte[] COMMAND = {'a', '=', '1'};
+
+    @TempDir Path root;
+
+    @Test
+    void silentLeader_isReplacedWithoutTimers_evenIfTheFirstCandidateIsBehind() throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3, WITHOUT_TIMERS)) {
+            StoreNode leader = cluster.leader();
+            StoreNode behind = cluster.others(leader).getFirst();
+            StoreNode ahead = cluster.others(leader).getLast();
+            get(behind.submit("warm=1"));
+            cluster.relay(leader, behind).silence();
+            get(ahead.submit("kept=1"));
+
+            cluster.partition(List.of(leader));
+            CompletableFuture<String> waiting = behind.submit("waiting=1");
+            long startNs = System.nanoTime();
+            cluster.reportDead(leader);
+            get(waiting);
+
+            System.out.printf("suspicion to commit: %d ms%n", elapsed(startNs).toMillis());
+            assertThat(ahead.leads()).isTrue();
+            assertThat(ahead.machine().all()).containsKeys("kept", "waiting");
+        }
+    }
+
+    @Test
+    void silentLeader_isReplacedWithoutTimers_evenIfOnlyTheWitnessIsUpToDate() throws Exception {
+        try (StoreCluster cluster = new StoreCluster(root, null, WITHOUT_TIMERS)) {
+            StoreNode one = cluster.add("n1", "a", Member.ORDINARY);
+            StoreNode other = cluster.add("n2", "a", Member.ORDINARY);
+            cluster.bootstrap(List.of(one, other, cluster.add("w", "a", Member.WITNESS)));
+            StoreNode leader = cluster.leader(List.of(one, other));
+            StoreNode behind = leader == one ? other : one;
+            get(behind.submit("warm=1"));
+            cluster.relay(leader, behind).silence();
+            get(leader.submit("kept=1"));
+
+            cluster.partition(List.of(leader));
+            long startNs = System.nanoTime();
+            cluster.reportDead(leader);
+            get(behind.submit("after=1"));
+
+            System.out.printf("suspicion to commit: %d ms%n", elapsed(startNs).toMillis());
+            get(behind.store().barrier());
+            assertThat(behind.machine().all()).containsKeys("kept", "after");
+        }
+    }
+
+    @Test
+    void suspicionByAMinority_leavesTheLeaderInPlace() throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3, WITHOUT_TIMERS)) {
+            StoreNode leader = cluster.leader();
+            StoreNode suspicious = cluster.others(leader).getFirst();
+            get(leader.submit("a=1"));
+            cluster.settle();
+            long term = leader.store().status().term();
+
+            cluster.relay(leader, suspicious).silence();
+            suspicious.store().onPeerDead(leader.name());
+            cluster.await("the suspicion", () -> suspicious.store().status().leader().isEmpty());
+
+            assertThat(failure(suspicious.store().submit(COMMAND, Duration.ofMillis(500))))
+                    .containsInstanceOf(StoreException.NoLeader.class);
+            assertThat(cluster.nodes()).allMatch(node -> node.store().status().term() == term);
+            assertThat(leader.leads()).isTrue();
+        }
+    }
+
+    @Test
+    void leaderThatHandsOver_hasASuccessorBeforeItCloses() throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3, WITHOUT_TIMERS)) {
+            StoreNode leader = cluster.leader();
+            get(leader.submit("a=1"));
+
+            leader.store().handOverLeadership();
+            leader.close();
+
+            get(cluster.others(leader).getFirst().submit("a=2"));
+        }
+    }
+
+    @Test
+    void slowAndLossyLinks_keepTheLeaderAndCommit() throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+            StoreNode leader = cluster.leader();
+            StoreNode follower = cluster.others(leader).getFirst();
+            get(follower.submit("warm=1"));
+            long term = leader.store().status().term();
+
+            cluster.impair(Duration.ofMillis(200), 0.05);
+            for (int i = 0; i < Integer.getInteger("aplomb.lossyCommits", 6); i++) {
+                get(follower.submit("a=" + i));
+            }
+
+            assertThat(leader.leads()).isTrue();
+            assertThat(leader.store().status().term()).isEqualTo(term);
+        }
+    }
+
+    @Test
+    void blackoutOfTwoSeconds_isFollowedByACommitWithinTheDeadline() throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+            StoreNode follower = cluster.others(cluster.leader()).getFirst();
+            get(follower.submit("warm=1"));
+
+            cluster.blackOut();
+            assertThat(failure(follower.store().submit(COMMAND, Duration.ofSeconds(2))))
+                    .isPresent();
+            cluster.heal();
+            long startNs = System.nanoTime();
+            get(follower.store().submit(COMMAND, StoreTimings.STANDARD.deadline()));
+
+            System.out.printf("end of blackout to commit: %d ms%n", elapsed(startNs).toMillis());
+        }
+    }
+
+    private static Duration elapsed(long startNs) {
+        return Duration.ofNanos(System.nanoTime() - startNs);
+    }
+}
