@@ -26,6 +26,8 @@
         <module>foundation/host</module>
         <module>balancer/core</module>
         <module>balancer/runtime</module>
+        <module>cache/core</module>
+        <module>cache/runtime</module>
         <module>virtual-ip/core</module>
         <module>lab/core</module>
         <module>virtual-ip/runtime</module>
@@ -58,6 +60,7 @@
         <assertj.version>3.27.7</assertj.version>
         <bouncycastle.version>1.84</bouncycastle.version>
         <byte-buddy.version>1.18.3</byte-buddy.version>
+        <caffeine.version>3.2.2</caffeine.version>
         <commons-codec.version>1.22.0</commons-codec.version>
         <errorprone.version>2.50.0</errorprone.version>
         <google-java-format.version>1.36.1</google-java-format.version>
@@ -134,6 +137,16 @@
             <dependency>
                 <groupId>io.aplomb</groupId>
                 <artifactId>aplomb-balancer-runtime</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-cache-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-cache-runtime</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -220,6 +233,11 @@
                 <artifactId>netty-tcnative-boringssl-static</artifactId>
                 <version>${netty-tcnative.version}</version>
                 <classifier>linux-x86_64</classifier>
+            </dependency>
+            <dependency>
+                <groupId>com.github.ben-manes.caffeine</groupId>
+                <artifactId>caffeine</artifactId>
+                <version>${caffeine.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.jspecify</groupId>

@@ -27,6 +27,10 @@
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-cache-runtime</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
             <artifactId>aplomb-virtual-ip-runtime</artifactId>
         </dependency>
         <dependency>

@@ -46,6 +46,8 @@ class ArchitectureTest {
                     entry(HOST, List.of(HTTP, LINUX, API)),
                     entry("balancer/core", FOR_CORE),
                     entry("balancer/runtime", List.of("balancer/core", HOST)),
+                    entry("cache/core", List.of("balancer/core")),
+                    entry("cache/runtime", List.of("cache/core", "balancer/runtime")),
                     entry("virtual-ip/core", FOR_CORE),
                     entry("virtual-ip/runtime", List.of("virtual-ip/core", HOST)),
                     entry("cluster/core", FOR_CORE),
@@ -63,7 +65,7 @@ class ArchitectureTest {
                     entry("daemon", List.of("doctor", "console")),
                     entry("lab/core", List.of(HOST)),
                     entry("lab/runtime", List.of("lab/core", "daemon")),
-                    entry("app", List.of("lab/runtime")));
+                    entry("app", List.of("lab/runtime", "cache/runtime")));
 
     private static final Set<String> PURE =
             Set.of(
@@ -71,6 +73,7 @@ class ArchitectureTest {
                     HTTP,
                     API,
                     "balancer/core",
+                    "cache/core",
                     "virtual-ip/core",
                     "cluster/core",
                     "monitoring/core");

@@ -1,0 +1,149 @@
+package io.aplomb.cache.rules;
+
+import io.aplomb.http.FieldName;
+import io.aplomb.http.HttpHead;
+import io.aplomb.http.ListValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Response head as stored in a cache (RFC 9111 section 3.1), without framing fields. Immutable. */
+final class StoredHead {
+    /** Fields of one connection or one proxy, and Age, which is computed for each use. */
+    private static final Set<FieldName> OMITTED =
+            Set.of(
+                    FieldName.AGE,
+                    FieldName.CONNECTION,
+                    FieldName.CONTENT_LENGTH,
+                    FieldName.KEEP_ALIVE,
+                    FieldName.PROXY_AUTHENTICATE,
+                    FieldName.of("Proxy-Authentication-Info"),
+                    FieldName.PROXY_AUTHORIZATION,
+                    FieldName.PROXY_CONNECTION,
+                    FieldName.TE,
+                    FieldName.TRANSFER_ENCODING,
+                    FieldName.UPGRADE);
+
+    /** Heap used by a field besides its text: the record, a string and a list slot. */
+    private static final int FIELD_OVERHEAD_BYTES = 80;
+
+    /** Heap used by a name that is not in {@link #COMMON}, besides three copies of its text. */
+    private static final int NAME_OVERHEAD_BYTES = 128;
+
+    /** Names that all heads share, in their usual spelling and in lower case. */
+    private static final Map<String, FieldName> COMMON =
+            java.util.stream.Stream.of(
+                            "Accept-Ranges",
+                            "Cache-Control",
+                            "Content-Encoding",
+                            "Content-Type",
+                            "Date",
+                            "ETag",
+                            "Expires",
+                            "Last-Modified",
+                            "Server",
+                            "Vary")
+                    .flatMap(
+                            name -> java.util.stream.Stream.of(name, name.toLowerCase(Locale.ROOT)))
+                    .collect(Collectors.toUnmodifiableMap(name -> name, FieldName::of));
+
+    private record Field(FieldName name, String value) {}
+
+    private final int status;
+    private final String reason;
+    private final List<Field> fields;
+
+    private StoredHead(int status, String reason, List<Field> fields) {
+        this.status = status;
+        this.reason = reason;
+        this.fields = List.copyOf(fields);
+    }
+
+    /** Copies the storable part of a response head. */
+    public static StoredHead of(HttpHead response) {
+        List<Field> fields = new ArrayList<>();
+        response.forEach(
+                (name, value) -> {
+                    if (FieldName.isValid(name)) {
+                        FieldName common = COMMON.get(name);
+                        fields.add(new Field(common == null ? FieldName.of(name) : common, value));
+                    }
+                });
+        fields.removeIf(field -> OMITTED.contains(field.name()));
+        for (String option : ListValue.of(response, FieldName.CONNECTION)) {
+            fields.removeIf(field -> field.name().toString().equalsIgnoreCase(option));
+        }
+        return new StoredHead(response.status(), response.reason(), fields);
+    }
+
+    public int status() {
+        return status;
+    }
+
+    /** Returns the value of the first field with this name, or null. */
+    public @Nullable String first(FieldName name) {
+        for (Field field : fields) {
+            if (field.name().equals(name)) {
+                return field.value();
+            }
+        }
+        return null;
+    }
+
+    /** Returns this head with the fields of a 304 response replacing its own (section 3.2). */
+    public StoredHead updatedBy(HttpHead notModified) {
+        List<Field> updates = of(notModified).fields;
+        List<Field> merged = new ArrayList<>(fields);
+        merged.removeIf(
+                old -> updates.stream().anyMatch(update -> update.name().equals(old.name())));
+        merged.addAll(updates);
+        return new StoredHead(status, reason, merged);
+    }
+
+    /** Returns this head without the fields of one name. */
+    public StoredHead without(FieldName name) {
+        return new StoredHead(
+                status,
+                reason,
+                fields.stream().filter(field -> !field.name().equals(name)).toList());
+    }
+
+    /** Resets a head to this response. Returns false if it does not fit. */
+    public boolean copyTo(HttpHead head) {
+        head.startResponse(1, status, "");
+        boolean fits = head.setStatus(status, reason);
+        for (Field field : fields) {
+            fits &= head.add(field.name(), field.value());
+        }
+        return fits;
+    }
+
+    /** Returns an estimate of the heap that this head uses. */
+    public int heapBytes() {
+        int bytes = reason.length();
+        for (Field field : fields) {
+            String name = field.name().toString();
+            bytes += FIELD_OVERHEAD_BYTES + field.value().length();
+            bytes += COMMON.containsKey(name) ? 0 : NAME_OVERHEAD_BYTES + 3 * name.length();
+        }
+        return bytes;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof StoredHead that
+                && status == that.status
+                && reason.equals(that.reason)
+                && fields.equals(that.fields);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(status, reason, fields);
+    }
+}
