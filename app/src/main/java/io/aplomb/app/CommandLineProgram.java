@@ -111,6 +111,10 @@ final class CommandLineProgram {
             return run("--version");
         }
         List<String> all = Arrays.asList(arguments);
+        if (arguments.length > 0 && arguments[0].startsWith("-f")) {
+            // As in pcs, -f FILE may precede the command.
+            return foreign("pcs", all);
+        }
         int cut = foreignCommandIndex(arguments);
         if (cut < 0) {
             return commandLine(List.of()).execute(arguments);

@@ -9,6 +9,7 @@ import io.aplomb.cluster.join.EnrolServer;
 import io.aplomb.cluster.join.EnrolTokens;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNodeFactory;
+import io.aplomb.cluster.node.SavedConfiguration;
 import io.aplomb.cluster.pcs.AgentCatalog;
 import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.process.StateDirectory;
@@ -34,6 +35,7 @@ final class ClusterDaemon implements AutoCloseable {
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(150);
 
     private final NodeLifecycle lifecycle;
+    private final SavedConfiguration saved;
     private final InstantSource clock;
     private final ClusterPrograms programs;
     private final NodeRpcRouter platform;
@@ -49,6 +51,7 @@ final class ClusterDaemon implements AutoCloseable {
             throws IOException {
         StateDirectory state = settings.state();
         this.lifecycle = new NodeLifecycle(state, nodes);
+        this.saved = new SavedConfiguration(state.path());
         this.clock = clock;
         EnrolTokens tokens =
                 new EnrolTokens(
@@ -148,6 +151,7 @@ final class ClusterDaemon implements AutoCloseable {
                         arguments.subList(1, arguments.size()),
                         new LiveCluster(
                                 lifecycle::node,
+                                saved,
                                 author(request),
                                 clock,
                                 warning -> caller.err().println(warning))));

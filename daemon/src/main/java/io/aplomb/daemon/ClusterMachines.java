@@ -84,8 +84,8 @@ final class ClusterMachines implements MachineOperations {
 
     @Override
     public BootSettings bootSettings() {
-        boolean daemon = SystemdBootStatus.isEnabled(SystemdBootStatus.SYSTEM);
-        return new BootSettings(daemon, daemon && lifecycle.isEnabled());
+        return new BootSettings(
+                SystemdBootStatus.isEnabled(SystemdBootStatus.SYSTEM), lifecycle.isEnabled());
     }
 
     @Override
@@ -176,7 +176,10 @@ final class ClusterMachines implements MachineOperations {
                 prepare(member, membership, authority);
                 call.print(member.name() + ": the cluster is set up\n");
             }
-        } catch (GeneralSecurityException failed) {
+            if (!setup.timing().isEmpty()) {
+                new InitialTiming(state).save(setup.timing());
+            }
+        } catch (GeneralSecurityException | IOException failed) {
             throw CommandFailure.because(String.valueOf(failed.getMessage()));
         }
         introduce(membership);
@@ -388,7 +391,7 @@ final class ClusterMachines implements MachineOperations {
         switch (request.action()) {
             case START -> startAll(chosen, request.waitSeconds(), call);
             case STOP, KILL -> {
-                checkQuorumLoss(request, chosen);
+                prepareToStop(request, chosen, call);
                 // Reverse order, so that the likely leader stops last: every leader change takes
                 // time.
                 sendToEach(
@@ -432,28 +435,20 @@ final class ClusterMachines implements MachineOperations {
         return chosen;
     }
 
-    /**
-     * Requires {@code --force} if stopping the nodes would cost the others their quorum, as pcs
-     * does.
-     */
-    private void checkQuorumLoss(ClusterRequest.Nodes request, List<Member> chosen)
-            throws CommandFailure {
-        Optional<ClusterNode> running = lifecycle.node();
-        if (running.isEmpty() || request.force() || request.scope().all()) {
+    private void prepareToStop(ClusterRequest.Nodes request, List<Member> chosen, ToolCall call)
+            throws CommandFailure, InterruptedException {
+        if (request.action() == ClusterRequest.Action.KILL) {
             return;
         }
-        Membership membership = running.get().state().membership();
-        long remainingVoters =
-                membership.members().stream()
-                        .filter(Member::votes)
-                        .filter(member -> running.get().state().isUp(member.name()))
-                        .filter(member -> !chosen.contains(member))
-                        .count();
-        boolean only = chosen.size() == 1 && chosen.getFirst().name().equals(machine.name());
-        if (remainingVoters < membership.quorum() && !(only && remainingVoters == 0)) {
-            throw CommandFailure.because(
-                    "Stopping the node(s) will cause a loss of the quorum, use --force to"
-                            + " override");
+        Optional<ClusterNode> running = lifecycle.node();
+        if (chosen.containsAll(knownMembership().members())) {
+            ClusterShutdown.stopAllResources(
+                    chosen,
+                    request.force(),
+                    (member, sent) -> call(member.name(), member.addresses(), sent),
+                    call);
+        } else if (running.isPresent() && !request.force()) {
+            ClusterShutdown.requireQuorumWithout(chosen, running.get());
         }
     }
 
@@ -482,7 +477,14 @@ final class ClusterMachines implements MachineOperations {
         sendToEach(
                 members, new EnrolRequest.Start(), "Starting Cluster...", "Cluster Started", call);
         if (waitSeconds.isPresent() && lifecycle.node().isPresent()) {
-            ClusterWait.untilIdle(lifecycle.node().get(), waitSeconds.get());
+            ClusterNode node = running();
+            InitialTiming timing = new InitialTiming(state);
+            ClusterWait.untilIdleAfter(
+                    () ->
+                            !timing.isPending()
+                                    && !ClusterShutdown.isRequestedByAny(members, node.state()),
+                    node,
+                    waitSeconds.get());
         }
     }
 

@@ -86,6 +86,7 @@ final class LocalMachine implements EnrolHandler {
                 case EnrolRequest.NewKey key -> newKey(key.node());
                 case EnrolRequest.Prepare prepare -> prepare(prepare);
                 case EnrolRequest.Start _ -> {
+                    lifecycle.node().ifPresent(ClusterShutdown::cancel);
                     lifecycle.start();
                     yield new EnrolReply.Done();
                 }
@@ -109,6 +110,8 @@ final class LocalMachine implements EnrolHandler {
                 }
                 case EnrolRequest.Forward forward when forward.equals(EventsCommand.REQUEST) ->
                         new EnrolReply.Output(0, EventHistory.lines(environment), "");
+                case EnrolRequest.Forward forward when forward.equals(ClusterShutdown.REQUEST) ->
+                        ClusterShutdown.stopResources(lifecycle.node());
                 case EnrolRequest.Forward _, EnrolRequest.Join _ ->
                         new EnrolReply.Refused("this request is not supported by " + name);
             };

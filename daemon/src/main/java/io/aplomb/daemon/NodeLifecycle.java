@@ -32,7 +32,9 @@ final class NodeLifecycle {
     /** Starts the node unless it is already running. */
     public synchronized void start() throws IOException {
         if (running == null) {
-            running = nodes.start(state.path());
+            ClusterNode started = nodes.start(state.path());
+            running = started;
+            new InitialTiming(state).applyWhenQuorate(started, () -> started.equals(running));
             LOG.info("node {} is running", node().map(ClusterNode::self).orElse(""));
         }
     }

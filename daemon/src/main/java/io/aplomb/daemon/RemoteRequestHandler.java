@@ -30,7 +30,8 @@ final class RemoteRequestHandler implements EnrolHandler {
     @Override
     public EnrolReply handle(EnrolRequest request, String host) {
         if (request instanceof EnrolRequest.Forward forward
-                && !forward.equals(EventsCommand.REQUEST)) {
+                && !forward.equals(EventsCommand.REQUEST)
+                && !forward.equals(ClusterShutdown.REQUEST)) {
             return platform.handleRemote(forward.arguments());
         }
         if (!(request instanceof EnrolRequest.Join join)) {

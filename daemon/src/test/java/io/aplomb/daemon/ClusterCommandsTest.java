@@ -12,9 +12,11 @@ import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.node.AgentDebugResult;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNodeFactory;
+import io.aplomb.cluster.node.SavedConfiguration;
 import io.aplomb.cluster.pcs.AgentCatalog;
 import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.testkit.Polling;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -119,6 +121,130 @@ class ClusterCommandsTest {
         assertThat(pcs("-f", file.toString(), "resource", "meta", "vip", "resource-stickiness=7"))
                 .isZero();
         assertThat(Files.readString(file)).contains("resource-stickiness", "value=\"7\"");
+    }
+
+    @Test
+    void missingFile_isCreated() throws Exception {
+        Path file = directory.resolve("new.xml");
+
+        assertThat(pcs("-f", file.toString(), "resource", "create", "db", "systemd:db", "--force"))
+                .isZero();
+
+        assertThat(Files.readString(file)).contains("<primitive id=\"db\"");
+    }
+
+    @Test
+    void cibadmin_changesTheConfiguration_butNotTheStatus() throws Exception {
+        try (ClusterDaemon _ = daemon()) {
+            String ban = "<rsc_location id='ban' rsc='vip' node='node2' score='-INFINITY'/>";
+            assertThat(run("cibadmin", "-C", "-o", "constraints", "-X", ban)).isZero();
+            assertThat(node.state().configuration().childOrEmpty("constraints").children())
+                    .hasSize(1);
+
+            assertThat(run("cibadmin", "-D", "-X", "<node_state uname='node2'/>")).isEqualTo(3);
+            assertThat(run("cibadmin", "-D", "-X", "<rsc_location id='absent'/>")).isZero();
+            assertThat(node.state().history()).hasSize(2);
+        }
+    }
+
+    @Test
+    void failCount_isClearedOnTheLocalNode() throws Exception {
+        node.apply(new Command.SetAttribute("node1", "fail-count-vip#monitor_10000", "2"));
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(run("crm_failcount", "-G", "-q", "-r", "vip")).isZero();
+            assertThat(run("crm_failcount", "-D", "-q", "-r", "vip")).isZero();
+            assertThat(run("crm_failcount", "-G", "-q", "-r", "vip")).isZero();
+
+            assertThat(text(out)).isEqualTo("2\n0\n");
+        }
+    }
+
+    @Test
+    void stonithAdmin_fencesWithADevice_andRemembersIt() throws Exception {
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(run("stonith_admin", "--fence", "node2")).isEqualTo(105);
+            node.configure("<primitive id='pdu' class='stonith' type='fence_dummy'/>");
+            assertThat(run("stonith_admin", "-L")).isZero();
+            assertThat(run("stonith_admin", "--last", "node2")).isZero();
+            assertThat(text(out))
+                    .isEqualTo("pdu\n1 fence device found\nNode node2 has never been fenced\n");
+
+            assertThat(run("stonith_admin", "--reboot=node2", "--tag", "controld")).isZero();
+
+            assertThat(node.state().isUp("node2")).isFalse();
+            assertThat(run("stonith_admin", "-H", "*")).isZero();
+            assertThat(text(out)).contains("reboot of node2 successful");
+        }
+    }
+
+    @Test
+    void stonithAdmin_showsALostNodeAsPending_untilItIsConfirmedOff() throws Exception {
+        node.apply(new Command.NodeDown("node2", 1, false, "silence", 0));
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(run("stonith_admin", "-H", "*", "--output-as", "xml")).isZero();
+            assertThat(text(out)).contains("extended-status=\"pending\"");
+            out.reset();
+
+            assertThat(run("stonith_admin", "--confirm", "node2")).isZero();
+            assertThat(run("stonith_admin", "--tolerance", "60s", "--fence", "node2")).isZero();
+
+            assertThat(run("stonith_admin", "-H", "*", "--output-as", "xml")).isZero();
+            assertThat(text(out))
+                    .contains("count=\"1\"", "status=\"success\"")
+                    .doesNotContain("pending");
+        }
+    }
+
+    @Test
+    void quorumtool_exitsWithTwoWithoutQuorum() throws Exception {
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(run("corosync-quorumtool", "-s")).isZero();
+            assertThat(text(out))
+                    .contains("Quorate:          Yes\n", "         1          1 node1 (local)\n");
+
+            node.losesQuorum("node2 is away");
+            assertThat(run("corosync-quorumtool")).isEqualTo(2);
+            assertThat(run("corosync-quorumtool", "-l")).isZero();
+        }
+    }
+
+    @Test
+    void status_showsAnEnabledNodeAsEnabled() throws Exception {
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(pcs("status")).isZero();
+
+            assertThat(text(out)).contains("corosync: active/enabled", "pacemaker: active/enabled");
+        }
+    }
+
+    @Test
+    void status_ofANodeThatStartedAlone_listsTheResources_andNamesTheRemedy() throws Exception {
+        new SavedConfiguration(directory).save(node.state());
+        node.restartsAlone();
+
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(pcs("status")).isZero();
+
+            assertThat(text(out))
+                    .contains(
+                            "1 resource instance configured",
+                            "Online: [ node1 ]",
+                            "Node node2: UNCLEAN",
+                            "Start node2 or",
+                            "aplomb quorum unblock --force");
+        }
+    }
+
+    @Test
+    void timingChosenAtSetup_isSetWhenTheNodeStarts() throws Exception {
+        InitialTiming timing = new InitialTiming(new StateDirectory(directory));
+        timing.save("relaxed");
+
+        try (ClusterDaemon _ = daemon()) {
+            Polling.await("the profile is applied", () -> !timing.isPending(), () -> "");
+
+            assertThat(node.state().property("timing")).isEqualTo("relaxed");
+        }
     }
 
     @Test

@@ -36,6 +36,7 @@ public final class FakeNode implements ClusterNode {
     private Optional<String> lackOfQuorum = Optional.empty();
     private boolean idle = true;
     private int waits;
+    private long appliedIndex = 42;
     private AgentDebugResult agentRun = new AgentDebugResult(0, false, "", "", "");
 
     /** Creates one node of a two-node cluster in which both are up. */
@@ -96,6 +97,15 @@ public final class FakeNode implements ClusterNode {
     /** Simulates the loss of quorum. */
     public void losesQuorum(String reason) {
         lackOfQuorum = Optional.of(reason);
+    }
+
+    /**
+     * Simulates a restart while the other node is off: nothing is applied, and there is no quorum.
+     */
+    public void restartsAlone() {
+        state = ClusterState.initial(state.membership());
+        appliedIndex = 0;
+        losesQuorum("1 of 2 voters are reachable from here, 2 are needed");
     }
 
     /** Makes the cluster never become idle. */
@@ -162,7 +172,7 @@ public final class FakeNode implements ClusterNode {
             members.add(
                     new NodeView.MemberView(
                             member.name(),
-                            state.isUp(member.name()),
+                            member.name().equals(self()) || state.isUp(member.name()),
                             900,
                             member.name().equals(self())
                                     ? List.of()
@@ -178,7 +188,7 @@ public final class FakeNode implements ClusterNode {
                 self(),
                 lackOfQuorum.isPresent() ? "" : "node1",
                 1,
-                42,
+                appliedIndex,
                 lackOfQuorum,
                 lackOfQuorum.isPresent() ? 0 : 900,
                 idle ? List.of() : List.of("vip start on node2"),

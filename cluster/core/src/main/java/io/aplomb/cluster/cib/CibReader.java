@@ -27,6 +27,12 @@ public final class CibReader {
         return readAsWritten(text, file, diagnostics).map(CibUpgrade::toCurrent);
     }
 
+    /** Parses a part of a CIB without validating it. Returns empty if it is not well-formed XML. */
+    public static Optional<Element> readFragment(
+            String text, String file, Diagnostics diagnostics) {
+        return XmlTree.parse(text, file, diagnostics).map(XmlTree::root);
+    }
+
     /** Parses and validates a CIB without upgrading it. Returns empty on error. */
     public static Optional<Element> readAsWritten(
             String text, String file, Diagnostics diagnostics) {

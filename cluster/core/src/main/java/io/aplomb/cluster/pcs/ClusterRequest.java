@@ -40,6 +40,7 @@ public sealed interface ClusterRequest {
      * @param enable whether to start it at boot
      * @param waitSeconds how long to wait for the start; 0 for no limit, empty for no wait
      * @param force whether to proceed if a machine already belongs to a cluster
+     * @param timing the timing profile, or an empty string for the default
      */
     record Setup(
             String cluster,
@@ -47,7 +48,8 @@ public sealed interface ClusterRequest {
             boolean start,
             boolean enable,
             Optional<Long> waitSeconds,
-            boolean force)
+            boolean force,
+            String timing)
             implements ClusterRequest {
         /** Makes an unmodifiable copy. */
         public Setup {

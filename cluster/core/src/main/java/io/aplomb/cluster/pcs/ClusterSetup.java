@@ -31,6 +31,7 @@ final class ClusterSetup {
                 "--enable",
                 "--no-keys-sync",
                 "--name",
+                "--timing",
                 "--local");
         List<String> args = new ArrayList<>(call.args());
         Optional<String> oldName = options.value("--name");
@@ -55,8 +56,19 @@ final class ClusterSetup {
                         options.has("--start"),
                         options.has("--enable"),
                         ClusterCommands.wait(call),
-                        options.force()),
+                        options.force(),
+                        timing(options)),
                 call);
+    }
+
+    private static String timing(PcsOptions options) {
+        Optional<String> profile = options.value("--timing");
+        if (profile.isPresent() && !List.of("default", "fast", "relaxed").contains(profile.get())) {
+            throw InvalidCommand.because(
+                    "'%s' is not a valid timing value, use 'default', 'fast', 'relaxed'"
+                            .formatted(profile.get()));
+        }
+        return profile.orElse("");
     }
 
     private static List<ClusterRequest.Host> oldHosts(

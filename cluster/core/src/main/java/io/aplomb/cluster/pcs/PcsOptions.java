@@ -78,6 +78,7 @@ record PcsOptions(Map<String, String> values) {
                     "--booth-conf",
                     "--booth-key",
                     "--output-format",
+                    "--timing",
                     "--token");
 
     private static final Set<String> SHORT_WITH_VALUE = Set.of("-f", "-p", "-u");

@@ -27,7 +27,7 @@ final class ConfigurationReader {
                 new Cluster(
                         resolved,
                         now,
-                        Settings.of(properties)
+                        Settings.of(ClusterStop.applyTo(properties, cib))
                                 .withQuorumHistory(
                                         Settings.isTrue(cib.attribute("have-quorum"), false)
                                                 || Settings.isTrue(

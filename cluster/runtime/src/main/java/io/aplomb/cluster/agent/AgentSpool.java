@@ -121,7 +121,8 @@ public final class AgentSpool implements Closeable {
                         "crm_failcount",
                         "crm_standby",
                         "crmadmin",
-                        "stonith_admin"));
+                        "stonith_admin",
+                        "corosync-quorumtool"));
         for (String name : names) {
             Path link = paths.tools().resolve(name);
             boolean _ = Files.deleteIfExists(link);

@@ -14,6 +14,14 @@ import java.util.Optional;
 
 /** Command target backed by a CIB file on the client's side. */
 public final class FileCluster implements ClusterAccess {
+    private static final String EMPTY_CIB =
+            """
+            <cib admin_epoch="0" epoch="1" num_updates="1" validate-with="pacemaker-3.9">
+              <configuration><crm_config/><nodes/><resources/><constraints/></configuration>
+              <status/>
+            </cib>
+            """;
+
     private final Caller caller;
     private final String path;
 
@@ -35,6 +43,12 @@ public final class FileCluster implements ClusterAccess {
     @Override
     public Element cib() throws CommandFailure {
         return read(caller, path);
+    }
+
+    /** Writes an empty CIB to the file, as pcs does when the file does not exist. */
+    public void create() throws CommandFailure {
+        Element empty = parse(EMPTY_CIB, path);
+        StoreResult _ = store(empty, empty, "");
     }
 
     /** Reads a CIB from a file. */

@@ -6,6 +6,7 @@ import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNode.UnavailableException;
+import io.aplomb.cluster.node.SavedConfiguration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ public final class LiveCluster implements ClusterAccess {
     private static final long TIMEOUT_S = 120;
 
     private final Supplier<Optional<ClusterNode>> node;
+    private final SavedConfiguration saved;
     private final String author;
     private final InstantSource clock;
     private final Consumer<String> warnings;
@@ -32,15 +34,18 @@ public final class LiveCluster implements ClusterAccess {
      * Creates a target.
      *
      * @param node supplies this machine's node if it is running
+     * @param saved the configuration to show if the node has had no quorum since it started
      * @param author the user who issues the commands, for the history
      * @param warnings receives warnings for that user
      */
     public LiveCluster(
             Supplier<Optional<ClusterNode>> node,
+            SavedConfiguration saved,
             String author,
             InstantSource clock,
             Consumer<String> warnings) {
         this.node = node;
+        this.saved = saved;
         this.author = author;
         this.clock = clock;
         this.warnings = warnings;
@@ -77,7 +82,7 @@ public final class LiveCluster implements ClusterAccess {
                                             + " %s; other nodes may have")
                                     .formatted(running.self())
                             + " changed it");
-            return running.state();
+            return saved.lastKnownState(running);
         }
     }
 
@@ -90,7 +95,7 @@ public final class LiveCluster implements ClusterAccess {
         try {
             return await(running.currentState());
         } catch (CommandFailure _) {
-            return running.state();
+            return saved.lastKnownState(running);
         }
     }
 

@@ -487,6 +487,9 @@ final class LiveNode implements ClusterNode {
                 };
         if (now != null && isOfThisNode(now.membership())) {
             adopt(now);
+            if (input instanceof Input.Applied) {
+                new SavedConfiguration(files.state()).save(now);
+            }
         }
     }
 

@@ -6,6 +6,7 @@ tool=${0##*/}
 case $tool in
   pacemakerd) echo 'Pacemaker 2.1.5'; exit 0 ;;
   crm_attribute | crm_master | attrd_updater | crm_node | crm_resource) ;;
+  crm_simulate) exec "$program" simulate "$@" ;;
   *) exec "$program" "$tool" "$@" ;;
 esac
 # Fail immediately if the node is not running, instead of waiting forever.

@@ -13,6 +13,8 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,6 +84,9 @@ public final class ClusterRun {
         Optional<String> file = programs.file(program, arguments, environment);
         ProcessCaller caller = new ProcessCaller(request(program, arguments), in, out, err);
         if (file.isPresent()) {
+            if (program.equals("pcs") && Files.notExists(Path.of(file.get()))) {
+                new FileCluster(caller, file.get()).create();
+            }
             return runLocally(programs, caller, arguments, file.get());
         }
         try {

@@ -1,6 +1,5 @@
 package io.aplomb.cluster.cli.command;
 
-import io.aplomb.cluster.cli.ClusterAccess;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.ToolCall;
@@ -12,11 +11,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The programs {@code crm_attribute}, {@code crm_master} and {@code attrd_updater}. */
-final class AttributeTools {
+public final class AttributeTools {
     /** Pacemaker's exit code for a missing object (CRM_EX_NOSUCH). */
     private static final int NO_SUCH = 105;
 
-    private static final int MAX_ATTEMPTS = 10;
     private static final String OPTIONS = "cib-bootstrap-options";
 
     private AttributeTools() {}
@@ -214,19 +212,24 @@ final class AttributeTools {
                 call,
                 "crm_attribute " + String.join(" ", call.arguments()),
                 configuration ->
-                        configuration.withChanged(
-                                child -> child.is("crm_config"),
-                                Element.of("crm_config", Map.of()),
-                                section ->
-                                        withPair(
-                                                section,
-                                                "cluster_property_set",
-                                                OPTIONS,
-                                                name,
-                                                options.has("delete")
-                                                        ? Optional.empty()
-                                                        : options.value("update"))));
+                        withProperty(
+                                configuration,
+                                name,
+                                options.has("delete")
+                                        ? Optional.empty()
+                                        : options.value("update")));
         return 0;
+    }
+
+    /**
+     * Returns a configuration section with a cluster property set, or removed if the value is
+     * empty.
+     */
+    public static Element withProperty(Element configuration, String name, Optional<String> value) {
+        return configuration.withChanged(
+                child -> child.is("crm_config"),
+                Element.of("crm_config", Map.of()),
+                section -> withPair(section, "cluster_property_set", OPTIONS, name, value));
     }
 
     private static int permanentAttribute(
@@ -290,16 +293,13 @@ final class AttributeTools {
 
     private static void change(ToolCall call, String comment, UnaryOperator<Element> change)
             throws CommandFailure, InterruptedException {
-        for (int i = 0; i < MAX_ATTEMPTS; i++) {
-            Element base = call.cluster().cib();
-            Element configuration = change.apply(base.childOrEmpty("configuration"));
-            Element changed =
-                    base.withChanged(
-                            child -> child.is("configuration"), configuration, _ -> configuration);
-            if (call.cluster().store(base, changed, comment) == ClusterAccess.StoreResult.DONE) {
-                return;
-            }
-        }
-        throw CommandFailure.because("the configuration keeps being changed concurrently");
+        CibChange.commit(
+                call,
+                comment,
+                cib ->
+                        cib.withChanged(
+                                child -> child.is("configuration"),
+                                cib.childOrEmpty("configuration"),
+                                change));
     }
 }

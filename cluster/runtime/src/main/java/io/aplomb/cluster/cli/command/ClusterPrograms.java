@@ -15,7 +15,13 @@ import java.util.Set;
 public final class ClusterPrograms {
     /** The programs that read the CIB from the file named by {@code CIB_file}, if it is set. */
     private static final Set<String> USE_CIB_FILE =
-            Set.of("crm_mon", "crm_verify", "crm_attribute", "crm_resource", "cibadmin");
+            Set.of(
+                    "crm_mon",
+                    "crm_verify",
+                    "crm_attribute",
+                    "crm_resource",
+                    "crm_failcount",
+                    "cibadmin");
 
     private final Map<String, Tool> tools;
 
@@ -61,7 +67,10 @@ public final class ClusterPrograms {
         tools.put("crm_master", AttributeTools::master);
         tools.put("attrd_updater", AttributeTools::updater);
         tools.put("crm_resource", resources::resource);
-        tools.put("cibadmin", ResourceTool::query);
+        tools.put("cibadmin", CibAdminTool::run);
+        tools.put("crm_failcount", FailCountTool::run);
+        tools.put("stonith_admin", new StonithAdminTool(clock)::run);
+        tools.put("corosync-quorumtool", call -> CorosyncTools.quorumtool(call, clock));
         tools.put("corosync-cfgtool", CorosyncTools::cfgtool);
         tools.put("corosync-cmapctl", CorosyncTools::cmapctl);
         return new ClusterPrograms(tools);

@@ -10,7 +10,6 @@ import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.cli.status.StatusCommandRunner;
 import io.aplomb.cluster.controller.ClusterState;
-import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ClusterNode;
@@ -121,18 +120,7 @@ final class ClusterRequestExecutor {
             throw CommandFailure.because(
                     "node '%s' does not appear to exist in the cluster".formatted(confirm.node()));
         }
-        LiveCluster.submit(
-                node,
-                new Command.RecordFencing(
-                        new FencingRecord(
-                                confirm.node(),
-                                "off",
-                                "human",
-                                node.self(),
-                                true,
-                                clock.millis(),
-                                ""),
-                        Command.RecordFencing.ANY_SESSION));
+        QuorumUnblockCommand.confirmOff(node, confirm.node(), clock.millis());
         call.print("Node: %s confirmed fenced\n".formatted(confirm.node()));
     }
 

@@ -41,6 +41,9 @@ public final class ClusterUsage {
                     Map.entry("attrd_updater", "Transient attributes of nodes."),
                     Map.entry("crm_resource", "Shows where resources are running."),
                     Map.entry("cibadmin", "The cluster information base."),
+                    Map.entry("crm_failcount", "Shows or clears the fail count of a resource."),
+                    Map.entry("stonith_admin", "Fences nodes and shows the fencing history."),
+                    Map.entry("corosync-quorumtool", "Quorum and votes."),
                     Map.entry("corosync-cfgtool", "The links of this node."),
                     Map.entry("corosync-cmapctl", "The members, as keys and values."));
 

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /** Implements {@code --wait}, which waits until the cluster has nothing left to do. */
 public final class ClusterWait {
@@ -15,6 +16,8 @@ public final class ClusterWait {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
 
     private static final Duration SLACK = Duration.ofSeconds(10);
+
+    private static final long POLL_INTERVAL_MS = 50;
 
     private ClusterWait() {}
 
@@ -32,8 +35,30 @@ public final class ClusterWait {
         }
     }
 
+    /**
+     * Waits until a condition holds, and then until the cluster is idle.
+     *
+     * @param seconds the timeout for both together, or 0 for the default
+     * @throws CommandFailure on timeout
+     */
+    public static void untilIdleAfter(BooleanSupplier condition, ClusterNode node, long seconds)
+            throws CommandFailure, InterruptedException {
+        long endNs =
+                System.nanoTime()
+                        + (seconds == 0 ? DEFAULT_TIMEOUT : Duration.ofSeconds(seconds)).toNanos();
+        // The first wait brings the node's state up to date.
+        untilIdle(node, seconds);
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - endNs > 0) {
+                throw CommandFailure.because("waiting timeout");
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
+        }
+        untilIdle(node, Math.max(1, TimeUnit.NANOSECONDS.toSeconds(endNs - System.nanoTime())));
+    }
+
     /** Waits until the cluster is idle, and returns false on timeout. */
-    static boolean isIdleWithin(ClusterNode node, long seconds)
+    public static boolean isIdleWithin(ClusterNode node, long seconds)
             throws CommandFailure, InterruptedException {
         Duration timeout = Duration.ofSeconds(seconds);
         return awaitResult(node.awaitIdle(timeout), timeout.plus(SLACK));

@@ -2,10 +2,12 @@ package io.aplomb.cluster.cli.command;
 
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.cli.status.QuorumText;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.NodeSession;
 import io.aplomb.cluster.node.NodeView;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -41,6 +43,26 @@ final class CorosyncTools {
         }
         call.print(text.toString());
         return 0;
+    }
+
+    /**
+     * Runs {@code corosync-quorumtool}. The status, which is the default, exits with 2 if there is
+     * no quorum.
+     */
+    static int quorumtool(ToolCall call, InstantSource clock) throws CommandFailure {
+        GetoptOptions options =
+                GetoptOptions.parse(
+                        "corosync-quorumtool",
+                        call.arguments(),
+                        "s:status",
+                        "l:list",
+                        "p:parsable");
+        if (options.has("list")) {
+            call.print(QuorumText.members(call, options.has("parsable")));
+            return 0;
+        }
+        call.print(QuorumText.of(call, clock, options.has("parsable")));
+        return call.cluster().node().view().hasQuorum() ? 0 : 2;
     }
 
     private static Member self(NodeView view, List<Member> members) throws CommandFailure {

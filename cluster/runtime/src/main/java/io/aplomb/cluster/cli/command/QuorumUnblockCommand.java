@@ -55,14 +55,20 @@ final class QuorumUnblockCommand {
                             + " override");
         }
         for (String name : absent) {
-            LiveCluster.submit(
-                    node,
-                    new Command.RecordFencing(
-                            new FencingRecord(
-                                    name, "off", FencingRecord.HUMAN, node.self(), true, nowMs, ""),
-                            Command.RecordFencing.ANY_SESSION));
+            confirmOff(node, name, nowMs);
         }
         call.warn(List.of("Quorum unblocked", "No longer waiting for: " + names));
+    }
+
+    /** Records an operator's confirmation that a node is off. */
+    static void confirmOff(ClusterNode node, String target, long nowMs)
+            throws CommandFailure, InterruptedException {
+        LiveCluster.submit(
+                node,
+                new Command.RecordFencing(
+                        new FencingRecord(
+                                target, "off", FencingRecord.HUMAN, node.self(), true, nowMs, ""),
+                        Command.RecordFencing.ANY_SESSION));
     }
 
     private static boolean isPair(Membership membership, String self) {

@@ -14,7 +14,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
-/** The subset of {@code crm_resource} that scripts use, and {@code cibadmin --query}. */
+/** The subset of {@code crm_resource} that scripts use. */
 final class ResourceTool {
     private static final int NO_SUCH = 105;
 
@@ -162,37 +162,5 @@ final class ResourceTool {
             }
         }
         return Optional.empty();
-    }
-
-    /** Runs {@code cibadmin --query}. */
-    public static int query(ToolCall call) throws CommandFailure, InterruptedException {
-        GetoptOptions options =
-                GetoptOptions.parse(
-                        "cibadmin",
-                        call.arguments(),
-                        "Q:query",
-                        "o:scope=",
-                        "l:local",
-                        "V:verbose");
-        if (!options.has("query")) {
-            throw new CommandFailure(
-                    64,
-                    List.of(
-                            "cibadmin: only --query is supported; to make changes, use pcs or"
-                                    + " aplomb cluster cib-push"));
-        }
-        Element cib = call.cluster().cib();
-        String scope = options.value("scope").orElse("");
-        if (!scope.isEmpty()) {
-            Element configuration = cib.childOrEmpty("configuration");
-            cib =
-                    scope.equals("configuration")
-                            ? configuration
-                            : cib.child(scope)
-                                    .or(() -> configuration.child(scope))
-                                    .orElseThrow(() -> missing(scope));
-        }
-        call.print(CibWriter.write(cib));
-        return 0;
     }
 }

@@ -27,12 +27,16 @@ final class MonitorXml {
      * @param request the command line
      */
     static Element of(StatusSnapshot snapshot, String request, MonitorView view) {
-        List<Element> parts = parts(snapshot, view);
-        parts.add(of("status").with("code", "0").with("message", "OK"));
+        return result(request, parts(snapshot, view));
+    }
+
+    /** Returns the document in which Pacemaker's programs report a successful request. */
+    static Element result(String request, List<Element> parts) {
         return of("pacemaker-result")
                 .with("api-version", API_VERSION)
                 .with("request", request)
-                .withChildren(parts);
+                .withChildren(parts)
+                .withChild(of("status").with("code", "0").with("message", "OK"));
     }
 
     /** Returns the legacy document of {@code crm_mon --as-xml}. */

@@ -9,10 +9,16 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 
 /** Renders {@code pcs quorum status} in the format of corosync-quorumtool. */
-final class QuorumText {
+public final class QuorumText {
     private QuorumText() {}
 
-    static String of(ToolCall call, InstantSource clock) throws CommandFailure {
+    /**
+     * Returns the quorum status and the members.
+     *
+     * @param parsable whether to include the column Qdevice, as the option {@code -p} does
+     */
+    public static String of(ToolCall call, InstantSource clock, boolean parsable)
+            throws CommandFailure {
         NodeView view = call.cluster().node().view();
         ClusterState state = call.cluster().node().state();
         int votes = 0;
@@ -44,15 +50,23 @@ final class QuorumText {
                 "Quorum:",
                 state.membership().quorum() + (view.hasQuorum() ? "  " : " Activity blocked"));
         line(text, "Flags:", view.hasQuorum() ? "Quorate " : "");
-        text.append("\nMembership information\n----------------------\n");
-        text.append("    Nodeid      Votes    Qdevice Name\n");
-        for (Member member : state.membership().members()) {
+        return text + members(call, parsable);
+    }
+
+    /** Returns the table of the reachable members. */
+    public static String members(ToolCall call, boolean parsable) throws CommandFailure {
+        NodeView view = call.cluster().node().view();
+        StringBuilder text =
+                new StringBuilder("\nMembership information\n----------------------\n");
+        text.append("    Nodeid      Votes ").append(parsable ? "   Qdevice Name\n" : "Name\n");
+        for (Member member : call.cluster().node().state().membership().members()) {
             if (StatusCommandRunner.isReachable(view, member.name())) {
                 text.append(
-                        "%10d %10d         NR %s%s%n"
+                        "%10d %10d %s%s%s%n"
                                 .formatted(
                                         member.number(),
                                         member.votes() ? 1 : 0,
+                                        parsable ? "        NR " : "",
                                         member.name(),
                                         member.name().equals(view.self()) ? " (local)" : ""));
             }

@@ -66,8 +66,8 @@ public final class StatusCommandRunner {
                     case NODES_MEMBERSHIP -> memberNodes(call);
                     case NODES_BOTH -> memberNodes(call) + nodes(snapshot);
                     case NODES_CONFIGURED -> configuredNodes(snapshot);
-                    case MEMBERSHIP -> membership(call);
-                    case QUORUM -> QuorumText.of(call, clock);
+                    case MEMBERSHIP -> QuorumText.members(call, false);
+                    case QUORUM -> QuorumText.of(call, clock, true);
                     case DAEMONS -> reachable(call);
                     case XML -> CibWriter.write(MonitorXml.of(snapshot, "crm_mon --output-as xml"));
                     case SETUP -> setup(call);
@@ -189,26 +189,6 @@ public final class StatusCommandRunner {
         for (NodeView.MemberView member : call.cluster().node().view().members()) {
             text.append("  ").append(member.name()).append(": ");
             text.append(member.reachable() ? "Online" : "Offline").append('\n');
-        }
-        return text.toString();
-    }
-
-    private static String membership(ToolCall call) throws CommandFailure {
-        NodeView view = call.cluster().node().view();
-        ClusterState state = call.cluster().node().state();
-        StringBuilder text = new StringBuilder();
-        text.append("\nMembership information\n----------------------\n");
-        text.append("    Nodeid      Votes Name\n");
-        for (Member member : state.membership().members()) {
-            if (isReachable(view, member.name())) {
-                text.append(
-                        "%10d %10d %s%s%n"
-                                .formatted(
-                                        member.number(),
-                                        member.votes() ? 1 : 0,
-                                        member.name(),
-                                        member.name().equals(view.self()) ? " (local)" : ""));
-            }
         }
         return text.toString();
     }

@@ -5,6 +5,9 @@ import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.NodeView;
+import io.aplomb.cluster.schedule.ClusterStop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +26,39 @@ final class StatusWarnings {
             warnings.add("No stonith devices and stonith-enabled is not false");
         }
         moveConstraintWarning(snapshot.cib()).ifPresent(warnings::add);
+        if (!ClusterStop.requestedBy(snapshot.cib()).isEmpty()) {
+            warnings.add(
+                    "All resources are kept stopped for 'cluster stop --all'\nTo start them again: aplomb cluster start --all");
+        }
         if (call.cluster().isLive()) {
-            Optional<String> noQuorum = call.cluster().node().view().lackOfQuorum();
-            noQuorum.ifPresent(reason -> warnings.add("No quorum: " + reason));
-            warnings.addAll(twoNodeWarnings(snapshot, call.cluster().node().state().membership()));
+            ClusterNode node = call.cluster().node();
+            NodeView view = node.view();
+            Membership membership = node.state().membership();
+            view.lackOfQuorum()
+                    .ifPresent(reason -> warnings.add(noQuorumWarning(reason, view, membership)));
+            warnings.addAll(twoNodeWarnings(snapshot, membership));
         }
         return warnings;
+    }
+
+    private static String noQuorumWarning(String reason, NodeView view, Membership membership) {
+        StringBuilder text = new StringBuilder("No quorum: " + reason);
+        if (view.appliedIndex() == 0) {
+            text.append(
+                    "\nThis node has had no quorum since it started: it shows its last configuration, and does not know where resources run");
+        }
+        List<String> missing =
+                membership.members().stream()
+                        .filter(Member::votes)
+                        .map(Member::name)
+                        .filter(name -> !StatusCommandRunner.isReachable(view, name))
+                        .toList();
+        if (membership.voters() == 2 && missing.size() == 1) {
+            text.append(
+                    "\nStart %s or, if you are certain that it is off, continue without it: aplomb quorum unblock --force"
+                            .formatted(missing.getFirst()));
+        }
+        return text.toString();
     }
 
     private static Optional<String> moveConstraintWarning(Element cib) {
