@@ -160,7 +160,25 @@ public final class StateMachine {
         return change.membership()
                 .validationError()
                 .map(reason -> refused(state, reason))
-                .orElseGet(() -> accepted(membership(state, change.membership())));
+                .orElseGet(
+                        () ->
+                                accepted(
+                                        withNewNodesDown(
+                                                state, membership(state, change.membership()))));
+    }
+
+    /**
+     * Records the nodes that were just added as cleanly down. They have run nothing for this
+     * cluster, and the scheduler would otherwise fence them as unseen while they start.
+     */
+    private static ClusterState withNewNodesDown(ClusterState before, ClusterState after) {
+        ClusterState changed = after;
+        for (Member member : after.membership().members()) {
+            if (member.runsResources() && before.membership().find(member.name()).isEmpty()) {
+                changed = changed.withNode(member.name(), NodeStates::down);
+            }
+        }
+        return changed;
     }
 
     private static ClusterState membership(ClusterState state, Membership membership) {

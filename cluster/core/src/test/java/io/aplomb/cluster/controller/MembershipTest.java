@@ -2,6 +2,9 @@ package io.aplomb.cluster.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.cluster.schedule.ClusterStatus;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +41,18 @@ class MembershipTest {
             Membership wanted = new Membership("c", "id", 1, List.of(wrong));
             assertThat(change(state, THREE, wanted).reply()).isInstanceOf(Reply.Refused.class);
         }
+    }
+
+    @Test
+    void addedMember_isNotFencedBeforeItStarts_unlikeAnUnseenInitialOne() {
+        ClusterState state = ClusterState.initial(THREE);
+
+        ClusterState four = change(state, THREE, of("n1", "n2", "n3", "n4")).state();
+
+        assertThat(ClusterStatus.of(four.cib(), Instant.EPOCH.atOffset(ZoneOffset.UTC)).machines())
+                .filteredOn(ClusterStatus.NodeStatus::unclean)
+                .extracting(ClusterStatus.NodeStatus::name)
+                .containsExactly("n1", "n2", "n3");
     }
 
     @Test
