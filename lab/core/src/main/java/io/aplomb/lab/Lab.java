@@ -228,6 +228,22 @@ public final class Lab implements AutoCloseable {
         recordFault("%severy frame takes %d ms longer, each way".formatted(slow, delay.toMillis()));
     }
 
+    /**
+     * Drops a random share of the frames to and from a machine, replacing any earlier share. Unlike
+     * an unplugged cable, this leaves the machine's links up.
+     *
+     * @param percent from 1 to 100, in each direction
+     */
+    public void dropShare(LabMachine machine, int percent) throws IOException {
+        Check.argument(percent >= 1 && percent <= 100, "the share must be from 1 to 100 percent");
+        for (int network : machine.networks()) {
+            wiring.cables().dropShare(network, machine.number(), percent);
+        }
+        String lossy = machine.name() + " loses frames: ";
+        var _ = faults.removeIf(each -> each.text().startsWith(lossy));
+        recordFault("%s%d %%, each way".formatted(lossy, percent));
+    }
+
     /** Removes all network faults: unplugged cables, dropped frames and delays. */
     public void heal() throws IOException {
         wiring.heal();

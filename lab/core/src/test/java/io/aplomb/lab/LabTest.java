@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.lab.Lab.Settings;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.topology.Topologies;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
@@ -88,6 +89,27 @@ final class LabTest {
             }
             lab.cut(lab.machine("a"), lab.machine("b"));
             assertThatThrownBy(() -> connectMs(lab.machine("b"))).hasMessageContaining("timed out");
+        }
+    }
+
+    @Test
+    void machineThatLosesAllFrames_isUnreachableUntilHealed() throws Exception {
+        try (Lab lab = up(TWO);
+                ServerSocket server = lab.machine("a").call(() -> new ServerSocket(7, 1))) {
+            lab.dropShare(lab.machine("a"), 100);
+            assertThat(lab.faults()).containsExactly("a loses frames: 100 %, each way");
+            assertThatThrownBy(() -> connectMs(lab.machine("b"))).isInstanceOf(IOException.class);
+
+            lab.heal();
+            Polling.await("b connects to " + server, () -> connects(lab.machine("b")), () -> "");
+        }
+    }
+
+    private static boolean connects(LabMachine from) {
+        try {
+            return connectMs(from) >= 0;
+        } catch (IOException unreachable) {
+            return false;
         }
     }
 

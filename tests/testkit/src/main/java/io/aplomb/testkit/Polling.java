@@ -37,7 +37,18 @@ public final class Polling {
     public static void await(
             String description, int pauseMs, Probe probe, Supplier<String> explanation)
             throws Exception {
-        long deadlineNs = System.nanoTime() + LIMIT.toNanos();
+        await(description, LIMIT, pauseMs, probe, explanation);
+    }
+
+    /** Like {@link #await(String, int, Probe, Supplier)}, with a custom timeout. */
+    public static void await(
+            String description,
+            Duration limit,
+            int pauseMs,
+            Probe probe,
+            Supplier<String> explanation)
+            throws Exception {
+        long deadlineNs = System.nanoTime() + limit.toNanos();
         while (!probe.holds()) {
             if (System.nanoTime() > deadlineNs) {
                 throw new AssertionError("never: " + description + "\n" + explanation.get());

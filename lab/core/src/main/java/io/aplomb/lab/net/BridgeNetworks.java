@@ -26,6 +26,7 @@ public final class BridgeNetworks implements AutoCloseable {
     private final Map<Attachment, String> ports = new LinkedHashMap<>();
     private final Set<Attachment> unplugged = new LinkedHashSet<>();
     private final Set<Loss> losses = new LinkedHashSet<>();
+    private final Map<Attachment, Integer> lossPercents = new LinkedHashMap<>();
     private final Map<Attachment, Duration> delays = new LinkedHashMap<>();
     private final Map<Attachment, DelayLine> delayLines = new LinkedHashMap<>();
     private int cableCount;
@@ -174,6 +175,15 @@ public final class BridgeNetworks implements AutoCloseable {
         updateDropRules();
     }
 
+    /**
+     * Drops a random share of the frames to and from a machine on one network, replacing any
+     * earlier share. The link stays up.
+     */
+    public synchronized void dropShare(int network, int machine, int percent) throws IOException {
+        lossPercents.put(new Attachment(network, machine), percent);
+        updateDropRules();
+    }
+
     /** Removes all faults: unplugged cables, dropped frames and delays. */
     public synchronized void heal() throws IOException {
         delays.clear();
@@ -181,6 +191,7 @@ public final class BridgeNetworks implements AutoCloseable {
             removeDelayLine(attachment);
         }
         losses.clear();
+        lossPercents.clear();
         updateDropRules();
         for (Attachment attachment : unplugged) {
             if (ports.containsKey(attachment)) {
@@ -191,7 +202,7 @@ public final class BridgeNetworks implements AutoCloseable {
     }
 
     private void updateDropRules() throws IOException {
-        if (losses.isEmpty() && !filtering) {
+        if (losses.isEmpty() && lossPercents.isEmpty() && !filtering) {
             return;
         }
         filtering = true;
@@ -203,6 +214,8 @@ public final class BridgeNetworks implements AutoCloseable {
                 rules.add("iifname \"%s\" oifname \"%s\" drop".formatted(from, to));
             }
         }
+        lossPercents.forEach(
+                (attachment, percent) -> rules.addAll(shareRules(attachment, percent)));
         bridges.run(
                 List.of("nft", "-f", "-"),
                 """
@@ -216,6 +229,15 @@ public final class BridgeNetworks implements AutoCloseable {
                 }
                 """
                         .formatted(String.join("\n    ", rules)));
+    }
+
+    private List<String> shareRules(Attachment attachment, int percent) {
+        String port = bridgePort(attachment);
+        if (port == null) {
+            return List.of();
+        }
+        String rule = "\"%s\" numgen random mod 100 <= %d drop".formatted(port, percent - 1);
+        return List.of("iifname " + rule, "oifname " + rule);
     }
 
     @Override
