@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param pending the operation requests without a result, in dispatch order
  * @param history the configuration versions, oldest first
  * @param fencings the fencing history, oldest first
+ * @param beingFenced the nodes that a device is fencing, which cannot rejoin meanwhile
  * @param documents the configuration files of other components, by name
  * @param leader the leader's name; empty before the first election
  * @param term the term in which it became leader
@@ -40,6 +41,7 @@ public record ClusterState(
         List<PendingRequest> pending,
         List<ConfigurationVersion> history,
         List<FencingRecord> fencings,
+        Set<String> beingFenced,
         Map<String, StoredDocument> documents,
         String leader,
         long term,
@@ -58,6 +60,7 @@ public record ClusterState(
         pending = List.copyOf(pending);
         history = List.copyOf(history);
         fencings = List.copyOf(fencings);
+        beingFenced = Collections.unmodifiableSet(new TreeSet<>(beingFenced));
         documents = Collections.unmodifiableMap(new LinkedHashMap<>(documents));
         departed = Collections.unmodifiableSet(new TreeSet<>(departed));
     }
@@ -72,6 +75,7 @@ public record ClusterState(
                 List.of(),
                 List.of(),
                 List.of(),
+                Set.of(),
                 Map.of(),
                 "",
                 0,
@@ -123,6 +127,7 @@ public record ClusterState(
         private List<PendingRequest> pending;
         private List<ConfigurationVersion> history;
         private List<FencingRecord> fencings;
+        private Set<String> beingFenced;
         private Map<String, StoredDocument> documents;
         private String leader;
         private long term;
@@ -137,6 +142,7 @@ public record ClusterState(
             pending = from.pending;
             history = from.history;
             fencings = from.fencings;
+            beingFenced = from.beingFenced;
             documents = from.documents;
             leader = from.leader;
             term = from.term;
@@ -153,6 +159,7 @@ public record ClusterState(
                     pending,
                     history,
                     fencings,
+                    beingFenced,
                     documents,
                     leader,
                     term,
@@ -211,6 +218,12 @@ public record ClusterState(
         return changed(draft -> draft.fencings = changed);
     }
 
+    ClusterState withBeingFenced(String node, boolean fencing) {
+        Set<String> nodes = new HashSet<>(beingFenced);
+        boolean _ = fencing ? nodes.add(node) : nodes.remove(node);
+        return changed(draft -> draft.beingFenced = nodes);
+    }
+
     ClusterState withDocument(StoredDocument document) {
         return changed(draft -> draft.documents = with(documents, document.name(), document));
     }
@@ -220,6 +233,7 @@ public record ClusterState(
                 draft -> {
                     draft.leader = node;
                     draft.term = since;
+                    draft.beingFenced = since == term ? beingFenced : Set.of();
                 });
     }
 

@@ -140,6 +140,17 @@ public sealed interface Command {
     record ForgetResource(String node, String resource) implements Command {}
 
     /**
+     * Announces that a device is about to fence a node. The node cannot rejoin until the attempt is
+     * recorded or cancelled, or another leader takes office.
+     *
+     * @param session the node's session number; the command is refused if it has changed
+     */
+    record BeginFencing(String node, long session) implements Command {}
+
+    /** Withdraws a {@link BeginFencing} for which no device is acting. */
+    record CancelFencing(String node) implements Command {}
+
+    /**
      * Records a fencing attempt, successful or not.
      *
      * @param session the target's session when fencing started. The command is refused if the node

@@ -101,6 +101,8 @@ public final class CommandCodec {
             case Command.CleanUp it -> out.setCleanUp(write(it));
             case Command.ClearFailures it -> out.setClearFailures(write(it));
             case Command.ForgetResource it -> out.setForgetResource(write(it));
+            case Command.BeginFencing it -> out.setBeginFencing(write(it));
+            case Command.CancelFencing it -> out.setCancelFencing(write(it));
             case Command.RecordFencing it -> out.setRecordFencing(write(it));
             case Command.SetTicket it -> out.setSetTicket(write(it));
             case Command.PutDocument it -> out.setPutDocument(write(it));
@@ -125,6 +127,8 @@ public final class CommandCodec {
             case CLEAN_UP -> read(entry.getCleanUp());
             case CLEAR_FAILURES -> read(entry.getClearFailures());
             case FORGET_RESOURCE -> read(entry.getForgetResource());
+            case BEGIN_FENCING -> read(entry.getBeginFencing());
+            case CANCEL_FENCING -> read(entry.getCancelFencing());
             case RECORD_FENCING -> read(entry.getRecordFencing());
             case SET_TICKET -> read(entry.getSetTicket());
             case PUT_DOCUMENT -> read(entry.getPutDocument());
@@ -354,6 +358,25 @@ public final class CommandCodec {
 
     private static Command.ForgetResource read(CommandProto.ForgetResource it) {
         return new Command.ForgetResource(it.getNode(), it.getResource());
+    }
+
+    private static CommandProto.BeginFencing write(Command.BeginFencing it) {
+        return CommandProto.BeginFencing.newBuilder()
+                .setNode(it.node())
+                .setSession(it.session())
+                .build();
+    }
+
+    private static Command.BeginFencing read(CommandProto.BeginFencing it) {
+        return new Command.BeginFencing(it.getNode(), it.getSession());
+    }
+
+    private static CommandProto.CancelFencing write(Command.CancelFencing it) {
+        return CommandProto.CancelFencing.newBuilder().setNode(it.node()).build();
+    }
+
+    private static Command.CancelFencing read(CommandProto.CancelFencing it) {
+        return new Command.CancelFencing(it.getNode());
     }
 
     private static CommandProto.RecordFencing write(Command.RecordFencing it) {

@@ -261,6 +261,8 @@ public final class Controller {
             }
             case Command.RequestShutdown _,
                     Command.DispatchOperations _,
+                    Command.BeginFencing _,
+                    Command.CancelFencing _,
                     Command.ExpireOperation _,
                     Command.SetAttribute _,
                     Command.CleanUp _,

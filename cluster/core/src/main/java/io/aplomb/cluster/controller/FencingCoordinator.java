@@ -45,7 +45,9 @@ final class FencingCoordinator {
     private final Set<String> recording = new HashSet<>();
 
     private final Map<String, Integer> failures = new HashMap<>();
-    private long backoffUntilNs = Long.MIN_VALUE;
+
+    /** When each node whose fencing failed may be fenced again. */
+    private final Map<String, Long> backoffUntilNs = new HashMap<>();
 
     FencingCoordinator(String self) {
         this.self = self;
@@ -56,7 +58,7 @@ final class FencingCoordinator {
         leaseExpiredNs.clear();
         recording.clear();
         failures.clear();
-        backoffUntilNs = Long.MIN_VALUE;
+        backoffUntilNs.clear();
     }
 
     /** Returns whether a node is scheduled for fencing by lease expiry, even if it is online. */
@@ -64,11 +66,10 @@ final class FencingCoordinator {
         return fencingByLease.containsKey(node);
     }
 
-    /**
-     * Returns false during the backoff after a fencing failure, when the scheduler must not run.
-     */
-    boolean maySchedule(Now now) {
-        return now.monotonicNs() >= backoffUntilNs;
+    /** Returns whether a step would repeat a failed fencing too soon. */
+    boolean isBackingOff(Step step, Now now) {
+        return step.kind() == Step.Kind.FENCE
+                && now.monotonicNs() < backoffUntilNs.getOrDefault(step.node(), Long.MIN_VALUE);
     }
 
     /** Starts the fencing that a transition step requests. */
@@ -156,11 +157,12 @@ final class FencingCoordinator {
         leaseExpiredNs.remove(record.target());
         if (record.succeeded()) {
             failures.remove(record.target());
+            backoffUntilNs.remove(record.target());
         } else {
             int count = failures.merge(record.target(), 1, Integer::sum);
             long backoffNs =
                     Math.min(MAX_BACKOFF_NS, (1L << Math.min(count, 10)) * 500 * NS_PER_MS);
-            backoffUntilNs = now.monotonicNs() + backoffNs;
+            backoffUntilNs.put(record.target(), now.monotonicNs() + backoffNs);
         }
     }
 

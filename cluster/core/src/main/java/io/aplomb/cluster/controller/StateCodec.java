@@ -16,6 +16,7 @@ public final class StateCodec {
                         .setClusterVersion(write(state.clusterVersion()))
                         .setCib(ElementCodec.write(state.cib()))
                         .setMembership(MembershipCodec.write(state.membership()))
+                        .addAllBeingFenced(state.beingFenced())
                         .setLeader(state.leader())
                         .setTerm(state.term())
                         .setAlertLog(AlertLogCodec.write(state.alertLog()))
@@ -56,6 +57,7 @@ public final class StateCodec {
                 it.getPendingList().stream().map(RecordCodec::read).toList(),
                 it.getHistoryList().stream().map(StateCodec::read).toList(),
                 it.getFencingsList().stream().map(RecordCodec::read).toList(),
+                Set.copyOf(it.getBeingFencedList()),
                 documents,
                 it.getLeader(),
                 it.getTerm(),

@@ -98,6 +98,12 @@ public final class StateMachine {
                                     node ->
                                             Histories.withoutResources(
                                                     node, forget.resource()::equals)));
+            case Command.BeginFencing begin ->
+                    begin.session() == state.sessionNumber(begin.node())
+                            ? accepted(state.withBeingFenced(begin.node(), true))
+                            : refused(state, "'" + begin.node() + "' has rejoined");
+            case Command.CancelFencing cancel ->
+                    accepted(state.withBeingFenced(cancel.node(), false));
             case Command.RecordFencing record -> recordFencing(state, record);
             case Command.AnnounceVersions versions -> ClusterVersion.apply(state, versions);
             case Command.SetTicket ticket -> accepted(ticket(state, ticket));
@@ -226,6 +232,9 @@ public final class StateMachine {
         if (known != null && known.up() && known.incarnation().equals(up.incarnation())) {
             return accepted(state);
         }
+        if (state.beingFenced().contains(up.node())) {
+            return refused(state, "'" + up.node() + "' is being fenced");
+        }
         long number = known == null ? 1 : known.number() + 1;
         ClusterState changed =
                 withoutPending(state, up.node())
@@ -335,7 +344,9 @@ public final class StateMachine {
     private static ClusterState fenced(ClusterState state, FencingRecord fencing) {
         List<FencingRecord> all = new ArrayList<>(state.fencings());
         all.add(fencing);
-        ClusterState changed = state.withFencings(newest(all, ClusterState.MAX_FENCINGS));
+        ClusterState changed =
+                state.withFencings(newest(all, ClusterState.MAX_FENCINGS))
+                        .withBeingFenced(fencing.target(), false);
         if (!fencing.succeeded()) {
             return changed;
         }

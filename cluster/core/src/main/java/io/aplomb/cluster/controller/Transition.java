@@ -4,15 +4,20 @@ import io.aplomb.cluster.rules.Scores;
 import io.aplomb.cluster.schedule.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /** Execution state of the steps of one scheduler decision. Not thread-safe. */
 final class Transition {
     private enum Status {
         WAITING,
+        /** Never to be dispatched, because it conflicts with other work. */
+        HELD,
         /** Submitted to the log, or handed to the component that performs it. */
         DISPATCHED,
         /** An operation request that is committed to the log. */
@@ -21,27 +26,35 @@ final class Transition {
         FAILED
     }
 
+    private final long term;
     private final long number;
     private final Map<Integer, Step> steps = new LinkedHashMap<>();
     private final Map<Integer, Status> status = new HashMap<>();
     private boolean aborted;
-    private boolean started;
 
-    Transition(long number, List<Step> steps) {
+    Transition(long term, long number, List<Step> steps, Set<Integer> held) {
+        this.term = term;
         this.number = number;
         for (Step step : steps) {
             this.steps.put(step.id(), step);
-            status.put(step.id(), Status.WAITING);
+            status.put(step.id(), held.contains(step.id()) ? Status.HELD : Status.WAITING);
         }
+    }
+
+    long term() {
+        return term;
+    }
+
+    /** Returns whether a request belongs to this transition. */
+    boolean issued(OperationRequest request) {
+        return request.term() == term && request.transition() == number;
     }
 
     long number() {
         return number;
     }
 
-    /**
-     * Aborts the transition after an unexpected event. Only steps of infinite priority still start.
-     */
+    /** Aborts the transition after an unexpected event. Only post-notifications still start. */
     void abort() {
         aborted = true;
     }
@@ -67,7 +80,6 @@ final class Transition {
                 } else if (taken.size() < limit) {
                     status.put(step.id(), Status.DISPATCHED);
                     taken.add(step);
-                    started = true;
                 }
             }
         }
@@ -75,25 +87,77 @@ final class Transition {
     }
 
     private boolean isReady(Step step) {
-        boolean urgent = step.priority() >= Scores.INFINITY;
+        return mayStart(step, input -> status.get(input) == Status.DONE);
+    }
+
+    /** Returns whether a step would start, given which of its inputs succeed. */
+    private boolean mayStart(Step step, IntPredicate succeeds) {
+        // A resource's own priority can be infinite too, but its start must never follow a failure.
+        boolean urgent =
+                step.priority() >= Scores.INFINITY
+                        && (step.kind() == Step.Kind.PSEUDO || step.task().equals("notify"));
         if (status.get(step.id()) != Status.WAITING
                 || (aborted && step.kind() != Step.Kind.PSEUDO && !urgent)) {
             return false;
         }
         for (int input : step.inputs()) {
-            Status before = status.getOrDefault(input, Status.DONE);
-            if (before != Status.DONE && !(urgent && before == Status.FAILED)) {
+            Status before = status.get(input);
+            if (before != null && !succeeds.test(input) && !(urgent && before == Status.FAILED)) {
                 return false;
             }
         }
         return true;
     }
 
+    /** Returns the steps, except pseudo-actions, that will start if no step fails. */
+    List<Step> remaining() {
+        Set<Integer> reached = new HashSet<>();
+        IntPredicate succeeds =
+                id -> status.get(id) == Status.DONE || isInFlight(id) || reached.contains(id);
+        boolean progress = true;
+        while (progress) {
+            progress = false;
+            for (Step step : steps.values()) {
+                progress |= mayStart(step, succeeds) && reached.add(step.id());
+            }
+        }
+        return steps.values().stream()
+                .filter(step -> step.kind() != Step.Kind.PSEUDO && reached.contains(step.id()))
+                .toList();
+    }
+
+    /** Holds the matching steps that have not started. Returns false if there are none. */
+    boolean hold(Predicate<Step> wanted) {
+        boolean any = false;
+        for (Step step : steps.values()) {
+            if (step.kind() != Step.Kind.PSEUDO && wanted.test(step)) {
+                any |= status.replace(step.id(), Status.WAITING, Status.HELD);
+            }
+        }
+        return any;
+    }
+
+    /** Returns the fencing steps that are in flight. */
+    List<Step> fencings() {
+        return steps.values().stream()
+                .filter(step -> step.kind() == Step.Kind.FENCE && isInFlight(step.id()))
+                .toList();
+    }
+
+    /** Returns whether the command of a step is submitted but not yet in the cluster state. */
+    boolean isCommitting() {
+        return steps.values().stream()
+                .anyMatch(
+                        step ->
+                                step.kind() != Step.Kind.FENCE
+                                        && status.get(step.id()) == Status.DISPATCHED);
+    }
+
     int inFlightCount() {
         return (int) status.keySet().stream().filter(this::isInFlight).count();
     }
 
-    private boolean isInFlight(int step) {
+    boolean isInFlight(int step) {
         Status now = status.get(step);
         return now == Status.DISPATCHED || now == Status.COMMITTED;
     }
@@ -103,28 +167,25 @@ final class Transition {
         status.replace(step, Status.DISPATCHED, Status.COMMITTED);
     }
 
-    /** Fails the committed steps whose request is no longer pending but produced no result. */
-    void failLost(Predicate<Step> stillPending) {
-        for (Step step : steps.values()) {
-            if (status.get(step.id()) == Status.COMMITTED && !stillPending.test(step)) {
-                failed(step.id());
+    /**
+     * Fails the committed steps whose request is no longer pending but produced no result. Returns
+     * false if there are none.
+     */
+    boolean failLost(Set<OperationRequest.Id> pending) {
+        boolean any = false;
+        for (int step : steps.keySet()) {
+            if (status.get(step) == Status.COMMITTED
+                    && !pending.contains(new OperationRequest.Id(term, number, step))) {
+                failed(step);
+                any = true;
             }
         }
+        return any;
     }
 
     /** Returns whether no step is in flight and none can start. */
     boolean isFinished() {
-        return inFlightCount() == 0 && steps.values().stream().noneMatch(this::isReady);
-    }
-
-    /** Returns whether any step was dispatched, whatever its result. */
-    boolean wasStarted() {
-        return started;
-    }
-
-    /** Returns whether all steps succeeded. */
-    boolean isComplete() {
-        return status.values().stream().allMatch(each -> each == Status.DONE);
+        return inFlightCount() == 0 && remaining().isEmpty();
     }
 
     /** Completes a step. Returns false if it was not in flight. */

@@ -3,12 +3,15 @@ package io.aplomb.cluster.schedule;
 import io.aplomb.cluster.model.Element;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The result of a scheduler run. Not thread-safe. */
 public final class Decision {
     private final Cluster cluster;
     private final Graph graph;
     private final String before;
+    private @Nullable RelatedResources related;
 
     Decision(Cluster cluster, Graph graph, String before) {
         this.cluster = cluster;
@@ -77,6 +80,22 @@ public final class Decision {
     /** Returns the transition as self-contained steps. */
     public List<Step> steps() {
         return Steps.of(cluster, graph);
+    }
+
+    /**
+     * Returns the history names of a resource and of those tied to it by a group, a clone, an
+     * ordering or a colocation, directly or through resources other than clones.
+     */
+    public Set<String> relatedTo(String resource) {
+        if (related == null) {
+            related = new RelatedResources(cluster);
+        }
+        return related.of(resource);
+    }
+
+    /** Returns whether the placement respects the capacities of nodes. */
+    public boolean usesUtilization() {
+        return !cluster.settings.placementStrategy().equals("default");
     }
 
     /**

@@ -80,6 +80,9 @@ class CodecTest {
                 new Command.ClearFailures("r", "n1"),
                 new Command.ForgetResource("n1", "r"),
                 new Command.RecordFencing(FENCING, 7),
+                new Command.BeginFencing("n1", 4),
+                new Command.CancelFencing("n1"),
+                new Command.BeginFencing("w", 0),
                 new Command.SetTicket("t", "granted", "true"),
                 new Command.PutDocument("haproxy.cfg", "text", -1, "me", "words", 3),
                 new Command.AlertsDelivered(Map.of("alert/recipient", 3L)));
