@@ -1,5 +1,6 @@
 package io.aplomb.cluster.controller;
 
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import java.util.Map;
 import java.util.Set;
 

@@ -2,6 +2,7 @@ package io.aplomb.cluster.controller;
 
 import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
 
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * Parser and formatter for durations in cluster properties: {@code 300ms}, {@code 5} (seconds),
  * {@code 2min}.
  */
-final class PropertyDurations {
+public final class PropertyDurations {
 
     private static final Pattern DURATION =
             Pattern.compile("(\\d{1,9})\\s*(ms|msec|s|sec|m|min|h|hr)?");
@@ -36,7 +36,7 @@ final class PropertyDurations {
     }
 
     /** Formats a duration in the largest unit that represents it exactly. */
-    static String format(long ms) {
+    public static String format(long ms) {
         if (ms % HOUR_MS == 0) {
             return ms / HOUR_MS + "h";
         }

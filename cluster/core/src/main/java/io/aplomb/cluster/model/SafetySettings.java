@@ -12,11 +12,15 @@ import java.util.Set;
  * The guarantee that no resource runs twice depends on these times; docs/internals/safety.md
  * explains the effect of each.
  *
+ * <p>The first four default to the times of the {@link TimingProfile}.
+ *
  * @param leaseMs {@code lease-time}: how long a voter's lease grant is valid
  * @param marginMs {@code lease-margin}: extra wait after a lease expires
  * @param heartbeatMs {@code beat-interval}: time between two heartbeats on a link
  * @param silenceMs {@code beat-silence}: time without a heartbeat after which a node is considered
  *     lost
+ * @param daemonTimeoutMs {@code daemon-timeout}: how long resources keep running on a node whose
+ *     daemon cannot manage them
  * @param stopMarginMs {@code stop-margin}: time the lease watchdog has to stop all resources
  * @param selfFencing {@code self-fencing}: what the lease watchdog does when that time is exceeded
  * @param watchdogDevice {@code watchdog-device}; empty for none
@@ -30,6 +34,7 @@ public record SafetySettings(
         int marginMs,
         int heartbeatMs,
         int silenceMs,
+        int daemonTimeoutMs,
         int stopMarginMs,
         SelfFencing selfFencing,
         String watchdogDevice,
@@ -49,8 +54,8 @@ public record SafetySettings(
     /**
      * Parsed settings and the errors found in the properties.
      *
-     * @param settings the settings, with the default in place of each invalid value, and all
-     *     default lease and heartbeat times if those conflict with each other
+     * @param settings the settings, with the default in place of each invalid value, and the
+     *     profile's lease and heartbeat times if those conflict with each other
      * @param problems one message per error; empty if the properties are valid
      */
     public record ParseResult(SafetySettings settings, List<String> problems) {
@@ -61,8 +66,7 @@ public record SafetySettings(
     }
 
     /** The settings that apply when no property is set. */
-    public static final SafetySettings DEFAULT =
-            new SafetySettings(300, 50, 50, 200, 20_000, SelfFencing.NONE, "", 5, Optional.empty());
+    public static final SafetySettings DEFAULT = of(Map.of()).settings();
 
     /** Maximum {@code lease-time}, in milliseconds. */
     public static final int MAX_LEASE_MS = 30_000;
@@ -76,6 +80,8 @@ public record SafetySettings(
     /** Names of the properties that this type reads. */
     public static final Set<String> NAMES =
             Set.of(
+                    TimingProfile.PROPERTY,
+                    "daemon-timeout",
                     "lease-time",
                     "lease-margin",
                     "beat-interval",
@@ -89,6 +95,9 @@ public record SafetySettings(
     private static final int SECOND_MS = 1_000;
     private static final int MINUTE_MS = 60_000;
     private static final int HOUR_MS = 3_600_000;
+    private static final int DEFAULT_DAEMON_TIMEOUT_MS = 30_000;
+    private static final int DEFAULT_STOP_MARGIN_MS = 20_000;
+    private static final int DEFAULT_WATCHDOG_MS = 5_000;
 
     /**
      * Minimum heartbeats per {@code beat-silence}. With fewer, one lost heartbeat makes a node
@@ -129,20 +138,18 @@ public record SafetySettings(
     /** Reads the settings from properties by name, ignoring unrelated properties. */
     public static ParseResult of(Map<String, String> properties) {
         Reader in = new Reader(properties);
+        TimingProfile profile = in.profile();
         SafetySettings read =
                 new SafetySettings(
-                        in.ms("lease-time", DEFAULT.leaseMs, 100, MAX_LEASE_MS),
-                        in.ms("lease-margin", DEFAULT.marginMs, 20, 10 * MINUTE_MS),
-                        in.ms("beat-interval", DEFAULT.heartbeatMs, 10, 5 * SECOND_MS),
-                        in.ms("beat-silence", DEFAULT.silenceMs, 50, 30 * SECOND_MS),
-                        in.ms("stop-margin", DEFAULT.stopMarginMs, SECOND_MS, HOUR_MS),
+                        in.ms("lease-time", profile.leaseMs, 100, MAX_LEASE_MS),
+                        in.ms("lease-margin", profile.marginMs, 20, 10 * MINUTE_MS),
+                        in.ms("beat-interval", profile.heartbeatMs, 10, 5 * SECOND_MS),
+                        in.ms("beat-silence", profile.silenceMs, 50, 30 * SECOND_MS),
+                        in.ms("daemon-timeout", DEFAULT_DAEMON_TIMEOUT_MS, 10 * SECOND_MS, HOUR_MS),
+                        in.ms("stop-margin", DEFAULT_STOP_MARGIN_MS, SECOND_MS, HOUR_MS),
                         in.selfFencing(),
                         in.device(),
-                        in.ms(
-                                        "watchdog-timeout",
-                                        DEFAULT.watchdogS * SECOND_MS,
-                                        SECOND_MS,
-                                        10 * MINUTE_MS)
+                        in.ms("watchdog-timeout", DEFAULT_WATCHDOG_MS, SECOND_MS, 10 * MINUTE_MS)
                                 / SECOND_MS,
                         Optional.empty());
         if (in.problems.isEmpty()) {
@@ -151,7 +158,8 @@ public record SafetySettings(
         SafetySettings complete =
                 read.withStonithWatchdogTimeout(in.stonithWatchdogTimeoutMs(read));
         return new ParseResult(
-                in.problems.isEmpty() ? complete : in.withConsistentTimes(complete), in.problems);
+                in.problems.isEmpty() ? complete : complete.withConsistentTimes(profile),
+                in.problems);
     }
 
     /** Adds a message for each pair of conflicting times. */
@@ -188,12 +196,32 @@ public record SafetySettings(
         }
     }
 
+    /** Resets the lease and heartbeat times to those of the profile if they conflict. */
+    private SafetySettings withConsistentTimes(TimingProfile profile) {
+        List<String> conflicts = new ArrayList<>();
+        checkTimes(conflicts);
+        return conflicts.isEmpty()
+                ? this
+                : new SafetySettings(
+                        profile.leaseMs,
+                        profile.marginMs,
+                        profile.heartbeatMs,
+                        profile.silenceMs,
+                        daemonTimeoutMs,
+                        stopMarginMs,
+                        selfFencing,
+                        watchdogDevice,
+                        watchdogS,
+                        stonithWatchdogTimeoutMs);
+    }
+
     private SafetySettings withStonithWatchdogTimeout(Optional<Long> time) {
         return new SafetySettings(
                 leaseMs,
                 marginMs,
                 heartbeatMs,
                 silenceMs,
+                daemonTimeoutMs,
                 stopMarginMs,
                 selfFencing,
                 watchdogDevice,
@@ -240,6 +268,17 @@ public record SafetySettings(
                 return defaultMs;
             }
             return Math.toIntExact(ms.get());
+        }
+
+        TimingProfile profile() {
+            String value = value(TimingProfile.PROPERTY);
+            Optional<TimingProfile> profile = TimingProfile.parse(value);
+            if (profile.isEmpty() && !value.isEmpty()) {
+                problems.add(
+                        "'%s' is not a valid timing value, use 'default', 'fast', 'relaxed'"
+                                .formatted(value));
+            }
+            return profile.orElse(TimingProfile.DEFAULT);
         }
 
         SelfFencing selfFencing() {
@@ -307,24 +346,6 @@ public record SafetySettings(
                 return Optional.empty();
             }
             return ms;
-        }
-
-        /** Resets the lease and heartbeat times to their defaults if they conflict. */
-        SafetySettings withConsistentTimes(SafetySettings read) {
-            List<String> conflicts = new ArrayList<>();
-            read.checkTimes(conflicts);
-            return conflicts.isEmpty()
-                    ? read
-                    : new SafetySettings(
-                            DEFAULT.leaseMs,
-                            DEFAULT.marginMs,
-                            DEFAULT.heartbeatMs,
-                            DEFAULT.silenceMs,
-                            read.stopMarginMs,
-                            read.selfFencing,
-                            read.watchdogDevice,
-                            read.watchdogS,
-                            read.stonithWatchdogTimeoutMs);
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.aplomb.cluster.node;
 
 import io.aplomb.cluster.controller.Effect;
-import io.aplomb.cluster.controller.LeaseExpiryPolicy;
 import io.aplomb.cluster.controller.LeaseHeartbeat;
 import io.aplomb.cluster.controller.Leases;
 import io.aplomb.cluster.heartbeat.HeartbeatPayload;
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.cluster.watchdog.LeaseWatchdog;
 import java.util.concurrent.locks.ReentrantLock;
 

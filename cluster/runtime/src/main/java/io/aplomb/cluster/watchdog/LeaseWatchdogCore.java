@@ -1,6 +1,6 @@
 package io.aplomb.cluster.watchdog;
 
-import io.aplomb.cluster.controller.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.cluster.watchdog.TrackedResource.Stage;
 import java.util.ArrayList;

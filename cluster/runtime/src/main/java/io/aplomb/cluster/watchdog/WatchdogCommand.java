@@ -1,6 +1,6 @@
 package io.aplomb.cluster.watchdog;
 
-import io.aplomb.cluster.controller.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 
 /** A command from the daemon to the lease watchdog, sent as one line. */
 sealed interface WatchdogCommand {

@@ -2,7 +2,7 @@ package io.aplomb.cluster.watchdog;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
-import io.aplomb.cluster.controller.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.HardwareWatchdogSettings;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.linux.netlink.RouteKey;

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.watchdog;
 
-import io.aplomb.cluster.controller.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 
 /** A report from the lease watchdog about its state or its actions. Times are in milliseconds. */
 public sealed interface WatchdogReport {

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.watchdog;
 
-import io.aplomb.cluster.controller.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import java.util.Locale;
 
 /** Encodes and decodes watchdog reports as protocol lines. */

@@ -2,7 +2,7 @@ package io.aplomb.cluster.watchdog;
 
 import io.aplomb.base.Check;
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.cluster.controller.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.SystemCallException;
 import java.util.List;

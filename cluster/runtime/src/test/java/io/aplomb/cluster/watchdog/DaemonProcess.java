@@ -2,7 +2,7 @@ package io.aplomb.cluster.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.cluster.controller.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.ProcessDescriptor;

@@ -3,7 +3,7 @@ package io.aplomb.cluster.watchdog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.cluster.controller.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import java.util.ArrayList;
 import java.util.List;

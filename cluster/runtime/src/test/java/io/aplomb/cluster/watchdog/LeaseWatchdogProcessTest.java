@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
-import io.aplomb.cluster.controller.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.HardwareWatchdogSettings;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.lab.fixture.NetworkThread;

@@ -2,7 +2,7 @@ package io.aplomb.cluster.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.cluster.controller.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.aplomb.cluster.controller;
+package io.aplomb.cluster.lease;
 
 /** Action of a node whose lease expires. */
 public enum LeaseExpiryPolicy {
