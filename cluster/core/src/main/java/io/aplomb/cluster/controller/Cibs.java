@@ -5,6 +5,7 @@ import io.aplomb.cluster.schedule.NodeStates;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -196,5 +197,11 @@ final class Cibs {
             inOrder.put(attributes[i], attributes[i + 1]);
         }
         return Element.of(name, inOrder);
+    }
+
+    /** Returns whether a value is one of Pacemaker's spellings of true. */
+    static boolean isTrue(@Nullable String value) {
+        return value != null
+                && List.of("true", "on", "yes", "y", "1").contains(value.toLowerCase(Locale.ROOT));
     }
 }

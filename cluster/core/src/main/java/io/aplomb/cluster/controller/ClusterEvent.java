@@ -15,6 +15,7 @@ public record ClusterEvent(
     /** The kind of event. */
     public enum Kind {
         NODE_UP,
+        NODE_RESUMED,
         NODE_SUSPECT,
         NODE_LOST,
         NODE_LEFT,

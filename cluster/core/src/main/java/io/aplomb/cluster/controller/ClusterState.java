@@ -104,6 +104,24 @@ public record ClusterState(
         return session == null ? 0 : session.number();
     }
 
+    /**
+     * Returns the number under which the watchdogs know a node's latest session. It is unique
+     * across generations, so that a lease grant from one generation is invalid in another.
+     */
+    public long sessionId(String node) {
+        return (membership.generation() << (Integer.SIZE - 1)) + sessionNumber(node);
+    }
+
+    /** Returns a node's {@code node_state} element, which is empty if it has never joined. */
+    Element status(String node) {
+        for (Element each : cib.childOrEmpty("status").children("node_state")) {
+            if (node.equals(each.attribute("uname"))) {
+                return each;
+            }
+        }
+        return Cibs.element("node_state");
+    }
+
     /** Returns whether a node is online. */
     public boolean isUp(String node) {
         NodeSession session = sessions.get(node);

@@ -70,6 +70,22 @@ public sealed interface Command {
     }
 
     /**
+     * Transfers a session to a new daemon of its node, keeping the node's status and its pending
+     * operations. Refused if the session has ended.
+     *
+     * @param id see {@link ClusterState#sessionId}
+     */
+    record ResumeSession(String node, long id, String incarnation) implements Command {}
+
+    /**
+     * Sets the lease terms of a session. Only its own node submits this.
+     *
+     * @param expectedVersion the command is refused if {@link NodeSession#termsVersion} differs
+     */
+    record SetLeaseTerms(String node, long session, long expectedVersion, LeaseTerms terms)
+            implements Command {}
+
+    /**
      * Revokes the session of a node that is believed lost, or reinstates it.
      *
      * @param revoked whether voters stop granting leases to the session
@@ -81,9 +97,20 @@ public sealed interface Command {
      *
      * @param clean whether the node is known to run no resources any more
      * @param cause a human-readable reason
+     * @param revocation the revocation under which the lease expired, or {@link #UNCONDITIONAL}.
+     *     The command is refused if the session was reinstated since
      */
-    record NodeDown(String node, long session, boolean clean, String cause, long atMs)
-            implements Command {}
+    record NodeDown(
+            String node, long session, boolean clean, String cause, long atMs, int revocation)
+            implements Command {
+        /** Stands for an end that does not rely on the expiry of a lease. */
+        public static final int UNCONDITIONAL = 0;
+
+        /** Creates a command that does not rely on the expiry of a lease. */
+        public NodeDown(String node, long session, boolean clean, String cause, long atMs) {
+            this(node, session, clean, cause, atMs, UNCONDITIONAL);
+        }
+    }
 
     /** Records the cluster versions that a node supports, which can raise the cluster version. */
     record AnnounceVersions(String node, VersionRange supported) implements Command {}

@@ -91,6 +91,8 @@ public final class CommandCodec {
             case Command.ChangeMembership it -> out.setChangeMembership(write(it));
             case Command.BecomeLeader it -> out.setBecomeLeader(write(it));
             case Command.NodeUp it -> out.setNodeUp(write(it));
+            case Command.ResumeSession it -> out.setResumeSession(write(it));
+            case Command.SetLeaseTerms it -> out.setSetLeaseTerms(write(it));
             case Command.RevokeSession it -> out.setRevokeSession(write(it));
             case Command.NodeDown it -> out.setNodeDown(write(it));
             case Command.RequestShutdown it -> out.setRequestShutdown(write(it));
@@ -117,6 +119,8 @@ public final class CommandCodec {
             case CHANGE_MEMBERSHIP -> read(entry.getChangeMembership());
             case BECOME_LEADER -> read(entry.getBecomeLeader());
             case NODE_UP -> read(entry.getNodeUp());
+            case RESUME_SESSION -> read(entry.getResumeSession());
+            case SET_LEASE_TERMS -> read(entry.getSetLeaseTerms());
             case REVOKE_SESSION -> read(entry.getRevokeSession());
             case NODE_DOWN -> read(entry.getNodeDown());
             case REQUEST_SHUTDOWN -> read(entry.getRequestShutdown());
@@ -219,6 +223,35 @@ public final class CommandCodec {
                 it.getAtMs());
     }
 
+    private static CommandProto.ResumeSession write(Command.ResumeSession it) {
+        return CommandProto.ResumeSession.newBuilder()
+                .setNode(it.node())
+                .setId(it.id())
+                .setIncarnation(it.incarnation())
+                .build();
+    }
+
+    private static Command.ResumeSession read(CommandProto.ResumeSession it) {
+        return new Command.ResumeSession(it.getNode(), it.getId(), it.getIncarnation());
+    }
+
+    private static CommandProto.SetLeaseTerms write(Command.SetLeaseTerms it) {
+        return CommandProto.SetLeaseTerms.newBuilder()
+                .setNode(it.node())
+                .setSession(it.session())
+                .setExpectedVersion(it.expectedVersion())
+                .setTerms(RecordCodec.write(it.terms()))
+                .build();
+    }
+
+    private static Command.SetLeaseTerms read(CommandProto.SetLeaseTerms it) {
+        return new Command.SetLeaseTerms(
+                it.getNode(),
+                it.getSession(),
+                it.getExpectedVersion(),
+                RecordCodec.read(it.getTerms()));
+    }
+
     private static CommandProto.RevokeSession write(Command.RevokeSession it) {
         return CommandProto.RevokeSession.newBuilder()
                 .setNode(it.node())
@@ -237,13 +270,19 @@ public final class CommandCodec {
                 .setSession(it.session())
                 .setClean(it.clean())
                 .setCause(it.cause())
+                .setRevocation(it.revocation())
                 .setAtMs(it.atMs())
                 .build();
     }
 
     private static Command.NodeDown read(CommandProto.NodeDown it) {
         return new Command.NodeDown(
-                it.getNode(), it.getSession(), it.getClean(), it.getCause(), it.getAtMs());
+                it.getNode(),
+                it.getSession(),
+                it.getClean(),
+                it.getCause(),
+                it.getAtMs(),
+                it.getRevocation());
     }
 
     private static CommandProto.RequestShutdown write(Command.RequestShutdown it) {

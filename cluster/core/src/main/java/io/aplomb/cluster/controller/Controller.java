@@ -1,15 +1,14 @@
 package io.aplomb.cluster.controller;
 
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeasePhase;
+import io.aplomb.cluster.lease.LeaseStatus;
+import io.aplomb.cluster.lease.Suspicion;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SequencedSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +18,15 @@ import org.jspecify.annotations.Nullable;
  * socket, thread or clock.
  *
  * <pre>
- *            NodeUp committed              lease expired, or session ended by others
- *  OUT ---------------------------> IN ------------------------------------------> STOPPING
- *   ^                               |                                                 |
- *   |        LEFT <-----------------'  NodeDown committed after it asked to leave     |
- *   '---------------------------------------------------------------------------------'
- *                        all stopped, and the end of the session committed
+ *             the watchdog has a session
+ *  STARTING ----------------------------> RESUMING ----- refused -----------.
+ *     |                                      | ResumeSession committed      |
+ *     v        NodeUp committed              v       lease or session ended v
+ *    OUT ----------------------------------> IN ------------------------> STOPPING
+ *     ^                                      | NodeDown committed           |
+ *     |                           LEFT <-----' after it asked to leave      |
+ *     '---------------------------------------------------------------------'
+ *                   all stopped, and the end of the session committed
  * </pre>
  *
  * <p>Not thread-safe.
@@ -33,19 +35,20 @@ public final class Controller {
     /** Delay before retrying a command that was not committed. */
     private static final long RETRY_NS = 100_000_000;
 
-    /** Time after which an in-flight command is resubmitted even if no failure was reported. */
+    /** Delay before a node that is being fenced tries to join again. */
+ private static final long REFUSED_RETRY_NS = 1_000_000_000;
+
+ /** Time after which an in-flight command is resubmitted even if no failure was reported. */
     private static final long RESUBMIT_NS = 5_000_000_000L;
 
     /** Interval for resending messages that a link failure may have lost. */
     private static final long RESEND_INTERVAL_NS = 250_000_000;
 
-    /**
-     * Number of request ids kept to detect duplicates. A request is resent within seconds, during
-     * which far fewer are dispatched.
-     */
-    private static final int MAX_STARTED_IDS = 10_000;
-
     private enum Phase {
+        /** Waits for the watchdog's first status. */
+        STARTING,
+        /** Takes over the session of an earlier daemon, whose resources are still running. */
+        RESUMING,
         OUT,
         IN,
         STOPPING,
@@ -58,35 +61,36 @@ public final class Controller {
     private final LeaderRole leaderRole;
     private final QuorumLossHandler quorumLoss;
     private final Generations generations;
-    private final Outbox outbox = new Outbox();
+    private final LeaseCoordinator leases;
+    private final LocalOperations operations;
     private final Map<String, Peer> peers = new HashMap<>();
 
-    /**
-     * The most recent requests started in this session, so that a duplicate is not executed again.
-     */
-    private final SequencedSet<OperationRequest.Id> startedIds = new LinkedHashSet<>();
-
-    private final List<PendingRequest> awaitingLease = new ArrayList<>();
     private List<Effect> effects = new ArrayList<>();
     private @Nullable ClusterState state;
-    private Phase phase = Phase.OUT;
-    private boolean leaseHeld;
+    private @Nullable LeaseStatus lease;
+    private Phase phase = Phase.STARTING;
+
+    /** The number of this process's latest session; 0 until it has joined. */
+    private long sessionNumber;
+
     private boolean leaving;
-    private boolean joined;
     private boolean allStopped;
+    private String stopReason = "";
     private @Nullable String leader;
 
     /** The latest Raft term seen. Inputs from older terms are stale. */
     private long knownTerm;
 
-    /** Why this node does not participate yet. Readable from any thread. */
-    private volatile String waitReason = "";
-
     private long retryAtNs = Long.MIN_VALUE;
     private long lastResendNs;
 
-    /** The state of the link to another node. */
-    record Peer(boolean up, Input.@Nullable Loss cause, long sinceNs) {}
+    /** Why this node does not participate yet. Readable from any thread. */
+    private volatile String waitReason = "";
+
+    private volatile Set<String> unguarded = Set.of();
+
+    /** The state of the link to another node's daemon. */
+    record Peer(boolean up, Input.@Nullable Loss cause) {}
 
     /**
      * Creates a controller.
@@ -101,8 +105,10 @@ public final class Controller {
         this.incarnation = incarnation;
         this.attributes = Map.copyOf(attributes);
         this.leaderRole = new LeaderRole(self, startNs);
-        this.quorumLoss = new QuorumLossHandler(self, startNs);
+        this.quorumLoss = new QuorumLossHandler(self);
         this.generations = new Generations(self, startNs);
+        this.leases = new LeaseCoordinator(self, incarnation);
+        this.operations = new LocalOperations(self);
     }
 
     /** Processes an input and returns the effects, which the caller must perform in order. */
@@ -111,50 +117,62 @@ public final class Controller {
         switch (input) {
             case Input.Applied applied -> applied(applied, now);
             case Input.Restored restored -> restored(restored.state(), now);
-            case Input.Leads onElected -> onElected(onElected.term(), now);
-            case Input.Follows onFollower ->
-                    onFollower(onFollower.leader(), onFollower.term(), now);
+            case Input.Leads elected -> onElected(elected.term(), now);
+            case Input.Follows follows -> onFollower(follows.leader(), follows.term());
             case Input.NotCommitted failed -> notCommitted(failed, now);
-            case Input.PeerUp up -> {
-                peers.put(up.node(), new Peer(true, null, now.monotonicNs()));
-                generations.forget(up.node());
-                sendGeneration(up.node());
-            }
-            case Input.PeerDown down -> peerDown(down, now);
+            case Input.PeerUp up -> peerUp(up.node());
+            case Input.PeerDown down -> peerDown(down);
             case Input.Received received -> received(received.from(), received.message(), now);
             case Input.Finished finished -> finished(finished.result());
             case Input.AllStopped _ -> allStopped = true;
             case Input.FencingFinished fencing -> fencingFinished(fencing.fencing(), now);
             case Input.Confirmed confirmed -> {
-                quorumLoss.confirmed(confirmed.node());
+                quorumLoss.confirmed(confirmed.node(), now);
                 generations.markOff(confirmed.node());
             }
-            case Input.LeaseHeld _ -> leaseHeld(now);
-            case Input.LeaseExpired _ -> onLeaseExpired(now);
+            case Input.LeaseChanged changed -> leaseChanged(changed.status(), now);
             case Input.LeaveRequested _ -> leaving = true;
-            case Input.Tick _ -> resendMessages(now);
+            case Input.Tick _ -> {
+                // Only the duty cycle below.
+            }
         }
-        ClusterState current = state;
-        if (current != null) {
-            runPhase(current, now);
-            boolean waits = generations.mustWait(current);
-            if (!waits || !leaderRole.isEstablished()) {
-                leaderRole.work(current, peers, now, effects);
-            }
-            if (quorumLoss.work(current, leader, peers, now, effects)) {
-                generations.markContinuedAlone();
-            }
-            waitReason = waits ? generations.reason(current) : "";
-            if (waits && self.equals(leader)) {
-                generations.work(current, peers, now, effects);
-            }
+        if (state != null && lease != null) {
+            work(state, lease, now);
         }
         return effects;
     }
 
+    private void work(ClusterState current, LeaseStatus status, Now now) {
+        enter(current);
+        if (sessionNumber != 0) {
+            leases.work(current, ownSession(current), status, now, effects);
+            unguarded = leases.unguarded();
+        }
+        runPhase(current, status, now);
+        resendMessages(current, status, now);
+        boolean waits = generations.mustWait(current);
+        if (!waits || !leaderRole.isEstablished()) {
+            leaderRole.work(current, status, quorumLoss.proof(current), now, effects);
+        }
+        String other = quorumLoss.other(current);
+        Peer link = other == null ? null : peers.get(other);
+        if (quorumLoss.work(
+                current, new QuorumLossHandler.View(leader, link, status), now, effects)) {
+            generations.markContinuedAlone();
+        }
+        waitReason = waits ? generations.reason(current) : "";
+        if (waits && self.equals(leader)) {
+            generations.work(current, status.heard(), now, effects);
+        }
+    }
+
     /** Returns whether work is due soon, so that the caller should send ticks more often. */
     public boolean isBusy() {
-        return leaderRole.isBusy() || phase != Phase.IN || !outbox.isEmpty() || leader == null;
+        return leaderRole.isBusy()
+                || phase != Phase.IN
+                || !operations.outbox().isEmpty()
+                || leader == null
+                || (lease != null && !lease.revocations().isEmpty());
     }
 
     /** Returns the leader known to this node, or null if there is none. */
@@ -174,6 +192,11 @@ public final class Controller {
         return waitReason;
     }
 
+    /** Returns the unmanaged resources, which nothing on this node may stop. Thread-safe. */
+    public Set<String> unguarded() {
+        return unguarded;
+    }
+
     /** Returns whether a connected node has reported the same generation as this one. */
     public boolean isOfThisGeneration(String node) {
         return generations.isInSameGeneration(node);
@@ -187,13 +210,20 @@ public final class Controller {
     }
 
     private void applied(Input.Applied applied, Now now) {
-        ClusterState before = state;
+        ClusterState before = state == null ? applied.state() : state;
         state = applied.state();
         generations.seen(applied.state());
+        quorumLoss.applied(applied.command());
         if (applied.reply() instanceof Reply.Refused) {
-            refused(applied.command());
+            refused(applied.command(), applied.state(), now);
         } else {
-            committed(applied.command(), before, applied.state(), submissionTime(applied, now));
+            committed(applied.command(), before, applied.state());
+            effects.addAll(
+                    CommandEvents.of(
+                            applied.command(),
+                            before,
+                            applied.state(),
+                            submissionTime(applied, now)));
         }
         leaderRole.applied(applied.command(), applied.reply(), applied.state(), now, effects);
     }
@@ -208,71 +238,29 @@ public final class Controller {
                 : now;
     }
 
-    private void committed(
-            Command command, @Nullable ClusterState before, ClusterState after, Now now) {
+    private void committed(Command command, ClusterState before, ClusterState after) {
         switch (command) {
-            case Command.NodeUp up -> {
-                enter(after);
-                updateLeases(after);
-                report(ClusterEvent.Kind.NODE_UP, up.node(), "is online", now);
-            }
-            case Command.RevokeSession revoke -> {
-                updateLeases(after);
-                if (revoke.revoked()) {
-                    reportRevocation(after, revoke.node());
-                    report(ClusterEvent.Kind.NODE_SUSPECT, revoke.node(), "is believed lost", now);
+            case Command.NodeDown down when down.node().equals(self) && sessionNumber != 0 -> {
+                if (down.clean() && leaving && phase == Phase.IN) {
+                    leave();
+                } else if (phase == Phase.IN) {
+                    stopEverything("the session has ended: " + down.cause());
                 }
-            }
-            case Command.NodeDown down -> {
-                updateLeases(after);
-                onSessionEnded(down, before, now);
             }
             case Command.BecomeLeader became -> {
                 leader = became.node();
-                after.sessions().keySet().forEach(node -> reportRevocation(after, node));
-                report(ClusterEvent.Kind.LEADER, became.node(), "leads", now);
+                resendSoon();
             }
-            case Command.RecordFencing fencing -> {
-                updateLeases(after);
-                reportFencing(fencing.fencing(), now);
-            }
-            case Command.ChangeMembership _ -> {
-                // Set the policy first: adding a second voter can make the first one's lease
-                // expire.
-                effects.add(new Effect.SetLeaseExpiryPolicy(quorumLoss.lapsePolicy(after)));
-                updateLeases(after);
-                report(ClusterEvent.Kind.MEMBERSHIP, "", "the cluster membership changed", now);
-            }
-            case Command.ReplaceConfiguration replace -> {
-                updateLeases(after);
-                effects.add(new Effect.SetLeaseExpiryPolicy(quorumLoss.lapsePolicy(after)));
-                String what = replace.author() + ": " + replace.comment();
-                report(ClusterEvent.Kind.CONFIGURATION, "", what, now);
-            }
-            case Command.RecordResults results -> {
-                if (results.node().equals(self) && before != null) {
-                    outbox.recorded(lastResult(after) - lastResult(before));
-                }
-                results.results().forEach(result -> reportResult(results.node(), result, now));
-            }
-            case Command.ForgetResource forget -> {
-                if (forget.node().equals(self)) {
+            case Command.RecordResults results when results.node().equals(self) ->
+                    operations
+                            .outbox()
+                            .recorded(
+                                    phase == Phase.IN ? lastResult(after) - lastResult(before) : 0);
+            case Command.ForgetResource forget
+                    when forget.node().equals(self) && sessionNumber != 0 ->
                     effects.add(new Effect.Forget(forget.resource()));
-                }
-            }
-            case Command.RequestShutdown _,
-                    Command.DispatchOperations _,
-                    Command.BeginFencing _,
-                    Command.CancelFencing _,
-                    Command.ExpireOperation _,
-                    Command.SetAttribute _,
-                    Command.CleanUp _,
-                    Command.ClearFailures _,
-                    Command.SetTicket _,
-                    Command.AlertsDelivered _,
-                    Command.AnnounceVersions _,
-                    Command.PutDocument _ -> {
-                // These need no local action, or a later step derives it from the state.
+            default -> {
+                // The others need no local action, or the duty cycle derives it from the state.
             }
         }
     }
@@ -282,47 +270,58 @@ public final class Controller {
         return session == null ? 0 : session.lastResult();
     }
 
-    /**
-     * Enters the IN phase if the state contains a session for this process. Idempotent, because a
-     * command can be committed twice. A stop in progress completes first.
-     */
-    private void enter(ClusterState after) {
-        if (phase != Phase.OUT || !hasSession(after)) {
-            return;
+    private void refused(Command command, ClusterState current, Now now) {
+        if (command instanceof Command.RecordResults results && results.node().equals(self)) {
+            operations.outbox().retry();
+        } else if (command instanceof Command.NodeUp up && up.incarnation().equals(incarnation)) {
+            retryAtNs = now.monotonicNs() + REFUSED_RETRY_NS;
+        } else if (command instanceof Command.ResumeSession resume
+                && resume.incarnation().equals(incarnation)
+                && phase == Phase.RESUMING) {
+            NodeSession ended = current.session(self);
+            unguarded = ended == null ? Set.of() : ended.terms().unguarded();
+            stopEverything("the session ended while the daemon was absent");
         }
-        phase = Phase.IN;
-        joined = true;
-        allStopped = false;
-        retryAtNs = Long.MIN_VALUE;
-        outbox.clear();
-        startedIds.clear();
-        awaitingLease.clear();
     }
 
-    /** Handles the end of a session. */
-    private void onSessionEnded(Command.NodeDown down, @Nullable ClusterState before, Now now) {
-        boolean isLocal = down.node().equals(self) && joined;
-        if (isLocal && down.clean() && leaving) {
-            leave();
-        } else if (isLocal && phase == Phase.IN) {
-            stopEverything("the session has ended: " + down.cause());
+    private void restored(ClusterState restored, Now now) {
+        state = restored;
+        generations.seen(restored);
+        operations.outbox().retry();
+        leaderRole.restored(now);
+    }
+
+    /**
+     * Enters the IN phase if the state contains a session for this process. A stop in progress
+     * completes first.
+     */
+    private void enter(ClusterState current) {
+        if ((phase == Phase.OUT || phase == Phase.RESUMING) && isOffered(current)) {
+            phase = Phase.IN;
+            sessionNumber = current.sessionNumber(self);
+            retryAtNs = Long.MIN_VALUE;
         }
-        boolean current = before != null && before.isUp(down.node());
-        if (current) {
-            report(
-                    down.clean() ? ClusterEvent.Kind.NODE_LEFT : ClusterEvent.Kind.NODE_LOST,
-                    down.node(),
-                    down.cause(),
-                    now);
-        }
+    }
+
+    /** Returns whether this process has started or resumed a session that is still active. */
+    private boolean isOffered(ClusterState current) {
+        NodeSession session = current.session(self);
+        return session != null && session.up() && session.incarnation().equals(incarnation);
+    }
+
+    /** Returns the id of the session that this process has entered, or 0 if it has ended. */
+    private long ownSession(ClusterState current) {
+        boolean active = current.isUp(self) && current.sessionNumber(self) == sessionNumber;
+        return active ? current.sessionId(self) : 0;
     }
 
     private void stopEverything(String reason) {
         phase = Phase.STOPPING;
         allStopped = false;
-        outbox.clear();
-        awaitingLease.clear();
-        effects.add(new Effect.StopEverything(reason));
+        stopReason = reason;
+        retryAtNs = Long.MIN_VALUE;
+        operations.clear();
+        effects.add(new Effect.StopEverything(reason, unguarded));
     }
 
     private void leave() {
@@ -330,90 +329,96 @@ public final class Controller {
         effects.add(new Effect.Left());
     }
 
-    private void refused(Command command) {
-        boolean isLocal =
-                command instanceof Command.RecordResults results && results.node().equals(self);
-        if (isLocal) {
-            outbox.retry();
+    private void leaseChanged(LeaseStatus status, Now now) {
+        LeaseStatus before = lease;
+        lease = status;
+        if (before == null) {
+            attach(status.own());
+            return;
+        }
+        if (!status.revocations().isEmpty()
+                && !status.configurationId().equals(before.configurationId())) {
+            resendSoon();
+        }
+        Suspicion verdict = leader == null ? null : status.verdicts().get(leader);
+        if (leader != null
+                && !leader.equals(self)
+                && verdict != null
+                && !verdict.equals(before.verdicts().get(leader))) {
+            effects.add(new Effect.LeaderSuspected(leader));
+        }
+        boolean lapsed =
+                before.own().held()
+                        && before.own().phase() == LeasePhase.ACTIVE
+                        && !status.own().held()
+                        && status.own().session() == before.own().session();
+        if (lapsed && state != null && (phase == Phase.IN || phase == Phase.RESUMING)) {
+            boolean frozen = QuorumPolicy.onLeaseExpiry(state, self) == LeaseExpiryPolicy.FREEZE;
+            String text =
+                    "no majority of voters is responding: "
+                            + (frozen
+                                    ? "local resources keep running, nothing is started"
+                                    : "stopping local resources");
+            effects.add(Effect.Report.of(ClusterEvent.Kind.LEASE_LAPSED, self, text, now));
         }
     }
 
-    private void restored(ClusterState restored, Now now) {
-        state = restored;
-        generations.seen(restored);
-        if (phase == Phase.IN && !hasSession(restored)) {
-            stopEverything("the session has ended");
-        }
-        enter(restored);
-        updateLeases(restored);
-        restored.sessions().keySet().forEach(node -> reportRevocation(restored, node));
-        effects.add(new Effect.SetLeaseExpiryPolicy(quorumLoss.lapsePolicy(restored)));
-        leaderRole.restored(now);
-    }
-
-    private void updateLeases(ClusterState of) {
-        Set<String> voters = new HashSet<>();
-        for (Member member : of.membership().members()) {
-            if (member.votes()) {
-                voters.add(member.name());
+    /** Continues from the state in which an earlier daemon left the watchdog. */
+    private void attach(LeaseStatus.OwnLease own) {
+        switch (own.phase()) {
+            case NONE, STOPPED -> phase = Phase.OUT;
+            case RELEASING, EXPIRED -> stopEverything(own.reason());
+            case ACTIVE -> {
+                phase = Phase.RESUMING;
+                // This node has been in service without interruption.
+                generations.markContinuedAlone();
+                leaderRole.skipStartupGrace();
+                effects.add(new Effect.AdoptResources());
             }
         }
-        // Make session numbers unique across generations, so that a grant from one is invalid in
-        // another.
-        long generation = of.membership().generation() << (Integer.SIZE - 1);
-        Map<String, Long> open = new LinkedHashMap<>();
-        of.sessions()
-                .forEach(
-                        (node, session) -> {
-                            if (session.up() && !session.withRevoked()) {
-                                open.put(node, generation + session.number());
-                            }
-                        });
-        effects.add(new Effect.UpdateLeases(voters, joined, open, LeaseSettings.of(of).leaseMs()));
     }
 
-    /** Reports to the leader how long this node's last grant to a revoked session remains valid. */
-    private void reportRevocation(ClusterState of, String node) {
-        NodeSession session = of.session(node);
-        String to = of.leader();
-        boolean votes = of.membership().find(self).filter(Member::votes).isPresent();
-        if (votes && session != null && session.up() && session.withRevoked() && !to.isEmpty()) {
-            effects.add(
-                    new Effect.ReportRevocation(to, node, session.number(), session.revocations()));
-        }
+    private void resendSoon() {
+        lastResendNs = Long.MIN_VALUE / 2;
     }
 
-    /** Periodically resends messages, which are lost when a link fails. */
-    private void resendMessages(Now now) {
-        ClusterState current = state;
-        if (current != null && now.monotonicNs() - lastResendNs > RESEND_INTERVAL_NS) {
-            lastResendNs = now.monotonicNs();
-            current.sessions().keySet().forEach(node -> reportRevocation(current, node));
-            peers.forEach(
-                    (node, peer) -> {
-                        if (peer.up() && !generations.isAcknowledgedBy(node, current)) {
-                            sendGeneration(node);
-                        }
-                    });
+    /** Periodically sends the messages that are due, which are lost when a link fails. */
+    private void resendMessages(ClusterState current, LeaseStatus status, Now now) {
+        if (now.monotonicNs() - lastResendNs <= RESEND_INTERVAL_NS) {
+            return;
         }
-    }
-
-    private void sendGeneration(String node) {
-        ClusterState current = state;
-        if (current != null) {
-            effects.add(new Effect.Send(node, generations.message(node, current)));
+        lastResendNs = now.monotonicNs();
+        String to = current.leader();
+        if (!to.isEmpty()) {
+            status.revocations()
+                    .forEach(
+                            (node, revoked) ->
+                                    effects.add(
+                                            new Effect.Send(
+                                                    to,
+                                                    new NodeMessage.RevocationAck(
+                                                            node,
+                                                            revoked.session(),
+                                                            revoked.number(),
+                                                            revoked.remainingMs()))));
         }
+        peers.forEach(
+                (node, peer) -> {
+                    if (peer.up() && !generations.isAcknowledgedBy(node, current)) {
+                        effects.add(new Effect.Send(node, generations.message(node, current)));
+                    }
+                });
     }
 
     private void received(String from, NodeMessage message, Now now) {
+        ClusterState current = state;
+        if (current == null) {
+            return;
+        }
         switch (message) {
-            case NodeMessage.RevocationAck ack -> leaderRole.received(from, ack, now);
-            case NodeMessage.Generation theirs -> {
-                ClusterState current = state;
-                if (current != null) {
+            case NodeMessage.RevocationAck ack -> leaderRole.received(from, ack, current, now);
+            case NodeMessage.Generation theirs ->
                     generations.received(from, theirs, current, effects);
-                }
-            }
         }
     }
 
@@ -423,41 +428,49 @@ public final class Controller {
         }
         knownTerm = term;
         leader = self;
-        quorumLoss.markClusterFormed();
+        quorumLoss.leaderKnown();
         leaderRole.elected(term, state, now, effects);
     }
 
-    private void onFollower(@Nullable String other, long term, Now now) {
+    private void onFollower(@Nullable String other, long term) {
         if (term < knownTerm) {
             return;
         }
         knownTerm = term;
         leader = other;
-        quorumLoss.leaderChanged(other, now);
+        if (other != null) {
+            quorumLoss.leaderKnown();
+        }
         leaderRole.stepDown();
-        outbox.retry();
+        operations.outbox().retry();
     }
 
     private void notCommitted(Input.NotCommitted failed, Now now) {
         if (failed.command() instanceof Command.RecordResults) {
-            outbox.retry();
+            operations.outbox().retry();
         }
         retryAtNs = now.monotonicNs() + RETRY_NS;
         leaderRole.notCommitted(failed.command(), now);
     }
 
-    private void peerDown(Input.PeerDown down, Now now) {
+    private void peerUp(String node) {
+        peers.put(node, new Peer(true, null));
+        generations.forget(node);
+        quorumLoss.connected(node);
+        resendSoon();
+    }
+
+    private void peerDown(Input.PeerDown down) {
         generations.forget(down.node());
         Peer current = peers.get(down.node());
-        if (current == null || current.up() || down.cause() != Input.Loss.SILENCE) {
-            long since = current == null || current.up() ? now.monotonicNs() : current.sinceNs();
-            peers.put(down.node(), new Peer(false, down.cause(), since));
+        if (current == null || current.up() || down.cause() == Input.Loss.GOODBYE) {
+            peers.put(down.node(), new Peer(false, down.cause()));
         }
     }
 
     private void finished(OperationResult result) {
-        if (phase == Phase.IN) {
-            outbox.add(result);
+        if (phase == Phase.IN || phase == Phase.RESUMING) {
+            operations.outbox().add(result);
         }
     }
 
@@ -470,54 +483,15 @@ public final class Controller {
         }
     }
 
-    private void leaseHeld(Now now) {
-        leaseHeld = true;
-        List<PendingRequest> due = List.copyOf(awaitingLease);
-        awaitingLease.clear();
-        due.forEach(request -> startOperation(request, now));
-    }
-
-    private void onLeaseExpired(Now now) {
-        if (!leaseHeld) {
-            return;
-        }
-        leaseHeld = false;
-        ClusterState current = state;
-        if (phase != Phase.IN || current == null) {
-            return;
-        }
-        LeaseExpiryPolicy policy = quorumLoss.lapsePolicy(current);
-        report(
-                ClusterEvent.Kind.LEASE_LAPSED,
-                self,
-                "no majority of voters is responding: "
-                        + (policy == LeaseExpiryPolicy.FREEZE
-                                ? "local resources keep running, nothing is started"
-                                : "stopping local resources"),
-                now);
-        if (policy != LeaseExpiryPolicy.FREEZE) {
-            stopEverything("the lease has expired");
-        }
-    }
-
     /** Performs the work that is due in the current phase. */
-    private void runPhase(ClusterState current, Now now) {
+    private void runPhase(ClusterState current, LeaseStatus status, Now now) {
         switch (phase) {
-            case OUT -> join(current, now);
-            case IN -> {
-                if (!hasSession(current)) {
-                    stopEverything("the session has ended");
-                    return;
-                }
-                startPendingOperations(current, now);
-                submitResults(current, now);
-                if (leaving) {
-                    leave(current, now);
-                }
-            }
+            case RESUMING -> resume(current, status.own(), now);
+            case OUT -> join(current, status, now);
+            case IN -> serve(current, status, now);
             case STOPPING -> endSession(current, now);
-            case LEFT -> {
-                // Nothing to do after leaving.
+            case STARTING, LEFT -> {
+                // Nothing to do.
             }
         }
     }
@@ -530,25 +504,60 @@ public final class Controller {
         return true;
     }
 
-    /** Returns whether this process has an active session. */
-    private boolean hasSession(ClusterState current) {
-        NodeSession session = current.session(self);
-        return session != null && session.up() && session.incarnation().equals(incarnation);
-    }
-
     /** Returns whether this node is a member. Log replay may not have reached its addition yet. */
     private boolean isMember(ClusterState current) {
         return current.term() > 0 && current.membership().find(self).isPresent();
     }
 
-    private void join(ClusterState current, Now now) {
-        if (!leaving && generations.mustWait(current)) {
+    private void resume(ClusterState current, LeaseStatus.OwnLease own, Now now) {
+        if (own.phase() != LeasePhase.ACTIVE) {
+            NodeSession session = current.session(self);
+            unguarded = session == null ? Set.of() : session.terms().unguarded();
+            stopEverything(own.reason());
+        } else if (isMember(current) && mayTry(now)) {
+            submit(new Command.ResumeSession(self, own.session(), incarnation));
+        }
+    }
+
+    /** Joins once the new session can obtain a lease, so that it is not lost again at once. */
+    private void join(ClusterState current, LeaseStatus status, Now now) {
+        if (leaving) {
+            leave();
+        } else if (!generations.mustWait(current)
+                && isMember(current)
+                && hearsMajority(current.membership(), status.heard())
+                && mayTry(now)) {
+            submit(new Command.NodeUp(self, incarnation, attributes, now.wallMs()));
+        }
+    }
+
+    private boolean hearsMajority(Membership membership, Set<String> heard) {
+        return membership.members().stream()
+                        .filter(Member::votes)
+                        .filter(voter -> voter.name().equals(self) || heard.contains(voter.name()))
+                        .count()
+                >= membership.quorum();
+    }
+
+    private void serve(ClusterState current, LeaseStatus status, Now now) {
+        long id = ownSession(current);
+        LeaseStatus.OwnLease own = status.own();
+        if (id == 0) {
+            stopEverything("the session has ended");
             return;
         }
-        if (!hasSession(current) && !leaving && isMember(current) && mayTry(now)) {
-            submit(new Command.NodeUp(self, incarnation, attributes, now.wallMs()));
-        } else if (leaving) {
-            leave();
+        if (own.session() == id && own.phase() != LeasePhase.ACTIVE) {
+            stopEverything(own.reason());
+            return;
+        }
+        if (own.session() == id && own.held()) {
+            operations.start(current, sessionNumber, now, effects);
+        }
+        if (leader != null) {
+            operations.submitResults(Objects.requireNonNull(current.session(self)), now, effects);
+        }
+        if (leaving && leases.isSettled(status)) {
+            requestShutdown(current, now);
         }
     }
 
@@ -557,131 +566,37 @@ public final class Controller {
         if (!allStopped) {
             return;
         }
-        NodeSession session = current.session(self);
-        if (leaving && leader == null) {
-            // There is no leader to notify.
+        boolean active = ownSession(current) != 0 || isOffered(current);
+        if (leaving && (leader == null || !active)) {
             leave();
-        } else if (session == null || !hasSession(current)) {
+        } else if (!active) {
             phase = Phase.OUT;
             retryAtNs = Long.MIN_VALUE;
         } else if (mayTry(now)) {
-            String cause = "it stopped its resources because its lease expired";
-            submit(new Command.NodeDown(self, session.number(), true, cause, now.wallMs()));
+            String cause = "it stopped its resources: " + stopReason;
+            submit(
+                    new Command.NodeDown(
+                            self, current.sessionNumber(self), true, cause, now.wallMs()));
         }
     }
 
-    private void leave(ClusterState current, Now now) {
-        NodeSession session = Objects.requireNonNull(current.session(self));
+    private void requestShutdown(ClusterState current, Now now) {
         boolean runsResources =
                 current.membership().find(self).filter(Member::runsResources).isPresent();
         // A node that waits for the members of an earlier generation runs no resources and
         // schedules nothing.
         boolean idle = !runsResources || generations.mustWait(current);
+        boolean requested = Cibs.transients(current.status(self)).containsKey("shutdown");
         if (idle && mayTry(now)) {
             submit(
                     new Command.NodeDown(
-                            self, session.number(), true, "it shut down cleanly", now.wallMs()));
-        } else if (!idle && !isShutdownRequested(current) && mayTry(now)) {
+                            self, sessionNumber, true, "it shut down cleanly", now.wallMs()));
+        } else if (!idle && !requested && mayTry(now)) {
             submit(new Command.RequestShutdown(self, now.wallMs()));
-        }
-    }
-
-    private boolean isShutdownRequested(ClusterState current) {
-        return current.cib().childOrEmpty("status").children("node_state").stream()
-                .filter(node -> self.equals(node.attribute("uname")))
-                .anyMatch(node -> Cibs.transients(node).containsKey("shutdown"));
-    }
-
-    private void startPendingOperations(ClusterState current, Now now) {
-        NodeSession session = current.session(self);
-        if (session == null) {
-            return;
-        }
-        for (PendingRequest request : current.pending()) {
-            if (request.node().equals(self)
-                    && request.session() == session.number()
-                    && startedIds.add(request.request().id())) {
-                startOperation(request, now);
-                if (startedIds.size() > MAX_STARTED_IDS) {
-                    OperationRequest.Id _ = startedIds.removeFirst();
-                }
-            }
-        }
-        awaitingLease.removeIf(request -> !current.pending().contains(request));
-    }
-
-    private void startOperation(PendingRequest request, Now now) {
-        if (leaseHeld) {
-            effects.add(new Effect.Execute(request.request()));
-            report(
-                    ClusterEvent.Kind.OPERATION,
-                    self,
-                    request.request().resource(),
-                    request.request().operation() + " started",
-                    now);
-        } else {
-            awaitingLease.add(request);
-        }
-    }
-
-    private void submitResults(ClusterState current, Now now) {
-        NodeSession session = current.session(self);
-        if (leader == null || session == null) {
-            return;
-        }
-        Command command = outbox.next(self, session, now.wallMs());
-        if (command != null) {
-            submit(command);
         }
     }
 
     private void submit(Command command) {
         effects.add(new Effect.Submit(command));
-    }
-
-    private void reportResult(String node, OperationResult result, Now now) {
-        OperationRequest request = result.request();
-        if (result.status() == OperationResult.Status.CANCELLED) {
-            return;
-        }
-        boolean probed = request.isProbe() && result.rc() == 7;
-        String text =
-                "%s: rc %d in %d ms%s"
-                        .formatted(
-                                request.key(),
-                                result.rc(),
-                                result.executedMs(),
-                                result.exitReason().isEmpty() ? "" : ": " + result.exitReason());
-        report(
-                result.succeeded() || probed
-                        ? ClusterEvent.Kind.OPERATION
-                        : ClusterEvent.Kind.OPERATION_FAILED,
-                node,
-                request.resource(),
-                text,
-                now);
-    }
-
-    private void reportFencing(FencingRecord fencing, Now now) {
-        report(
-                fencing.succeeded() ? ClusterEvent.Kind.FENCED : ClusterEvent.Kind.FENCING_FAILED,
-                fencing.target(),
-                fencing.action()
-                        + " by "
-                        + fencing.device()
-                        + (fencing.detail().isEmpty() ? "" : ": " + fencing.detail()),
-                now);
-    }
-
-    private void report(ClusterEvent.Kind kind, String node, String text, Now now) {
-        report(kind, node, "", text, now);
-    }
-
-    private void report(
-            ClusterEvent.Kind kind, String node, String resource, String text, Now now) {
-        effects.add(
-                new Effect.Report(
-                        new ClusterEvent(
-                                kind, now.wallMs(), now.monotonicNs(), node, resource, text)));
     }
 }

@@ -1,7 +1,6 @@
 package io.aplomb.cluster.controller;
 
-import io.aplomb.cluster.lease.LeaseExpiryPolicy;
-import java.util.Map;
+import io.aplomb.cluster.lease.LeaseConfiguration;
 import java.util.Set;
 
 /**
@@ -25,39 +24,27 @@ public sealed interface Effect {
     /** Removes a resource from the executor and cancels its recurring operations. */
     record Forget(String resource) implements Effect {}
 
+    /** Takes over the resources and recurring operations of the previous daemon. */
+    record AdoptResources() implements Effect {}
+
     /**
      * Stops all local resources and blocks starts until {@link Input.AllStopped}. Used when this
-     * node may no longer run resources; the lease watchdog enforces it if necessary.
+     * node may no longer run resources; the watchdog enforces it if necessary.
+     *
+     * @param except the unmanaged resources, which must be left alone
      */
-    record StopEverything(String reason) implements Effect {}
+    record StopEverything(String reason, Set<String> except) implements Effect {}
 
     /** Fences a node with a device. The caller replies with {@link Input.FencingFinished}. */
     record Fence(String target, String action, long timeoutMs, long delayMs) implements Effect {}
 
-    /**
-     * Calls {@link Leases#update} immediately, before any later effect, then sends a heartbeat to
-     * every peer.
-     *
-     * @param open the active, unrevoked sessions, with numbers that are unique across generations
-     * @param leaseMs the duration of this node's future grants
-     */
-    record UpdateLeases(Set<String> voters, boolean joined, Map<String, Long> open, int leaseMs)
-            implements Effect {
-        public UpdateLeases {
-            voters = Set.copyOf(voters);
-            open = Map.copyOf(open);
-        }
-    }
+    /** Sends a new configuration to the watchdog. */
+    record ConfigureLease(LeaseConfiguration configuration) implements Effect {}
 
     /**
-     * Queries {@link Leases#remainingMs}, after all preceding updates, and sends it to the leader
-     * as {@link NodeMessage.RevocationAck}.
+     * Starts an election without waiting for Raft's timeout: a majority does not hear the leader.
      */
-    record ReportRevocation(String to, String node, long session, int revocation)
-            implements Effect {}
-
-    /** Sets what the lease watchdog does when the lease expires. */
-    record SetLeaseExpiryPolicy(LeaseExpiryPolicy policy) implements Effect {}
+    record LeaderSuspected(String node) implements Effect {}
 
     /**
      * Recreates the voter group with this node alone, because the other of two nodes is certainly
@@ -75,5 +62,11 @@ public sealed interface Effect {
     record Left() implements Effect {}
 
     /** Reports an event to operators. */
-    record Report(ClusterEvent event) implements Effect {}
+    record Report(ClusterEvent event) implements Effect {
+        /** Returns a report that concerns no particular resource. */
+        static Report of(ClusterEvent.Kind kind, String node, String text, Now now) {
+            return new Report(
+                    new ClusterEvent(kind, now.wallMs(), now.monotonicNs(), node, "", text));
+        }
+    }
 }

@@ -1,5 +1,9 @@
 package io.aplomb.cluster.controller;
 
+import io.aplomb.cluster.lease.LeaseConfiguration;
+import io.aplomb.cluster.lease.LeasePhase;
+import io.aplomb.cluster.lease.LeaseStatus;
+import io.aplomb.cluster.lease.Suspicion;
 import io.aplomb.cluster.model.Element;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
@@ -17,6 +21,10 @@ public final class FailoverWarmup {
     private static final long STEP_MS = 10;
     private static final long START_MS = 60_000;
     private static final int MAX_STEPS = 500;
+
+    /** Enough steps for the lease margin to pass. */
+    private static final int QUIET_STEPS = 20;
+
     private static final String HERE = "here";
     private static final String DEAD = "dead";
     private static final String OTHER = "other";
@@ -28,6 +36,8 @@ public final class FailoverWarmup {
     private ClusterState state;
     private long nowMs = START_MS;
     private long calls;
+    private LeaseConfiguration configuration = LeaseConfiguration.NONE;
+    private Map<String, Suspicion> verdicts = Map.of();
 
     private FailoverWarmup() {
         state = ClusterState.initial(membership());
@@ -62,7 +72,7 @@ public final class FailoverWarmup {
     /** Builds a cluster in which the node that will fail is the leader and runs the resource. */
     private void assemble() {
         inputs.add(new Input.Restored(state));
-        inputs.add(new Input.LeaseHeld());
+        inputs.add(status(LeaseConfiguration.NONE));
         inputs.add(new Input.PeerUp(DEAD));
         inputs.add(new Input.PeerUp(OTHER));
         inputs.add(new Input.Follows(DEAD, 1));
@@ -103,7 +113,8 @@ public final class FailoverWarmup {
     }
 
     private void takeOver() {
-        inputs.add(new Input.PeerDown(DEAD, Input.Loss.SILENCE));
+        verdicts = Map.of(DEAD, new Suspicion(state.sessionId(DEAD), Suspicion.Level.SILENT));
+        inputs.add(status(configuration));
         inputs.add(new Input.Follows(null, 2));
         inputs.add(new Input.Leads(2));
         settle();
@@ -112,7 +123,7 @@ public final class FailoverWarmup {
     /** Runs the controller until it is idle. */
     private void settle() {
         int quiet = 0;
-        for (int step = 0; step < MAX_STEPS && quiet < LeaseSettings.DEFAULT.marginMs(); step++) {
+        for (int step = 0; step < MAX_STEPS && quiet < QUIET_STEPS; step++) {
             Input next = inputs.poll();
             quiet = next == null ? quiet + 1 : 0;
             nowMs += STEP_MS;
@@ -128,17 +139,40 @@ public final class FailoverWarmup {
                 executed.add(execute.request());
                 inputs.add(new Input.Finished(result(execute.request())));
             }
-            case Effect.ReportRevocation report -> {
-                NodeMessage ack =
-                        new NodeMessage.RevocationAck(
-                                report.node(), report.session(), report.revocation(), 0);
-                inputs.add(new Input.Received(HERE, ack));
-                inputs.add(new Input.Received(OTHER, ack));
+            case Effect.ConfigureLease configure -> inputs.add(status(configure.configuration()));
+            case Effect.Send send when send.message() instanceof NodeMessage.RevocationAck -> {
+                inputs.add(new Input.Received(HERE, send.message()));
+                inputs.add(new Input.Received(OTHER, send.message()));
             }
             default -> {
                 // Irrelevant to the warm-up.
             }
         }
+    }
+
+    /** Simulates the watchdog's answer to a configuration. */
+    private Input status(LeaseConfiguration next) {
+        configuration = next;
+        boolean joined = next.ownSession() != 0;
+        LeaseConfiguration.Session dead = next.sessions().get(DEAD);
+        LeaseStatus.Peer heard = new LeaseStatus.Peer(true, 0, 0);
+        return new Input.LeaseChanged(
+                new LeaseStatus(
+                        next.id(),
+                        new LeaseStatus.OwnLease(
+                                next.ownSession(),
+                                joined ? LeasePhase.ACTIVE : LeasePhase.NONE,
+                                joined,
+                                0,
+                                ""),
+                        verdicts,
+                        dead == null || dead.revocation() == 0
+                                ? Map.of()
+                                : Map.of(
+                                        DEAD,
+                                        new LeaseStatus.Revocation(
+                                                dead.id(), dead.revocation(), 0)),
+                        Map.of(DEAD, heard, OTHER, heard)));
     }
 
     /** Encodes, decodes and applies a command, as the real log does. */

@@ -63,7 +63,8 @@ final class FencingCoordinator {
 
     /** Returns whether a node is scheduled for fencing by lease expiry, even if it is online. */
     boolean isFencingByLease(String node) {
-        return fencingByLease.containsKey(node);
+        // Once the record is submitted, a session can only be a new one, which must not be revoked.
+        return fencingByLease.containsKey(node) && !recording.contains(node);
     }
 
     /** Returns whether a step would repeat a failed fencing too soon. */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks cluster generations. A cluster that has lost its majority can continue with a single node
@@ -136,30 +135,17 @@ final class Generations {
      * While this node {@link #mustWait}, reports the reason and, if a device is available, fences
      * the missing nodes.
      */
-    void work(
-            ClusterState state, Map<String, Controller.Peer> peers, Now now, List<Effect> effects) {
+    void work(ClusterState state, Set<String> heard, Now now, List<Effect> effects) {
         if (!explained) {
             explained = true;
-            effects.add(
-                    new Effect.Report(
-                            new ClusterEvent(
-                                    ClusterEvent.Kind.DEGRADED,
-                                    now.wallMs(),
-                                    now.monotonicNs(),
-                                    self,
-                                    "",
-                                    reason(state))));
+            effects.add(Effect.Report.of(ClusterEvent.Kind.DEGRADED, self, reason(state), now));
         }
-        if (QuorumLossHandler.canFence(state) && now.monotonicNs() - sinceNs > STARTUP_TIMEOUT_NS) {
+        if (QuorumPolicy.canFence(state) && now.monotonicNs() - sinceNs > STARTUP_TIMEOUT_NS) {
             sinceNs = now.monotonicNs();
             awaited(state).stream()
-                    .filter(name -> !isConnected(peers.get(name)))
+                    .filter(name -> !heard.contains(name))
                     .forEach(name -> effects.add(new Effect.Fence(name, "off", 60_000, 0)));
         }
-    }
-
-    private static boolean isConnected(Controller.@Nullable Peer peer) {
-        return peer != null && peer.up();
     }
 
     /** Returns why this node waits, and what an operator can do. */

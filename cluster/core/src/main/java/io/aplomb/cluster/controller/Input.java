@@ -1,5 +1,6 @@
 package io.aplomb.cluster.controller;
 
+import io.aplomb.cluster.lease.LeaseStatus;
 import org.jspecify.annotations.Nullable;
 
 /** An input to a node's controller. */
@@ -25,10 +26,10 @@ public sealed interface Input {
     /** A submitted command was not committed, or its outcome is unknown. */
     record NotCommitted(Command command, String reason) implements Input {}
 
-    /** Another node became reachable. */
+    /** The link to another node's daemon came up. */
     record PeerUp(String node) implements Input {}
 
-    /** Another node became unreachable. */
+    /** The link to another node's daemon failed. This says nothing about its resources. */
     record PeerDown(String node, Loss cause) implements Input {}
 
     /** A message arrived from another node. */
@@ -46,11 +47,8 @@ public sealed interface Input {
     /** An operator confirmed that a node is down. */
     record Confirmed(String node) implements Input {}
 
-    /** This node acquired a lease. */
-    record LeaseHeld() implements Input {}
-
-    /** This node's lease expired. */
-    record LeaseExpired() implements Input {}
+    /** The watchdog sent its status. It does so on every change, and several times a second. */
+    record LeaseChanged(LeaseStatus status) implements Input {}
 
     /** The operator requested a clean shutdown of this node. */
     record LeaveRequested() implements Input {}
@@ -58,13 +56,13 @@ public sealed interface Input {
     /** A timer tick. */
     record Tick() implements Input {}
 
-    /** The way in which a node was lost. */
+    /** The way in which a link was lost. */
     enum Loss {
         /** The node's machine reported that the process died. */
         PROCESS_DEATH,
-        /** The node's heartbeats timed out: it is dead, hung or partitioned. */
+        /** The link timed out: the daemon is dead, hung or partitioned. */
         SILENCE,
-        /** The node announced its shutdown. */
+        /** The node announced that it has left, and that its resources are stopped. */
         GOODBYE
     }
 }

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.controller;
 
+import io.aplomb.cluster.lease.LeaseStatus;
 import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
 
 import io.aplomb.cluster.model.Element;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderRole {
 
-    /** A node that has not been seen this long after the start of the term is considered lost. */
-    private static final long FIRST_CONTACT_TIMEOUT_NS = 1_000 * NS_PER_MS;
-
     /** How long to wait for nodes that start at the same time, if there are no fence devices. */
     private static final long START_GRACE_NS = 2_000 * NS_PER_MS;
 
@@ -29,7 +27,7 @@ final class LeaderRole {
 
     private final String self;
     private final long startNs;
-    private final LeaseRevocations revocations = new LeaseRevocations();
+    private final NodeLosses losses = new NodeLosses();
     private final FencingCoordinator fencing;
     private final InFlightCommands inFlight = new InFlightCommands();
     private final TransitionController transitions;
@@ -46,7 +44,7 @@ final class LeaderRole {
     private long term = -1;
     private boolean elected;
     private boolean established;
-    private long establishedNs;
+    private boolean waitsForStartingNodes = true;
 
     LeaderRole(String self, long startNs) {
         this.self = self;
@@ -88,7 +86,7 @@ final class LeaderRole {
         transitions.clear();
         inFlight.clear();
         awaitedNs.clear();
-        revocations.clear();
+        losses.clear();
         fencing.clear();
     }
 
@@ -96,8 +94,13 @@ final class LeaderRole {
         transitions.invalidate();
     }
 
-    void received(String from, NodeMessage.RevocationAck ack, Now now) {
-        revocations.record(from, ack, now.monotonicNs());
+    /** Records that the machine has not just booted, so no other node is booting with it. */
+    void skipStartupGrace() {
+        waitsForStartingNodes = false;
+    }
+
+    void received(String from, NodeMessage.RevocationAck ack, ClusterState state, Now now) {
+        losses.received(from, ack, state, now);
     }
 
     void notCommitted(Command command, Now now) {
@@ -121,7 +124,6 @@ final class LeaderRole {
         switch (command) {
             case Command.BecomeLeader become when become.term() == term -> {
                 established = true;
-                establishedNs = now.monotonicNs();
                 transitions.invalidate();
             }
             case Command.NodeUp up -> confirmedOff.remove(up.node());
@@ -133,9 +135,12 @@ final class LeaderRole {
         transitions.accepted(command, now, effects);
     }
 
-    /** Runs one duty cycle. */
-    void work(
-            ClusterState state, Map<String, Controller.Peer> peers, Now now, List<Effect> effects) {
+    /**
+     * Runs one duty cycle.
+     *
+     * @param first a command that must be applied before anything is decided; null for none
+     */
+    void work(ClusterState state, LeaseStatus lease, @Nullable Command first, Now now, List<Effect> effects) {
         if (!elected) {
             return;
         }
@@ -144,69 +149,22 @@ final class LeaderRole {
             submit(becomeLeaderCommand(state), now, effects);
             return;
         }
-        watchNodes(state, peers, now, effects);
+        if (first != null) {
+            submit(first, now, effects);
+            return;
+        }
+        losses.work(state, lease, fencing::isFencingByLease, now).forEach(command -> submit(command, now, effects));
         expireOperations(state, now, effects);
         // A later leader may have taken office before this node learns of the election.
         if (state.term() == term) {
             transitions.work(
-                    state, mayDecide(state, peers, now), step -> isHeld(step, now), now, effects);
+                    state, mayDecide(state, lease, now), step -> isHeld(step, state, now), now, effects);
         }
     }
 
     /** Returns whether a step must not start now, whatever else is in progress. */
-    private boolean isHeld(Step step, Now now) {
-        return fencing.isBackingOff(step, now);
-    }
-
-    private void watchNodes(
-            ClusterState state, Map<String, Controller.Peer> peers, Now now, List<Effect> effects) {
-        Set<String> voters = new HashSet<>();
-        state.membership().members().stream()
-                .filter(Member::votes)
-                .forEach(member -> voters.add(member.name()));
-        for (Map.Entry<String, NodeSession> each : state.sessions().entrySet()) {
-            String node = each.getKey();
-            NodeSession session = each.getValue();
-            boolean fencingByLease = fencing.isFencingByLease(node);
-            if (!session.up()) {
-                continue;
-            }
-            Controller.Peer peer = peers.get(node);
-            boolean lost = fencingByLease || (!node.equals(self) && isLost(peer, now));
-            if (lost != session.withRevoked()) {
-                submit(new Command.RevokeSession(node, session.number(), lost), now, effects);
-            } else if (lost
-                    && hasExpired(revocations.expiryNs(node, session, voters), state, now)) {
-                String cause = fencingByLease ? "it is scheduled for fencing" : lossCause(peer);
-                submit(
-                        new Command.NodeDown(node, session.number(), false, cause, now.wallMs()),
-                        now,
-                        effects);
-            }
-        }
-    }
-
-    private boolean isLost(Controller.@Nullable Peer peer, Now now) {
-        return peer == null
-                ? now.monotonicNs() - establishedNs > FIRST_CONTACT_TIMEOUT_NS
-                : !peer.up();
-    }
-
-    private static boolean hasExpired(long leaseNs, ClusterState state, Now now) {
-        return leaseNs != LeaseRevocations.NEVER_NS
-                && leaseNs + LeaseSettings.of(state).marginNs() <= now.monotonicNs();
-    }
-
-    private static String lossCause(Controller.@Nullable Peer peer) {
-        Input.Loss cause = peer == null ? null : peer.cause();
-        if (cause == null) {
-            return "no heartbeat was received from it";
-        }
-        return switch (cause) {
-            case PROCESS_DEATH -> "its process is dead";
-            case SILENCE -> "it is not responding";
-            case GOODBYE -> "it announced its shutdown";
-        };
+    private boolean isHeld(Step step, ClusterState state, Now now) {
+ return fencing.isBackingOff(step, now) || UnguardedResources.of(state).forbids(step);
     }
 
     private void expireOperations(ClusterState state, Now now, List<Effect> effects) {
@@ -226,18 +184,18 @@ final class LeaderRole {
         awaitedNs.keySet().retainAll(pending);
     }
 
-    private boolean mayDecide(ClusterState state, Map<String, Controller.Peer> peers, Now now) {
-        return now.monotonicNs() - startNs > startupGraceNs(state)
+    private boolean mayDecide(ClusterState state, LeaseStatus lease, Now now) {
+        return !waitsForStartingNodes || now.monotonicNs() - startNs > startupGraceNs(state)
                 || state.membership().members().stream()
                         .filter(Member::runsResources)
-                        .noneMatch(member -> mayBeStarting(member.name(), state, peers));
+                        .noneMatch(member -> mayBeStarting(member.name(), state, lease));
     }
 
     /** Returns whether a node may still be starting. A node that was seen and then lost is not. */
     private boolean mayBeStarting(
-            String node, ClusterState state, Map<String, Controller.Peer> peers) {
-        Controller.Peer peer = peers.get(node);
-        return !state.isUp(node) && !confirmedOff.contains(node) && (peer == null || peer.up());
+            String node, ClusterState state, LeaseStatus lease) {
+        LeaseStatus.Peer peer = lease.peers().get(node);
+        return !state.isUp(node) && !confirmedOff.contains(node) && (peer == null || peer.heard() || peer.silentMs() < 0);
     }
 
     /**

@@ -1,163 +1,185 @@
 package io.aplomb.cluster.controller;
 
-import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
-
-import io.aplomb.cluster.lease.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeasePhase;
+import io.aplomb.cluster.lease.LeaseStatus;
+import io.aplomb.cluster.lease.Suspicion;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles loss of quorum on this node: selects the policy for its resources, and decides whether
- * the survivor of a two-node cluster may continue alone. Not thread-safe.
+ * Decides whether the survivor of a two-node cluster may continue alone. Not thread-safe.
  *
  * <p>With two voters, neither has a majority alone, and neither can distinguish a dead peer from a
- * network partition. The survivor continues alone if the peer's machine reports that the process
- * died, if the peer shut down cleanly or was fenced, or if {@code no-quorum-policy=ignore} accepts
- * the risk of running resources twice. Otherwise local resources keep running and nothing is taken
- * over.
+ * network partition. The survivor continues alone if the peer has confirmed that its resources are
+ * stopped, if it was fenced, if an operator confirms that it is off, or if {@code
+ * no-quorum-policy=ignore} accepts the risk of running resources twice. Otherwise local resources
+ * keep running and nothing is taken over. The death of the peer's daemon proves nothing, because
+ * its resources outlive it.
  */
 final class QuorumLossHandler {
+    /** Delay before fencing is tried again. */
+    private static final long FENCING_RETRY_NS = 1_000_000_000;
 
-    /** Upper bound on the duration of an election that can succeed. */
-    private static final long LEADERLESS_NS = 700 * NS_PER_MS;
+    private static final long FENCING_TIMEOUT_MS = 60_000;
 
     private final String self;
-    private long leaderlessNs;
-    private boolean fencingRequested;
-    private boolean warned;
-    private boolean continuedAlone;
-    private boolean fenced;
-    private @Nullable String confirmed;
 
-    /** Whether the two nodes have formed a cluster since this process started. */
+    /** Whether this process has been in a cluster with a leader, so that its state is current. */
     private boolean clusterFormed;
 
-    QuorumLossHandler(String self, long startNs) {
+    private boolean fencing;
+    private long fencingRetryNs = Long.MIN_VALUE;
+    private boolean warned;
+    private boolean continuedAlone;
+
+    /** The fencing or confirmation that shows that the peer is off. */
+    private @Nullable FencingRecord off;
+
+    /** The proof to commit once this node leads alone, so that the peer is not fenced again. */
+    private @Nullable Command proof;
+
+    /**
+     * What this node knows about the other voter.
+     *
+     * @param leader the leader known to this node; null if there is none
+     * @param link the link to the other daemon; null if it has never been up
+     */
+    record View(@Nullable String leader, Controller.@Nullable Peer link, LeaseStatus lease) {}
+
+    QuorumLossHandler(String self) {
         this.self = self;
-        this.leaderlessNs = startNs;
     }
 
-    void leaderChanged(@Nullable String leader, Now now) {
-        if (leader != null) {
-            clusterFormed = true;
-            leaderlessNs = Long.MIN_VALUE;
-            fencingRequested = false;
-            warned = false;
-            continuedAlone = false;
-            fenced = false;
-            confirmed = null;
-        } else if (leaderlessNs == Long.MIN_VALUE) {
-            leaderlessNs = now.monotonicNs();
+    /** Returns the other of exactly two voters, or null if this node is not one of them. */
+    @Nullable String other(ClusterState state) {
+        if (!QuorumPolicy.isOneOfTwoVoters(state, self)) {
+            return null;
         }
+        return state.membership().members().stream()
+                .filter(member -> member.votes() && !member.name().equals(self))
+                .map(Member::name)
+                .findFirst()
+                .orElse(null);
     }
 
-    /** Records that this node is or has been the leader. */
-    void markClusterFormed() {
+    void leaderKnown() {
         clusterFormed = true;
     }
 
-    /** Records an operator's confirmation that a node is down. */
-    void confirmed(String node) {
-        confirmed = node;
-    }
-
-    /** Returns what the lease watchdog does with local resources when the lease expires. */
-    LeaseExpiryPolicy lapsePolicy(ClusterState state) {
-        String policy = policy(state);
-        boolean devices = canFence(state);
-        if (policy.isEmpty() || policy.equals("ignore")) {
-            // In a two-node cluster, neither node takes over without proof that the other is down.
-            return isTwoNodeVoter(state) ? LeaseExpiryPolicy.FREEZE : LeaseExpiryPolicy.STOP;
+    /** Discards what was known about a node that has connected again. */
+    void connected(String node) {
+        if (off != null && off.target().equals(node)) {
+            off = null;
         }
-        return switch (policy) {
-            case "freeze" ->
-                    devices || isTwoNodeVoter(state)
-                            ? LeaseExpiryPolicy.FREEZE
-                            : LeaseExpiryPolicy.STOP;
-            case "suicide" ->
-                    fencingEnabled(state) ? LeaseExpiryPolicy.SUICIDE : LeaseExpiryPolicy.STOP;
-            case "demote" -> LeaseExpiryPolicy.DEMOTE;
-            default -> LeaseExpiryPolicy.STOP;
-        };
+        warned = false;
     }
 
-    private static String policy(ClusterState state) {
-        String policy = state.property("no-quorum-policy");
-        return policy == null ? "" : policy.toLowerCase(Locale.ROOT);
-    }
-
-    /** Returns whether fencing is enabled and a device is configured. */
-    static boolean canFence(ClusterState state) {
-        return FencingCoordinator.hasDevices(state) && fencingEnabled(state);
-    }
-
-    private static boolean fencingEnabled(ClusterState state) {
-        String enabled = state.property("stonith-enabled");
-        return enabled == null || !List.of("false", "no", "off", "0").contains(enabled);
-    }
-
-    /** Returns whether this node is one of exactly two voters. */
-    private boolean isTwoNodeVoter(ClusterState state) {
-        return state.membership().voters() == 2
-                && state.membership().find(self).filter(Member::votes).isPresent();
-    }
-
-    private Optional<Member> other(ClusterState state) {
-        return state.membership().members().stream()
-                .filter(member -> member.votes() && !member.name().equals(self))
-                .findFirst();
+    /** Records an operator's confirmation that a node is down. */
+    void confirmed(String node, Now now) {
+        off = new FencingRecord(node, "off", FencingRecord.HUMAN, self, true, now.wallMs(), "");
     }
 
     /** Handles the end of a fencing attempt. Returns false if this handler did not request it. */
     boolean fencingFinished(FencingRecord record, Now now) {
-        if (!fencingRequested || leaderlessNs == Long.MIN_VALUE) {
+        if (!fencing) {
             return false;
         }
-        fenced = record.succeeded();
-        if (!fenced) {
-            // Retry after the leaderless timeout has elapsed again.
-            fencingRequested = false;
-            leaderlessNs = now.monotonicNs();
+        fencing = false;
+        fencingRetryNs = now.monotonicNs() + FENCING_RETRY_NS;
+        if (record.succeeded()) {
+            off = record;
         }
         return true;
     }
 
+    /** Returns the command that records why this node continued alone, until it is applied. */
+    @Nullable Command proof(ClusterState state) {
+        return other(state) == null ? proof : null;
+    }
+
+    void applied(Command command) {
+        if (command.equals(proof)) {
+            proof = null;
+        }
+    }
+
     /** Runs one duty cycle. Returns true when this node decides to continue alone. */
-    boolean work(
-            ClusterState state,
-            @Nullable String leader,
-            Map<String, Controller.Peer> peers,
-            Now now,
-            List<Effect> effects) {
-        Optional<Member> other = other(state);
-        if (leader != null
-                || !isTwoNodeVoter(state)
-                || other.isEmpty()
-                || leaderlessNs == Long.MIN_VALUE
-                || now.monotonicNs() - leaderlessNs < LEADERLESS_NS) {
+    boolean work(ClusterState state, View view, Now now, List<Effect> effects) {
+        String other = other(state);
+        if (other == null) {
+            continuedAlone = false;
+            off = null;
             return false;
         }
-        String name = other.get().name();
-        Controller.Peer peer = peers.get(name);
-        if (peer == null && name.equals(confirmed)) {
-            // The peer has not been seen since startup, so only an operator can know its state.
-            peer = new Controller.Peer(false, Input.Loss.SILENCE, leaderlessNs);
+        String reason = continuedAlone ? null : reasonToContinue(state, other, view, now);
+        if (reason != null) {
+            continuedAlone = true;
+            report("continuing alone: " + reason, now, effects);
+            effects.add(new Effect.ContinueAlone(reason));
+            return true;
         }
-        if (peer == null || peer.up() || now.monotonicNs() - peer.sinceNs() < waitNs(state)) {
+        if (!continuedAlone && isSilent(other, view)) {
+            fenceOrWarn(state, other, now, effects);
+        }
+        return false;
+    }
+
+    /** Returns why this node may continue alone and notes the proof, or returns null. */
+    private @Nullable String reasonToContinue(
+            ClusterState state, String other, View view, Now now) {
+        FencingRecord record = off;
+        if (record != null && record.target().equals(other) && view.leader() == null) {
+            proof = new Command.RecordFencing(record, state.sessionNumber(other));
+            return record.device().equals(FencingRecord.HUMAN)
+                    ? "an operator confirmed that " + other + " is down"
+                    : other + " was fenced";
+        }
+        if (hasStopped(state, other, view)) {
+            String cause = "it stopped its resources";
+            proof =
+                    new Command.NodeDown(
+                            other, state.sessionNumber(other), true, cause, now.wallMs());
+            return other + " has stopped its resources";
+        }
+        if (isSilent(other, view) && QuorumPolicy.ignoresQuorum(state)) {
+            proof = null;
+            return other
+                    + " is not responding and no-quorum-policy=ignore is set: if it is still"
+                    + " alive, resources run twice";
+        }
+        return null;
+    }
+
+    /**
+     * Returns whether the peer's daemon is gone and its resources are stopped. Only a node that is
+     * itself in service relies on this, so the two nodes cannot both do so.
+     */
+    private boolean hasStopped(ClusterState state, String other, View view) {
+        Controller.Peer link = view.link();
+        if (!clusterFormed
+                || view.lease().own().phase() != LeasePhase.ACTIVE
+                || link == null
+                || link.up()) {
             return false;
         }
-        // A node that has just started may hold stale state, so it ignores the reported cause.
-        boolean lossReported = clusterFormed && peer.cause() != Input.Loss.SILENCE;
-        boolean certain = lossReported || fenced || name.equals(confirmed);
-        if (certain || policy(state).equals("ignore")) {
-            return continueAlone(name, peer, certain, now, effects);
-        } else if (canFence(state)) {
-            if (!fencingRequested) {
-                fencingRequested = true;
-                effects.add(new Effect.Fence(name, "off", 60_000, 0));
+        Suspicion stopped = new Suspicion(state.sessionId(other), Suspicion.Level.STOPPED);
+        return link.cause() == Input.Loss.GOODBYE
+                || (view.leader() == null && stopped.equals(view.lease().verdicts().get(other)));
+    }
+
+    /**
+     * Returns whether the peer was heard and no longer is. One never heard may still be booting.
+     */
+    private static boolean isSilent(String other, View view) {
+        LeaseStatus.Peer peer = view.lease().peers().get(other);
+        return view.leader() == null && peer != null && !peer.heard() && peer.silentMs() >= 0;
+    }
+
+    private void fenceOrWarn(ClusterState state, String other, Now now, List<Effect> effects) {
+        if (QuorumPolicy.canFence(state)) {
+            if (!fencing && now.monotonicNs() >= fencingRetryNs) {
+                fencing = true;
+                effects.add(new Effect.Fence(other, "off", FENCING_TIMEOUT_MS, 0));
             }
         } else if (!warned) {
             warned = true;
@@ -167,52 +189,13 @@ final class QuorumLossHandler {
                                     + " taken over. To avoid this, add a third small machine: aplomb quorum"
                                     + " witness add HOST; or a fence device: aplomb stonith create ...; if"
                                     + " you know that %s is down: aplomb stonith confirm %s")
-                            .formatted(name, name, name),
+                            .formatted(other, other, other),
                     now,
                     effects);
         }
-        return false;
-    }
-
-    private static long waitNs(ClusterState state) {
-        LeaseSettings leases = LeaseSettings.of(state);
-        return leases.leaseNs() + leases.marginNs();
-    }
-
-    private boolean continueAlone(
-            String other, Controller.Peer peer, boolean certain, Now now, List<Effect> effects) {
-        if (continuedAlone) {
-            return false;
-        }
-        continuedAlone = true;
-        String reason =
-                other.equals(confirmed)
-                        ? "an operator confirmed that " + other + " is down"
-                        : fenced
-                                ? other + " was fenced"
-                                : peer.cause() == Input.Loss.PROCESS_DEATH
-                                        ? "the machine of "
-                                                + other
-                                                + " reports that its process is dead"
-                                        : certain
-                                                ? other + " has left"
-                                                : other
-                                                        + " is not responding and no-quorum-policy=ignore is set: if it is"
-                                                        + " still alive, resources run twice";
-        report("continuing alone: " + reason, now, effects);
-        effects.add(new Effect.ContinueAlone(reason));
-        return true;
     }
 
     private void report(String text, Now now, List<Effect> effects) {
-        effects.add(
-                new Effect.Report(
-                        new ClusterEvent(
-                                ClusterEvent.Kind.DEGRADED,
-                                now.wallMs(),
-                                now.monotonicNs(),
-                                self,
-                                "",
-                                text)));
+        effects.add(Effect.Report.of(ClusterEvent.Kind.DEGRADED, self, text, now));
     }
 }

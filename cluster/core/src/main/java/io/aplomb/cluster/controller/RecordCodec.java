@@ -3,9 +3,13 @@ package io.aplomb.cluster.controller;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import io.aplomb.cluster.controller.proto.RecordProto;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Converts the records that both log entries and snapshots contain ({@code record.proto}). Pure.
@@ -188,5 +192,32 @@ final class RecordCodec {
         Map<String, Long> offsets = new LinkedHashMap<>();
         list.forEach(offset -> offsets.put(offset.getRecipient(), offset.getNumber()));
         return offsets;
+    }
+
+    /** Writes the sets in sorted order, so that equal terms have equal bytes. */
+    static RecordProto.LeaseTerms write(LeaseTerms it) {
+        RecordProto.LeaseTerms.Builder out = RecordProto.LeaseTerms.newBuilder();
+        it.voterSets().stream()
+                .map(TreeSet::new)
+                .sorted(Comparator.comparing(Object::toString))
+                .forEach(
+                        voters ->
+                                out.addVoterSets(
+                                        RecordProto.LeaseTerms.Voters.newBuilder()
+                                                .addAllCertificateIds(voters)));
+        return out.setFreezes(it.freezes())
+                .setMarginMs(it.marginMs())
+                .addAllUnguarded(it.unguarded())
+                .build();
+    }
+
+    static LeaseTerms read(RecordProto.LeaseTerms it) {
+        return new LeaseTerms(
+                it.getVoterSetsList().stream()
+                        .map(voters -> Set.copyOf(voters.getCertificateIdsList()))
+                        .collect(Collectors.toSet()),
+                it.getFreezes(),
+                it.getMarginMs(),
+                Set.copyOf(it.getUnguardedList()));
     }
 }

@@ -97,9 +97,11 @@ public final class StateCodec {
                 .setNumber(it.number())
                 .setIncarnation(it.incarnation())
                 .setUp(it.up())
-                .setRevoked(it.withRevoked())
+                .setRevoked(it.revoked())
                 .setRevocations(it.revocations())
                 .setLastResult(it.lastResult())
+                .setTerms(RecordCodec.write(it.terms()))
+                .setTermsVersion(it.termsVersion())
                 .build();
     }
 
@@ -110,7 +112,9 @@ public final class StateCodec {
                 it.getUp(),
                 it.getRevoked(),
                 it.getRevocations(),
-                it.getLastResult());
+                it.getLastResult(),
+                RecordCodec.read(it.getTerms()),
+                it.getTermsVersion());
     }
 
     private static StateProto.ConfigurationVersion write(ConfigurationVersion it) {

@@ -4,7 +4,6 @@ import static io.aplomb.cluster.controller.Cibs.element;
 
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.model.SafetySettings;
-import io.aplomb.cluster.schedule.NodeStates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -65,9 +64,11 @@ public final class StateMachine {
             case Command.ReplaceConfiguration replace -> replace(state, replace);
             case Command.ChangeMembership change -> members(state, change);
             case Command.BecomeLeader become -> becomeLeader(state, become);
-            case Command.NodeUp up -> nodeUp(state, up);
-            case Command.RevokeSession revoke -> revokeSession(state, revoke);
-            case Command.NodeDown down -> nodeDown(state, down);
+            case Command.NodeUp up -> Sessions.start(state, up);
+            case Command.ResumeSession resume -> Sessions.resume(state, resume);
+            case Command.SetLeaseTerms set -> Sessions.setTerms(state, set);
+            case Command.RevokeSession revoke -> Sessions.revoke(state, revoke);
+            case Command.NodeDown down -> Sessions.end(state, down);
             case Command.RequestShutdown leave ->
                     setAttribute(
                             state, leave.node(), "shutdown", Long.toString(leave.atMs() / 1000));
@@ -141,7 +142,8 @@ public final class StateMachine {
                                         replace.configuration(),
                                         _ -> replace.configuration()));
         // An imported or hand-written configuration lacks the properties that the leader sets.
-        ClusterState changed = state.with(Cibs.withLeaderProperties(cib));
+        ClusterState changed =
+                Sessions.withChangedTerms(state, state.with(Cibs.withLeaderProperties(cib)));
         List<ConfigurationVersion> history = new ArrayList<>(state.history());
         history.add(
                 new ConfigurationVersion(
@@ -211,7 +213,8 @@ public final class StateMachine {
                                                                                 "uname", ""))));
         List<PendingRequest> pending = new ArrayList<>(state.pending());
         pending.removeIf(request -> gone.test(request.node()));
-        return state.with(Cibs.withNextEpoch(cib)).with(membership).withPending(pending);
+        return Sessions.withChangedTerms(
+                state, state.with(Cibs.withNextEpoch(cib)).with(membership).withPending(pending));
     }
 
     private static Applied becomeLeader(ClusterState state, Command.BecomeLeader become) {
@@ -222,86 +225,6 @@ public final class StateMachine {
         Element cib = state.cib().with("have-quorum", "1").with("dc-uuid", id);
         return accepted(
                 state.with(Cibs.withNextUpdate(cib)).withLeader(become.node(), become.term()));
-    }
-
-    private static Applied nodeUp(ClusterState state, Command.NodeUp up) {
-        if (state.membership().find(up.node()).isEmpty()) {
-            return refused(state, "'" + up.node() + "' does not belong to this cluster");
-        }
-        NodeSession known = state.session(up.node());
-        if (known != null && known.up() && known.incarnation().equals(up.incarnation())) {
-            return accepted(state);
-        }
-        if (state.beingFenced().contains(up.node())) {
-            return refused(state, "'" + up.node() + "' is being fenced");
-        }
-        long number = known == null ? 1 : known.number() + 1;
-        ClusterState changed =
-                withoutPending(state, up.node())
-                        .withSession(
-                                up.node(),
-                                new NodeSession(number, up.incarnation(), true, false, 0, 0));
-        if (!state.membership().find(up.node()).filter(Member::runsResources).isPresent()) {
-            return accepted(changed);
-        }
-        return accepted(
-                changed.withNode(
-                        up.node(),
-                        node -> {
-                            Element fresh =
-                                    node.withoutChildren(
-                                                    child ->
-                                                            child.is("lrm")
-                                                                    || child.is(
-                                                                            "transient_attributes"))
-                                            .with("in_ccm", "true")
-                                            .with("crmd", "online")
-                                            .with("join", "member")
-                                            .with("expected", "member")
-                                            .with("crm-debug-origin", "aplomb");
-                            for (var attribute : up.attributes().entrySet()) {
-                                fresh =
-                                        Cibs.withTransient(
-                                                fresh, attribute.getKey(), attribute.getValue());
-                            }
-                            return fresh;
-                        }));
-    }
-
-    private static ClusterState withoutPending(ClusterState state, String node) {
-        List<PendingRequest> pending = new ArrayList<>(state.pending());
-        pending.removeIf(request -> request.node().equals(node));
-        return state.withPending(pending);
-    }
-
-    private static Applied revokeSession(ClusterState state, Command.RevokeSession revoke) {
-        NodeSession session = state.session(revoke.node());
-        if (session == null || session.number() != revoke.session() || !session.up()) {
-            return refused(state, "that session of '" + revoke.node() + "' has already ended");
-        }
-        return accepted(state.withSession(revoke.node(), session.withRevoked(revoke.revoked())));
-    }
-
-    private static Applied nodeDown(ClusterState state, Command.NodeDown down) {
-        NodeSession session = state.session(down.node());
-        if (session == null || session.number() != down.session() || !session.up()) {
-            return refused(state, "that session of '" + down.node() + "' has already ended");
-        }
-        ClusterState changed =
-                withoutPending(state, down.node()).withSession(down.node(), session.ended());
-        if (!state.membership().find(down.node()).filter(Member::runsResources).isPresent()) {
-            return accepted(changed);
-        }
-        return accepted(
-                changed.withNode(
-                        down.node(),
-                        node ->
-                                down.clean()
-                                        ? NodeStates.down(node)
-                                        : node.with("in_ccm", "false")
-                                                .with("crmd", "offline")
-                                                .with("join", "member")
-                                                .with("expected", "member")));
     }
 
     private static Applied setAttribute(
@@ -329,14 +252,11 @@ public final class StateMachine {
     /** Records a fencing attempt, unless the node has rejoined since and the result is stale. */
     private static Applied recordFencing(ClusterState state, Command.RecordFencing record) {
         FencingRecord fencing = record.fencing();
-        boolean byTime =
-                fencing.device().equals(FencingRecord.LEASE)
-                        || fencing.device().equals(FencingRecord.WATCHDOG);
         boolean older =
                 record.session() != Command.RecordFencing.ANY_SESSION
                         && record.session() < state.sessionNumber(fencing.target());
         boolean endsSession = fencing.succeeded() && !fencing.action().equals("on");
-        return (byTime || (older && endsSession)) && state.isUp(fencing.target())
+        return (isByTimeout(fencing) || (older && endsSession)) && state.isUp(fencing.target())
                 ? refused(state, "'" + fencing.target() + "' has rejoined")
                 : accepted(fenced(state, fencing));
     }
@@ -355,12 +275,12 @@ public final class StateMachine {
             return changed.withNode(
                     fencing.target(), node -> Cibs.withTransient(node, "#node-unfenced", since));
         }
-        NodeSession session = changed.session(fencing.target());
-        ClusterState ended =
-                session == null || !session.up()
-                        ? changed
-                        : changed.withSession(fencing.target(), session.ended());
-        return withoutPending(ended, fencing.target()).withNode(fencing.target(), NodeStates::down);
+        return Sessions.fenced(changed, fencing.target(), !isByTimeout(fencing));
+    }
+
+    private static boolean isByTimeout(FencingRecord fencing) {
+        return fencing.device().equals(FencingRecord.LEASE)
+                || fencing.device().equals(FencingRecord.WATCHDOG);
     }
 
     private static ClusterState ticket(ClusterState state, Command.SetTicket ticket) {

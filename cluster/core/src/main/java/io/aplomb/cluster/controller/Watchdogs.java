@@ -1,6 +1,5 @@
 package io.aplomb.cluster.controller;
 
-import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.model.SafetySettings;
 import java.util.Optional;
 
@@ -18,12 +17,7 @@ public final class Watchdogs {
 
     /** Returns whether a node feeds a watchdog device, or did when it was last seen. */
     public static boolean isFed(ClusterState state, String node) {
-        for (Element each : state.cib().childOrEmpty("status").children("node_state")) {
-            if (node.equals(each.attribute("uname"))) {
-                return "true".equals(Cibs.transients(each).get(ATTRIBUTE));
-            }
-        }
-        return false;
+        return "true".equals(Cibs.transients(state.status(node)).get(ATTRIBUTE));
     }
 
     /** Returns the state with {@code have-watchdog} brought up to date. */

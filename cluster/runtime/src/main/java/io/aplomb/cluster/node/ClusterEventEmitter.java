@@ -81,7 +81,7 @@ final class ClusterEventEmitter {
                     case DECISION -> EventKind.DECISION;
                     case DEGRADED -> EventKind.DEGRADED;
                     case CONFIGURATION, MEMBERSHIP -> EventKind.CONFIGURATION;
-                    case OPERATION, OPERATION_FAILED, ATTRIBUTE -> null;
+                    case NODE_RESUMED, OPERATION, OPERATION_FAILED, ATTRIBUTE -> null;
                 };
         if (kind != null && nowMs - event.wallMs() < MAX_AGE_MS) {
             String text = details(event);
