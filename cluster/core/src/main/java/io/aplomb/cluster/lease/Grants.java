@@ -54,7 +54,8 @@ final class Grants {
     }
 
     void configure(LeaseConfiguration next, long nowNs) {
-        long untilNs = Math.min(leaseUntilNs(), nowNs + configuration.timing().leaseNs());
+        // The grant was valid until now, even if the lease was not: the voters may have changed.
+        long untilNs = Math.clamp(leaseUntilNs(), nowNs, nowNs + configuration.timing().leaseNs());
         boolean wasGranted = grantsToSelf();
         boolean sameSession = next.ownSession() == configuration.ownSession();
         configuration = next;

@@ -67,7 +67,15 @@ class CodecTest {
                 new Command.BecomeLeader("n1", 5),
                 new Command.BecomeLeader("n1", 1, MEMBERSHIP),
                 new Command.NodeUp("n1", "inc", Map.of("a", "b"), 4),
+                new Command.ResumeSession("n1", 4, "inc"),
+                new Command.SetLeaseTerms(
+                        "n1",
+                        1,
+                        0,
+                        new LeaseTerms(
+                                Set.of(Set.of("a"), Set.of("a", "b")), true, 50, Set.of("r"))),
                 new Command.RevokeSession("n1", 4, true),
+                new Command.NodeDown("n1", 4, false, "cause", 9, 2),
                 new Command.NodeDown("n1", 4, false, "cause", 9),
                 new Command.AnnounceVersions("n1", new VersionRange(1, 3)),
                 new Command.RequestShutdown("n1", 4),

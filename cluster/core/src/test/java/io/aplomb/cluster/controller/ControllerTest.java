@@ -2,6 +2,10 @@ package io.aplomb.cluster.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.cluster.lease.LeaseConfiguration;
+import io.aplomb.cluster.lease.LeasePhase;
+import io.aplomb.cluster.lease.LeaseStatus;
+import io.aplomb.cluster.lease.Suspicion;
 import io.aplomb.cluster.model.Element;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -55,6 +59,32 @@ class ControllerTest {
         effects.addAll(controller.on(input, now));
     }
 
+    /** Reports a watchdog that hears all peers, and that holds a lease once there is a session. */
+    private void lease(Map<String, Suspicion> verdicts) {
+        boolean joined = state.isUp("n1");
+        LeaseStatus.OwnLease own =
+                new LeaseStatus.OwnLease(
+                        joined ? state.sessionId("n1") : 0,
+                        joined ? LeasePhase.ACTIVE : LeasePhase.NONE,
+                        joined,
+                        0,
+                        "");
+        List<LeaseConfiguration> sent =
+                effects.stream()
+                        .filter(Effect.ConfigureLease.class::isInstance)
+                        .map(effect -> ((Effect.ConfigureLease) effect).configuration())
+                        .toList();
+        LeaseStatus.Peer heard = new LeaseStatus.Peer(true, 0, 0);
+        on(
+                new Input.LeaseChanged(
+                        new LeaseStatus(
+                                sent.isEmpty() ? "" : sent.getLast().id(),
+                                own,
+                                verdicts,
+                                Map.of(),
+                                Map.of("n2", heard, "n3", heard))));
+    }
+
     private void commit(Command command) {
         StateMachine.Applied applied = StateMachine.apply(state, command);
         state = applied.state();
@@ -74,8 +104,9 @@ class ControllerTest {
         on(new Input.Restored(state));
         on(new Input.Follows("n2", 1));
         commit(new Command.BecomeLeader("n2", 1));
-        on(new Input.LeaseHeld());
+        lease(Map.of());
         commit(up("n1"));
+        lease(Map.of());
     }
 
     private static Command.NodeUp up(String node) {
@@ -108,13 +139,14 @@ class ControllerTest {
     void session_restoredFromSnapshot_executesItsRequests() {
         on(new Input.Restored(state));
         on(new Input.Follows("n2", 1));
-        on(new Input.LeaseHeld());
+        lease(Map.of());
         for (Command command : List.of(new Command.BecomeLeader("n2", 1), up("n1"))) {
             state = StateMachine.apply(state, command).state();
         }
         state = StateMachine.apply(state, dispatch("n1")).state();
 
         on(new Input.Restored(state));
+        lease(Map.of());
 
         assertThat(executed()).isEqualTo(1);
     }
@@ -145,10 +177,10 @@ class ControllerTest {
         commit(up("n2"));
         commit(up("n3"));
         leads();
-        on(new Input.PeerDown("n3", Input.Loss.SILENCE));
-        Command.RevokeSession bar = submitted(Command.RevokeSession.class).getFirst();
-        on(new Input.NotCommitted(bar, "refused"));
-        on(new Input.PeerUp("n3"));
+        lease(Map.of("n3", new Suspicion(state.sessionId("n3"), Suspicion.Level.SILENT)));
+        Command.RevokeSession revocation = submitted(Command.RevokeSession.class).getFirst();
+        on(new Input.NotCommitted(revocation, "refused"));
+        lease(Map.of());
         effects.clear();
         // Give the leader work whose commands are resubmitted.
         commit(new Command.RequestShutdown("n2", wallMs));
@@ -170,6 +202,7 @@ class ControllerTest {
         commit(new Command.ChangeMembership(null, membership(2, Member.Kind.LISTENER)));
         assertThat(controller.waitReason()).contains("nothing is started here");
 
+        lease(Map.of());
         on(new Input.LeaveRequested());
         advanceTime(2_000);
         commit(submitted(Command.NodeDown.class).getFirst());

@@ -2,6 +2,8 @@ package io.aplomb.cluster.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.cluster.lease.LeasePhase;
+import io.aplomb.cluster.lease.LeaseStatus;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,21 @@ class GenerationsTest {
 
     private final Controller node = new Controller("n1", "process", Map.of(), 0);
     private long nowMs = 1;
+
+    GenerationsTest() {
+        var _ = on(watchdog(0, LeasePhase.NONE));
+    }
+
+    /** Returns the status of a watchdog that hears n2. */
+    private static Input watchdog(long session, LeasePhase phase) {
+        return new Input.LeaseChanged(
+                new LeaseStatus(
+                        "",
+                        new LeaseStatus.OwnLease(session, phase, false, 0, ""),
+                        Map.of(),
+                        Map.of(),
+                        Map.of("n2", new LeaseStatus.Peer(true, 0, 0))));
+    }
 
     /** Returns a generation in which n1 is the only voter and n2 has no vote. */
     private static ClusterState alone(long generation) {
@@ -147,23 +164,32 @@ class GenerationsTest {
     }
 
     @Test
-    void newlyStartedNode_doesNotContinueAlone_whenPeerDies() {
-        assertThat(continuesAloneAfterPeerDeath(false)).isFalse();
+    void newlyStartedNode_doesNotContinueAlone_whenPeerLeaves() {
+        assertThat(continuesAlone(false, Input.Loss.GOODBYE)).isFalse();
     }
 
     @Test
-    void nodeOfFormedCluster_continuesAlone_whenPeerDies() {
-        assertThat(continuesAloneAfterPeerDeath(true)).isTrue();
+    void nodeOfFormedCluster_continuesAlone_whenPeerLeaves() {
+        assertThat(continuesAlone(true, Input.Loss.GOODBYE)).isTrue();
     }
 
-    private boolean continuesAloneAfterPeerDeath(boolean met) {
-        var _ = on(new Input.Restored(state(1, Member.Kind.VOTER)), new Input.PeerUp("n2"));
+    @Test
+    void nodeOfFormedCluster_doesNotContinueAlone_whenOnlyThePeersDaemonDies() {
+        assertThat(continuesAlone(true, Input.Loss.PROCESS_DEATH)).isFalse();
+    }
+
+    private boolean continuesAlone(boolean met, Input.Loss loss) {
+        var _ =
+                on(
+                        new Input.Restored(state(1, Member.Kind.VOTER)),
+                        new Input.PeerUp("n2"),
+                        watchdog(1, LeasePhase.ACTIVE));
         if (met) {
             var _ = on(new Input.Follows("n2", 1), new Input.Follows(null, 1));
         }
         nowMs += 1000;
-        List<Effect> effects = on(new Input.PeerDown("n2", Input.Loss.PROCESS_DEATH));
-        effects.addAll(after(1000));
+        List<Effect> effects = on(new Input.PeerDown("n2", loss));
+        effects.addAll(after(60_000));
         return effects.stream().anyMatch(Effect.ContinueAlone.class::isInstance);
     }
 

@@ -1,20 +1,28 @@
 package io.aplomb.cluster.controller;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.model.TimingProfile;
+import io.aplomb.cluster.schedule.Scheduler;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Deterministic simulation of machines, network links and a replicated log, driven by one seed.
- * Checks continuously that no resource runs twice.
+ * Deterministic simulation of machines, a network and a replicated log, driven by one seed. It
+ * checks continuously that no resource runs twice, and records every start, stop and fencing.
  */
 final class SimulatedCluster {
     /** A cloned resource, which may run on all nodes at once. */
@@ -23,113 +31,247 @@ final class SimulatedCluster {
     /** A fence device. */
     static final String DEVICE = "fence";
 
+    /** The number of resources that may run only once, named {@code vip1} and so on. */
+    static final int RESOURCES = 4;
+
+    private static final int MAX_VOTERS = 5;
+    private static final int TRACE_LINES = 120;
+
     private final EventQueue events = new EventQueue();
     private final Map<String, SimulatedNode> nodes = new LinkedHashMap<>();
-    private final Set<String> cuts = new HashSet<>();
+    private final TreeMap<Long, SimulatedStore> stores = new TreeMap<>();
     private final Set<String> failedStarts = new HashSet<>();
     private final List<Supplier<String>> trace = new ArrayList<>();
-    private final SimulatedStore store;
-    private final ClusterState initial;
+    private final List<String> disturbances = new ArrayList<>();
+    private final SimulatedNetwork network;
+    private final List<SimulatedNode> nodeList;
     private final Random random;
     private final long seed;
-    private boolean losesMessages;
+    private boolean unreliable;
+    private long calls;
 
-    SimulatedCluster(long seed, Membership membership) {
-        this.seed = seed;
-        this.random = new Random(seed);
-        this.initial = ClusterState.initial(membership);
-        this.store = new SimulatedStore(this, events, random, initial);
-        for (Member member : membership.members()) {
-            nodes.put(member.name(), new SimulatedNode(member.name(), this, events, random));
+    /**
+     * The shape of a cluster.
+     *
+     * @param voters how many of the nodes vote
+     * @param witness whether the last voter runs no resources
+     * @param device whether there is a fence device; a node without a lease then keeps its
+     *     resources running until it is fenced
+     */
+    record Shape(int nodes, int voters, boolean witness, boolean device, TimingProfile timing) {
+        /** Returns a cluster with the default settings. */
+        static Shape of(int nodes) {
+            return new Shape(
+                    nodes, Math.min(nodes, MAX_VOTERS), false, false, TimingProfile.DEFAULT);
         }
-        electNow();
+
+        Shape withVoters(int count) {
+            return new Shape(nodes, count, witness, device, timing);
+        }
+
+        Shape withWitness(boolean present) {
+            return new Shape(nodes, voters, present, device, timing);
+        }
+
+        Shape withDevice(boolean present) {
+            return new Shape(nodes, voters, witness, present, timing);
+        }
+
+        Shape with(TimingProfile profile) {
+            return new Shape(nodes, voters, witness, device, profile);
+        }
+
+        private Membership membership() {
+            List<Member> members = new ArrayList<>();
+            for (int i = 1; i <= nodes; i++) {
+                Member.Kind kind = i > voters ? Member.Kind.LISTENER : Member.Kind.VOTER;
+                kind = witness && i == voters ? Member.Kind.WITNESS : kind;
+                members.add(
+                        new Member(
+                                "node" + i, i, "id" + i, kind, List.of("10.0.0." + i), 5405, 5406));
+            }
+            return new Membership("simulated", "id", 1, members);
+        }
     }
 
-    private void electNow() {
-        store.tick();
-        events.after(20 * EventQueue.MS, this::electNow);
-        // A node catches up on the entries it missed while partitioned.
-        nodes.values().forEach(SimulatedNode::catchUpSoon);
+    private SimulatedCluster(long seed, Membership membership) {
+        this.seed = seed;
+        this.random = new Random(seed * 0x9E3779B97F4A7C15L);
+        this.network = new SimulatedNetwork(random);
+        SimulatedStore store = add(new SimulatedStore(this, membership));
+        for (Member member : membership.members()) {
+            nodes.put(member.name(), new SimulatedNode(member.name(), this, store));
+        }
+        this.nodeList = List.copyOf(nodes.values());
+    }
+
+    /** Returns a cluster that has started all its resources. */
+    static SimulatedCluster started(long seed, Shape shape) {
+        SimulatedCluster cluster = new SimulatedCluster(seed, shape.membership());
+        cluster.nodes().forEach(SimulatedNode::boot);
+        cluster.await("all join", 5_000, () -> cluster.state().sessions().size() == shape.nodes());
+        cluster.configure(configuration(cluster.state(), shape));
+        cluster.awaitRest();
+        return cluster;
+    }
+
+    EventQueue events() {
+        return events;
     }
 
     Random random() {
         return random;
     }
 
-    ClusterState initial() {
-        return initial;
+    SimulatedNetwork network() {
+        return network;
     }
 
-    SimulatedStore store() {
+    long wallMs() {
+        return 1_700_000_000_000L + events.nowNs() / EventQueue.MS;
+    }
+
+    long nextCallId() {
+        return ++calls;
+    }
+
+    SimulatedStore add(SimulatedStore store) {
+        stores.put(store.members().generation(), store);
         return store;
     }
 
+    SimulatedStore store(long generation) {
+        return Objects.requireNonNull(stores.get(generation));
+    }
+
+    /** Returns the store of the latest generation. */
+    SimulatedStore store() {
+        return store(stores.lastKey());
+    }
+
+    ClusterState state() {
+        return store().state();
+    }
+
+    Set<String> names() {
+        return nodes.keySet();
+    }
+
     SimulatedNode node(String name) {
-        SimulatedNode node = nodes.get(name);
-        if (node == null) {
-            throw new IllegalArgumentException(name);
-        }
-        return node;
+        return Objects.requireNonNull(nodes.get(name), name);
     }
 
     List<SimulatedNode> nodes() {
-        return List.copyOf(nodes.values());
+        return nodeList;
+    }
+
+    SimulatedNode anyNode() {
+        return nodeList.get(random.nextInt(nodeList.size()));
+    }
+
+    /** Returns the node on which a resource runs. */
+    SimulatedNode owner(String resource) {
+        return node(Objects.requireNonNull(locations().get(resource), this::tail).getFirst());
+    }
+
+    /** Returns whether a resource runs on a node other than the given one. */
+    boolean hasMoved(String resource, SimulatedNode from) {
+        return nodeList.stream().anyMatch(node -> node != from && node.active().contains(resource));
     }
 
     void run(long ms) {
         events.runUntil(events.nowNs() + ms * EventQueue.MS);
     }
 
+    /** Runs until a condition holds, and fails if that takes longer than the limit. */
+    void await(String what, long limitMs, BooleanSupplier condition) {
+        long stepMs = limitMs <= 20_000 ? 10 : 250;
+        for (long waitedMs = 0; !condition.getAsBoolean(); waitedMs += stepMs) {
+            if (waitedMs >= limitMs) {
+                throw failure("not within " + limitMs + " ms: " + what);
+            }
+            run(stepMs);
+        }
+    }
+
+    /** Runs until the cluster is at rest, and forgets the disturbances. */
+    void awaitRest() {
+        await("the cluster comes to rest", 90_000, this::isAtRest);
+        disturbances.clear();
+    }
+
+    /** Returns whether all resources run, and nothing starts or stops in the next second. */
+    boolean isAtRest() {
+        int before = disturbances.size();
+        if (!runsEverything()) {
+            return false;
+        }
+        run(1_200);
+        return disturbances.size() == before && runsEverything() && isDecided();
+    }
+
+    private boolean runsEverything() {
+        ClusterState state = state();
+        return locations().size() == RESOURCES
+                && state.pending().isEmpty()
+                && store().leader() != null
+                && state.membership().voters() > 1
+                && state.membership().members().stream()
+                        .allMatch(member -> isServing(member, state));
+    }
+
+    private boolean isServing(Member member, ClusterState state) {
+        SimulatedNode node = node(member.name());
+        return state.isUp(member.name())
+                && store().reaches(node)
+                && (!member.runsResources() || node.active().contains(CLONED));
+    }
+
+    private boolean isDecided() {
+        return Scheduler.decide(
+                        state().cib(), Instant.ofEpochMilli(wallMs()).atOffset(ZoneOffset.UTC))
+                .isEmpty();
+    }
+
     void log(String message) {
-        long nowNs = events.nowNs();
-        trace.add(() -> "%8d ms  %s".formatted(nowNs / EventQueue.MS, message));
+        long nowMs = events.nowNs() / EventQueue.MS;
+        trace.add(() -> "%8d ms  %s".formatted(nowMs, message));
     }
 
     void report(String node, ClusterEvent event) {
-        long nowNs = events.nowNs();
-        trace.add(
-                () ->
-                        "%8d ms  %s: %s %s %s %s"
-                                .formatted(
-                                        nowNs / EventQueue.MS,
-                                        node,
-                                        event.kind(),
-                                        event.node(),
-                                        event.resource(),
-                                        event.text()));
+        boolean routine = event.kind() == ClusterEvent.Kind.OPERATION;
+        if (!routine && (node.equals(store().leader()) || node.equals(event.node()))) {
+            log(node + ": " + event.kind() + ' ' + event.node() + ' ' + event.text());
+        }
     }
 
-    boolean areConnected(String one, String other) {
-        return node(one).isPowered()
-                && node(other).isPowered()
-                && !cuts.contains(one + '/' + other)
-                && !cuts.contains(other + '/' + one);
+    /** Records that a resource was started or stopped, or a machine was fenced. */
+    void disturbed(String what) {
+        log(what);
+        disturbances.add(what);
     }
 
-    void cut(String one, String other) {
-        cuts.add(one + '/' + other);
+    /** Returns the starts, stops and fencing actions since the cluster was last at rest. */
+    List<String> disturbances() {
+        return disturbances;
     }
 
-    void isolate(String node) {
-        nodes.keySet().stream()
-                .filter(other -> !other.equals(node))
-                .forEach(other -> cut(node, other));
+    /** Asserts that nothing has started, stopped or been fenced since the cluster was at rest. */
+    void assertUndisturbed() {
+        assertThat(disturbances).as(this::tail).isEmpty();
     }
 
-    /** Returns whether messages are randomly lost, as on flapping links. */
-    boolean losesMessages() {
-        return losesMessages;
+    void isolate(SimulatedNode node) {
+        nodes.keySet().forEach(other -> network.cut(node.name(), other));
     }
 
-    void loseMessages(boolean some) {
-        losesMessages = some;
+    /** Returns whether messages, replies, starts and fence devices fail at random. */
+    boolean isUnreliable() {
+        return unreliable;
     }
 
-    /** Returns whether the clone runs on every node that can host resources. */
-    boolean runsEverywhere() {
-        return store.state().membership().members().stream()
-                .filter(Member::runsResources)
-                .allMatch(member -> node(member.name()).active().contains(CLONED));
+    void setUnreliable(boolean fails) {
+        unreliable = fails;
     }
 
     /**
@@ -137,119 +279,124 @@ final class SimulatedCluster {
      * clone never fails, because it must run on every node.
      */
     boolean startFails(String resource) {
-        return random.nextInt(200) == 0 && !resource.equals(CLONED) && failedStarts.add(resource);
+        return unreliable
+                && random.nextInt(50) == 0
+                && !resource.equals(CLONED)
+                && failedStarts.add(resource);
     }
 
-    /** Returns whether fence devices fail randomly. */
-    boolean devicesFail() {
-        return losesMessages;
+    /** Ends all faults, and starts every node. */
+    void repair() {
+
+        unreliable = false;
+        network.heal();
+        for (SimulatedNode node : nodeList) {
+            node.resume();
+            node.boot();
+        }
     }
 
-    void heal() {
-        cuts.clear();
+    /** Sets a cluster property, if there is a leader. */
+    void setProperty(String name, String value) {
+        log(name + '=' + value);
+        configure(Cibs.withProperty(state().cib(), name, value).childOrEmpty("configuration"));
     }
 
-    /** Submits a configuration change that sets a property. */
-    void changeSomething() {
-        Element configuration =
-                withProperty(
-                        store.state().configuration(), "changed", Long.toString(events.nowNs()));
-        nodes.values().stream()
-                .filter(SimulatedNode::isRunning)
-                .findFirst()
-                .ifPresent(
-                        node ->
-                                store.submit(
-                                        node,
-                                        new Command.ReplaceConfiguration(
-                                                configuration, null, "test", "a change", 0)));
+    /** Replaces the configuration, if there is a leader. */
+    void configure(Element configuration) {
+        if (store().leader() != null) {
+            store().commit(new Command.ReplaceConfiguration(configuration, null, "test", "", 0));
+        }
+    }
+
+    /** Gives a node a vote or takes it away, if there is a leader. */
+    void setKind(SimulatedNode node, Member.Kind kind) {
+        Membership known = state().membership();
+        if (store().leader() != null) {
+            log(node.name() + " becomes a " + kind);
+            store().commit(
+                            new Command.ChangeMembership(
+                                    known,
+                                    SimulatedStore.changed(
+                                            known,
+                                            known.generation(),
+                                            member ->
+                                                    member.name().equals(node.name())
+                                                            ? member.withKind(kind)
+                                                            : member)));
+        }
+    }
+
+    /** Confirms that a node is off, as {@code stonith confirm} does on another. */
+    void confirm(SimulatedNode on, SimulatedNode off) {
+        on.tell(new Input.Confirmed(off.name()));
+        FencingRecord record =
+                new FencingRecord(
+                        off.name(), "off", FencingRecord.HUMAN, on.name(), true, wallMs(), "");
+        on.store().submit(on, new Command.RecordFencing(record, Command.RecordFencing.ANY_SESSION));
     }
 
     /** Asserts that no resource runs on two nodes. */
     void check() {
-        Map<String, List<String>> locations = locations();
-        locations.forEach(
-                (resource, where) -> {
-                    if (where.size() > 1) {
-                        throw new AssertionError(
-                                "seed "
-                                        + seed
-                                        + ": "
-                                        + resource
-                                        + " runs on "
-                                        + where
-                                        + '\n'
-                                        + tail());
-                    }
-                });
+        locations()
+                .forEach(
+                        (resource, where) -> {
+                            if (where.stream().filter(name -> !node(name).isPaused()).count() > 1) {
+                                throw failure(resource + " runs on " + where);
+                            }
+                        });
+    }
+
+    private AssertionError failure(String what) {
+        return new AssertionError(what + ", " + tail());
     }
 
     /** Returns the nodes of each resource that may run only once. */
     Map<String, List<String>> locations() {
         Map<String, List<String>> locations = new TreeMap<>();
-        for (SimulatedNode node : nodes.values()) {
+        for (SimulatedNode node : nodeList) {
             for (String resource : node.active()) {
-                if (resource.equals(CLONED) || resource.equals(DEVICE)) {
-                    continue;
+                if (!resource.equals(CLONED) && !resource.equals(DEVICE)) {
+                    locations.computeIfAbsent(resource, _ -> new ArrayList<>()).add(node.name());
                 }
-                locations.computeIfAbsent(resource, _ -> new ArrayList<>()).add(node.name());
             }
         }
         return locations;
     }
 
+    /** Returns the seed, the latest events and the state, for failure messages. */
     String tail() {
-        for (SimulatedNode node : nodes.values()) {
-            log(node.describe());
-        }
-        log(store.state().pending().toString());
-        log(store.state().sessions().toString());
-        int from = Math.max(0, trace.size() - 150);
-        return trace.subList(from, trace.size()).stream()
+        nodeList.forEach(node -> log(node.describe()));
+        state().pending()
+                .forEach(each -> log("pending: " + each.request().key() + " on " + each.node()));
+        state().sessions().forEach((node, session) -> log(node + ": " + session));
+        return trace.subList(Math.max(0, trace.size() - TRACE_LINES), trace.size()).stream()
                 .map(Supplier::get)
-                .collect(Collectors.joining("\n"));
+                .collect(Collectors.joining("\n", "seed " + seed + ":\n", ""));
     }
 
-    /**
-     * Builds a configuration with the given number of monitored addresses, plus a clone.
-     *
-     * @param device whether to add a fence device; a node without a lease then keeps its resources
-     *     running until it is fenced
-     */
-    static Element configuration(ClusterState state, int resources, boolean device) {
+    /** Builds a configuration with monitored addresses and a clone. */
+    private static Element configuration(ClusterState state, Shape shape) {
         List<Element> all = new ArrayList<>();
-        for (int i = 1; i <= resources; i++) {
+        for (int i = 1; i <= RESOURCES; i++) {
             all.add(primitive("vip" + i, "ocf", "IPaddr2"));
         }
         all.add(
                 Cibs.element("clone", "id", CLONED + "-clone")
                         .withChild(primitive(CLONED, "ocf", "Dummy")));
-        if (device) {
+        Element cib = state.cib();
+        if (shape.device()) {
             all.add(primitive(DEVICE, "stonith", "fence_simulated"));
+            cib = Cibs.withProperty(cib, "no-quorum-policy", "freeze");
         }
-        Element configuration =
-                state.configuration()
-                        .withChanged(
-                                child -> child.is("resources"),
-                                Cibs.element("resources"),
-                                section -> section.withChildren(all));
-        return device ? withProperty(configuration, "no-quorum-policy", "freeze") : configuration;
-    }
-
-    private static Element withProperty(Element configuration, String name, String value) {
-        Element property = Cibs.element("nvpair", "id", name, "name", name, "value", value);
-        return configuration.withChanged(
-                child -> child.is("crm_config"),
-                Cibs.element("crm_config"),
-                section ->
-                        section.withChanged(
-                                child -> child.id().equals("some"),
-                                Cibs.element("cluster_property_set", "id", "some"),
-                                set ->
-                                        set.withChanged(
-                                                child -> child.id().equals(name),
-                                                property,
-                                                _ -> property)));
+        if (shape.timing() != TimingProfile.DEFAULT) {
+            cib = Cibs.withProperty(cib, TimingProfile.PROPERTY, shape.timing().value());
+        }
+        return cib.childOrEmpty("configuration")
+                .withChanged(
+                        child -> child.is("resources"),
+                        Cibs.element("resources"),
+                        section -> section.withChildren(all));
     }
 
     private static Element primitive(String id, String standard, String type) {

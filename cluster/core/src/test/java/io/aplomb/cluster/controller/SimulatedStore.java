@@ -1,35 +1,74 @@
 package io.aplomb.cluster.controller;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Random;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replicated log with the same contract as the real one, over the links of a {@link
- * SimulatedCluster}. Committed entries are durable and totally ordered; a minority commits nothing;
- * a deposed leader may briefly believe that it still leads; and the outcome of a submission may
- * remain unknown.
+ * One generation of a replicated log with the same contract as the real one, over the network of a
+ * {@link SimulatedCluster}. Committed entries are durable and totally ordered; a minority commits
+ * nothing; a deposed leader may believe for a while that it still leads; and the outcome of a
+ * submission may remain unknown.
  */
 final class SimulatedStore {
+    /** The shortest time without a leader after which an election starts by itself. */
+    static final int ELECTION_MS = 1_000;
+
+    private static final int TICK_MS = 50;
+
     private final SimulatedCluster cluster;
-    private final EventQueue events;
-    private final Random random;
     private final List<Command> log = new ArrayList<>();
     private final List<StateMachine.Applied> applied = new ArrayList<>();
     private ClusterState state;
-    private @Nullable String leader;
-    private int leaderIncarnation;
-    private long term;
-    private boolean electing;
 
-    SimulatedStore(
-            SimulatedCluster cluster, EventQueue events, Random random, ClusterState initial) {
+    /** The members with which this generation started. */
+    private final Membership founders;
+
+    private @Nullable String leader;
+    private @Nullable SimulatedDaemon leaderProcess;
+    private long term;
+    private long electionNs;
+
+    SimulatedStore(SimulatedCluster cluster, Membership founders) {
         this.cluster = cluster;
-        this.events = events;
-        this.random = random;
-        this.state = initial;
+        this.founders = founders;
+        this.state = ClusterState.initial(founders);
+        cluster.events().after(TICK_MS * EventQueue.MS, this::tick);
+    }
+
+    /** Returns the next generation, in which one node is the only voter. */
+    SimulatedStore continueAlone(String node) {
+        SimulatedStore next =
+                new SimulatedStore(
+                        cluster,
+                        changed(
+                                members(),
+                                cluster.wallMs() / 10 % 1_000_000,
+                                member ->
+                                        member.name().equals(node)
+                                                ? member
+                                                : member.withKind(Member.Kind.LISTENER)));
+        next.log.addAll(log);
+        next.applied.addAll(applied);
+        next.state = state;
+        next.term = term + 1;
+        return next;
+    }
+
+    static Membership changed(Membership known, long generation, UnaryOperator<Member> change) {
+        return new Membership(
+                known.cluster(),
+                known.id(),
+                generation,
+                known.members().stream().map(change).toList());
+    }
+
+    /** Returns the members of the Raft group, which a new generation has not committed yet. */
+    Membership members() {
+        return state.membership().generation() < founders.generation()
+                ? founders
+                : state.membership();
     }
 
     int length() {
@@ -48,141 +87,150 @@ final class SimulatedStore {
         return state;
     }
 
+    /** Returns the leader if it can commit. */
     @Nullable String leader() {
-        return leader;
+        return leader != null
+                        && cluster.node(leader).daemon() == leaderProcess
+                        && hasMajority(leader)
+                ? leader
+                : null;
     }
 
     long term() {
         return term;
     }
 
-    /**
-     * Returns whether the elected process is still running. After a restart, it needs a new term.
-     */
-    boolean isLed() {
-        return leader != null && cluster.node(leader).incarnation() == leaderIncarnation;
+    private void tick() {
+        long nowNs = cluster.events().nowNs();
+        String working = leader();
+        if (working != null) {
+            electionNs =
+                    nowNs
+                            + (ELECTION_MS + cluster.random().nextInt(ELECTION_MS / 2))
+                                    * EventQueue.MS;
+            readmit(cluster.node(working));
+        } else if (nowNs >= electionNs) {
+            elect();
+        }
+        cluster.events().after(TICK_MS * EventQueue.MS, this::tick);
     }
 
-    /** Checks whether an election is needed. Called every few milliseconds. */
-    void tick() {
-        if (leader != null
-                && (!hasMajority(leader)
-                        || cluster.node(leader).incarnation() != leaderIncarnation)) {
-            leader = null;
-            // The leader does not know yet; notify the nodes that can be reached.
-            cluster.nodes().forEach(node -> notifyLater(node, null, term));
-        }
-        if (leader == null && !electing) {
-            electing = true;
-            events.after((80 + random.nextInt(150)) * EventQueue.MS, this::elect);
+    /** Starts an election early, as a node does when it suspects the leader. */
+    void forceElection(SimulatedNode by, String suspect) {
+        long since = term;
+        if (suspect.equals(leader) && hasMajority(by.name())) {
+            cluster.events()
+                    .after(
+                            (40 + cluster.random().nextInt(70)) * EventQueue.MS,
+                            () -> {
+                                if (term == since) {
+                                    elect();
+                                }
+                            });
         }
     }
 
     private void elect() {
-        electing = false;
-        List<String> candidates =
-                state.membership().members().stream()
-                        .filter(Member::votes)
-                        .map(Member::name)
-                        .filter(this::hasMajority)
-                        .sorted(
-                                Comparator.comparing(
-                                        (String name) ->
-                                                state.membership()
-                                                                .find(name)
-                                                                .filter(Member::runsResources)
-                                                                .isPresent()
-                                                        ? 0
-                                                        : 1))
+        List<Member> candidates =
+                members().members().stream()
+                        .filter(member -> member.votes() && hasMajority(member.name()))
                         .toList();
-        if (leader != null || candidates.isEmpty()) {
+        if (candidates.isEmpty()) {
             return;
         }
-        String elected = candidates.get(random.nextInt(Math.max(1, candidates.size() - 1)));
-        leader = elected;
-        leaderIncarnation = cluster.node(elected).incarnation();
+        leader = candidates.get(cluster.random().nextInt(candidates.size())).name();
+        leaderProcess = cluster.node(leader).daemon();
         term++;
-        long now = term;
-        SimulatedNode node = cluster.node(elected);
-        events.after(
-                (2 + random.nextInt(10)) * EventQueue.MS,
-                () -> {
-                    if (elected.equals(leader) && term == now) {
-                        node.catchUp();
-                        node.on(new Input.Leads(now));
-                    }
-                });
-        for (SimulatedNode other : cluster.nodes()) {
-            if (other != node) {
-                notifyLater(other, elected, now);
-            }
+        if (!members().equals(state.membership())) {
+            commit(new Command.ChangeMembership(null, founders));
+        }
+        notifyNodes();
+    }
+
+    /** Gives the vote back to a node that has rejoined this generation. */
+    private void readmit(SimulatedNode node) {
+        Membership now = members();
+        SimulatedDaemon daemon = node.daemon();
+        if (now.generation() == 1 || now.voters() > 1 || daemon == null) {
+            return;
+        }
+        UnaryOperator<Member> returned =
+                member ->
+                        !member.votes() && daemon.controller().isOfThisGeneration(member.name())
+                                ? member.withDataGeneration(now.generation())
+                                        .withKind(Member.Kind.VOTER)
+                                : member;
+        Membership next = changed(now, now.generation(), returned);
+        if (!next.equals(now)) {
+            commit(new Command.ChangeMembership(now, next));
         }
     }
 
-    private void notifyLater(SimulatedNode node, @Nullable String newLeader, long since) {
-        events.after(
-                (1 + random.nextInt(150)) * EventQueue.MS,
-                () -> {
-                    boolean reachable =
-                            newLeader == null || cluster.areConnected(node.name(), newLeader);
-                    if (term == since && reachable && !node.name().equals(leader)) {
-                        node.on(new Input.Follows(newLeader, since));
-                    }
-                });
+    private boolean hasMajority(String of) {
+        if (!participates(of)) {
+            return false;
+        }
+        int reached = 0;
+        for (Member member : members().members()) {
+            if (member.votes()
+                    && participates(member.name())
+                    && cluster.network().connects(member.name(), of)) {
+                reached++;
+            }
+        }
+        return reached >= members().quorum();
     }
 
-    boolean hasMajority(String of) {
-        Membership members = state.membership();
-        long reached =
-                members.members().stream()
-                        .filter(Member::votes)
-                        .filter(
-                                member ->
-                                        cluster.node(member.name()).isRunning()
-                                                && (member.name().equals(of)
-                                                        || cluster.areConnected(member.name(), of)))
-                        .count();
-        return cluster.node(of).isRunning() && reached >= members.quorum();
+    private boolean participates(String name) {
+        SimulatedNode node = cluster.node(name);
+        return node.isRunning() && node.store() == this;
     }
 
     /** Forwards a node's command to the leader, which commits it. */
     void submit(SimulatedNode from, Command command) {
-        events.after(
-                (1 + random.nextInt(4)) * EventQueue.MS,
-                () -> {
-                    String to = leader;
-                    boolean reaches =
-                            to != null
-                                    && from.isRunning()
-                                    && hasMajority(to)
-                                    && (to.equals(from.name())
-                                            || cluster.areConnected(from.name(), to));
-                    if (!reaches) {
-                        from.later(300, new Input.NotCommitted(command, "no leader"));
-                        return;
-                    }
-                    commit(command);
-                    if (random.nextInt(50) == 0) {
-                        // The reply is lost.
-                        from.later(100, new Input.NotCommitted(command, "not known"));
-                    }
-                });
+        SimulatedDaemon sender = from.daemon();
+        int delayMs = 2 * cluster.network().streamMs(from.name(), leader == null ? "" : leader);
+        cluster.events()
+                .after(
+                        delayMs * EventQueue.MS,
+                        () -> {
+                            boolean accepted = leader() != null && reaches(from);
+                            if (accepted) {
+                                commit(command);
+                            }
+                            boolean replyLost =
+                                    cluster.isUnreliable() && cluster.random().nextInt(50) == 0;
+                            if (sender != null && (!accepted || replyLost)) {
+                                sender.later(100, new Input.NotCommitted(command, "unknown"));
+                            }
+                        });
     }
 
-    private void commit(Command command) {
+    /** Commits a command that a test or the store itself issues. */
+    void commit(Command command) {
         // Log entries go through the codec.
         Command read = CommandCodec.decode(CommandCodec.encode(command));
         StateMachine.Applied result = StateMachine.apply(state, read);
         state = result.state();
         log.add(read);
         applied.add(result);
-        cluster.nodes().forEach(SimulatedNode::catchUpSoon);
+        notifyNodes();
+    }
+
+    private void notifyNodes() {
+        for (SimulatedNode node : cluster.nodes()) {
+            SimulatedDaemon daemon = node.daemon();
+            if (daemon != null && leader != null && node.store() == this) {
+                daemon.process()
+                        .after(cluster.network().streamMs(leader, node.name()), daemon::pollStore);
+            }
+        }
     }
 
     /** Returns whether the leader can reach a node. */
     boolean reaches(SimulatedNode node) {
-        String from = leader;
-        return from != null
-                && (from.equals(node.name()) || cluster.areConnected(node.name(), from));
+        return leader != null
+                && node.store() == this
+                && cluster.network().connects(node.name(), leader);
     }
 }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.aplomb.cluster.lease;
+
+import org.jspecify.annotations.NullMarked;
