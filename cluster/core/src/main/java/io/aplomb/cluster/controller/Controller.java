@@ -36,9 +36,9 @@ public final class Controller {
     private static final long RETRY_NS = 100_000_000;
 
     /** Delay before a node that is being fenced tries to join again. */
- private static final long REFUSED_RETRY_NS = 1_000_000_000;
+    private static final long REFUSED_RETRY_NS = 1_000_000_000;
 
- /** Time after which an in-flight command is resubmitted even if no failure was reported. */
+    /** Time after which an in-flight command is resubmitted even if no failure was reported. */
     private static final long RESUBMIT_NS = 5_000_000_000L;
 
     /** Interval for resending messages that a link failure may have lost. */

@@ -79,7 +79,8 @@ final class InFlightCommands {
                     other instanceof Command.NodeDown same
                             && same.node().equals(down.node())
                             && same.session() == down.session()
-                            && same.clean() == down.clean() && same.revocation() == down.revocation();
+                            && same.clean() == down.clean()
+                            && same.revocation() == down.revocation();
             case Command.ExpireOperation expire ->
                     other instanceof Command.ExpireOperation same
                             && same.request().id().equals(expire.request().id());

@@ -1,8 +1,8 @@
 package io.aplomb.cluster.controller;
 
-import io.aplomb.cluster.lease.LeaseStatus;
 import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
 
+import io.aplomb.cluster.lease.LeaseStatus;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.schedule.Step;
 import java.util.HashMap;
@@ -140,7 +140,12 @@ final class LeaderRole {
      *
      * @param first a command that must be applied before anything is decided; null for none
      */
-    void work(ClusterState state, LeaseStatus lease, @Nullable Command first, Now now, List<Effect> effects) {
+    void work(
+            ClusterState state,
+            LeaseStatus lease,
+            @Nullable Command first,
+            Now now,
+            List<Effect> effects) {
         if (!elected) {
             return;
         }
@@ -153,18 +158,23 @@ final class LeaderRole {
             submit(first, now, effects);
             return;
         }
-        losses.work(state, lease, fencing::isFencingByLease, now).forEach(command -> submit(command, now, effects));
+        losses.work(state, lease, fencing::isFencingByLease, now)
+                .forEach(command -> submit(command, now, effects));
         expireOperations(state, now, effects);
         // A later leader may have taken office before this node learns of the election.
         if (state.term() == term) {
             transitions.work(
-                    state, mayDecide(state, lease, now), step -> isHeld(step, state, now), now, effects);
+                    state,
+                    mayDecide(state, lease, now),
+                    step -> isHeld(step, state, now),
+                    now,
+                    effects);
         }
     }
 
     /** Returns whether a step must not start now, whatever else is in progress. */
     private boolean isHeld(Step step, ClusterState state, Now now) {
- return fencing.isBackingOff(step, now) || UnguardedResources.of(state).forbids(step);
+        return fencing.isBackingOff(step, now) || UnguardedResources.of(state).forbids(step);
     }
 
     private void expireOperations(ClusterState state, Now now, List<Effect> effects) {
@@ -185,17 +195,19 @@ final class LeaderRole {
     }
 
     private boolean mayDecide(ClusterState state, LeaseStatus lease, Now now) {
-        return !waitsForStartingNodes || now.monotonicNs() - startNs > startupGraceNs(state)
+        return !waitsForStartingNodes
+                || now.monotonicNs() - startNs > startupGraceNs(state)
                 || state.membership().members().stream()
                         .filter(Member::runsResources)
                         .noneMatch(member -> mayBeStarting(member.name(), state, lease));
     }
 
     /** Returns whether a node may still be starting. A node that was seen and then lost is not. */
-    private boolean mayBeStarting(
-            String node, ClusterState state, LeaseStatus lease) {
+    private boolean mayBeStarting(String node, ClusterState state, LeaseStatus lease) {
         LeaseStatus.Peer peer = lease.peers().get(node);
-        return !state.isUp(node) && !confirmedOff.contains(node) && (peer == null || peer.heard() || peer.silentMs() < 0);
+        return !state.isUp(node)
+                && !confirmedOff.contains(node)
+                && (peer == null || peer.heard() || peer.silentMs() < 0);
     }
 
     /**

@@ -4,6 +4,7 @@ import static io.aplomb.cluster.controller.Cibs.element;
 
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.model.SafetySettings;
+import io.aplomb.cluster.schedule.NodeStates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -124,6 +124,8 @@ final class TransitionController {
                     Command.CancelFencing _,
                     Command.PutDocument _,
                     Command.RevokeSession _,
+                    Command.ResumeSession _,
+                    Command.SetLeaseTerms _,
                     Command.AnnounceVersions _,
                     Command.AlertsDelivered _ -> {
                 // These are handled elsewhere, or do not affect placement.
