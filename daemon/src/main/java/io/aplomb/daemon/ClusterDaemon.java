@@ -97,7 +97,8 @@ final class ClusterDaemon implements AutoCloseable {
     }
 
     /**
-     * Opens the sockets and starts the node if it is enabled.
+     * Opens the sockets and starts the node if it is enabled, or if an earlier daemon has left it
+     * in the cluster.
      *
      * @param services serves local and remote console requests about this machine
      * @throws IOException if another daemon is running on the directory or the directory is
@@ -119,7 +120,7 @@ final class ClusterDaemon implements AutoCloseable {
         }
         ClusterDaemon daemon = new ClusterDaemon(settings, nodes, agents, services, clock);
         try {
-            if (daemon.lifecycle.isEnabled()) {
+            if (daemon.lifecycle.isEnabled() || nodes.isDetached(state.path())) {
                 daemon.lifecycle.start();
             }
             return daemon;

@@ -60,7 +60,8 @@ public final class DaemonRun {
     }
 
     /**
-     * Runs until SIGINT or SIGTERM.
+     * Runs until SIGINT or SIGTERM, which make the node leave the cluster, or until SIGUSR1, which
+     * leaves its resources running for the next daemon.
      *
      * @param state the directory of the daemon's persistent state
      * @return 0, or 1 if the daemon could not start
@@ -82,10 +83,18 @@ public final class DaemonRun {
                             .node()
                             .map(node -> "node " + node.self())
                             .orElse("no node is running"));
-            while (requests.take() != ProcessSignals.Request.STOP) {
+            ProcessSignals.Request request = requests.take();
+            while (request != ProcessSignals.Request.STOP
+                    && request != ProcessSignals.Request.DETACH) {
                 LOG.debug("ignoring a signal");
+                request = requests.take();
             }
-            systemd.stopping("leaving the cluster");
+            if (request == ProcessSignals.Request.DETACH) {
+                systemd.stopping("exiting without leaving the cluster");
+                daemon.lifecycle().detach();
+            } else {
+                systemd.stopping("leaving the cluster");
+            }
             return 0;
         } catch (IOException refused) {
             err.println("Error: " + refused.getMessage());

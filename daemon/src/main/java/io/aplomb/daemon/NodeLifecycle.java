@@ -55,6 +55,16 @@ final class NodeLifecycle {
         return graceful;
     }
 
+    /** Stops the node's components, and leaves its resources running for the next daemon. */
+    synchronized void detach() {
+        ClusterNode node = running;
+        if (node != null) {
+            node.detach();
+            running = null;
+            LOG.info("node {} keeps its resources for the next daemon", node.self());
+        }
+    }
+
     /** Returns whether the node starts with the daemon. */
     public boolean isEnabled() {
         return Files.exists(state.enabled());

@@ -173,6 +173,9 @@ public final class FakeNode implements ClusterNode {
                     new NodeView.MemberView(
                             member.name(),
                             member.name().equals(self()) || state.isUp(member.name()),
+                            member.name().equals(self()) || state.isUp(member.name()),
+                            40,
+                            210,
                             900,
                             member.name().equals(self())
                                     ? List.of()
@@ -191,6 +194,7 @@ public final class FakeNode implements ClusterNode {
                 appliedIndex,
                 lackOfQuorum,
                 lackOfQuorum.isPresent() ? 0 : 900,
+                2_400,
                 idle ? List.of() : List.of("vip start on node2"),
                 members,
                 List.of(
@@ -236,4 +240,7 @@ public final class FakeNode implements ClusterNode {
     public boolean stop(Duration timeout) {
         return true;
     }
+
+    @Override
+    public void detach() {}
 }

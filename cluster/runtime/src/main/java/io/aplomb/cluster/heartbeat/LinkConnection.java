@@ -257,13 +257,14 @@ final class LinkConnection {
     }
 
     /**
-     * Sends a frame, or drops it if the send buffer is full.
+     * Sends a frame, or drops it if the peer is not authenticated or the send buffer is full.
      *
      * @return whether the frame was sent
      */
     boolean send(LinkFrame frame) {
         TlsChannel secured = tls;
-        if (stage == Stage.CLOSED || secured == null || !secured.hasRoom()) {
+        boolean authenticated = stage == Stage.GREETING || stage == Stage.OPEN;
+        if (!authenticated || secured == null || !secured.hasRoom()) {
             return false;
         }
         guarded(

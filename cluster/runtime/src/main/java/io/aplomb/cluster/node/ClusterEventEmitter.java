@@ -6,14 +6,12 @@ import io.aplomb.api.event.Measurement;
 import io.aplomb.cluster.controller.ClusterEvent;
 import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.controller.OperationResult;
-import io.aplomb.cluster.heartbeat.DownCause;
 import io.aplomb.cluster.watchdog.LeaseWatchdogLog;
 import io.aplomb.cluster.watchdog.WatchdogReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,22 +37,9 @@ final class ClusterEventEmitter {
         this.sink = sink;
     }
 
-    /**
-     * Reports that a peer is down. A peer that leaves gracefully is reported through the replicated
-     * state instead.
-     */
-    void peerDown(String peer, DownCause cause, long silentNs) {
-        String detail =
-                switch (cause) {
-                    case SILENCE -> "";
-                    case PROCESS_DEATH -> "its process died";
-                    case GIVEN_UP -> "it does not accept messages";
-                    case GOODBYE, REMOVED -> null;
-                };
-        if (detail != null) {
-            long silentMs = TimeUnit.NANOSECONDS.toMillis(silentNs);
-            sink.emit(EventKind.PEER_LOST, peer, detail, Map.of(Measurement.SILENT_MS, silentMs));
-        }
+    /** Reports that a peer has stopped answering heartbeats. */
+    void peerLost(String peer, long silentMs) {
+        sink.emit(EventKind.PEER_LOST, peer, "", Map.of(Measurement.SILENT_MS, silentMs));
     }
 
     void link(String peer, int link, boolean works) {
@@ -148,7 +133,7 @@ final class ClusterEventEmitter {
         watchdogStopped(Duration.ZERO, stopped);
     }
 
-    /** Reports the resources that the lease watchdog stopped after the previous daemon died. */
+    /** Reports the resources that the lease watchdog stopped while no daemon was attached. */
     void replayWatchdogLog(LeaseWatchdogLog reportLog) {
         try {
             for (LeaseWatchdogLog.Entry entry : reportLog.drain()) {

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 /**
  * This machine's node of a running cluster, as used by the command implementations.
  *
- * <p>Thread-safe. Only {@link #stop} blocks. Futures complete on the node's threads, so callbacks
- * must not block. They fail with an {@link UnavailableException} if the cluster cannot respond,
- * within a few seconds unless the method states otherwise.
+ * <p>Thread-safe. Only {@link #stop} and {@link #detach} block. Futures complete on the node's
+ * threads, so callbacks must not block. They fail with an {@link UnavailableException} if the
+ * cluster cannot respond, within a few seconds unless the method states otherwise.
  */
 public interface ClusterNode {
 
@@ -74,6 +74,13 @@ public interface ClusterNode {
      * @return whether the node left gracefully
      */
     boolean stop(Duration timeout);
+
+    /**
+     * Stops the node's components without leaving the cluster. The resources and the lease watchdog
+     * keep running, and the next node on the same state directory adopts them. If none starts
+     * within {@code daemon-timeout}, the watchdog stops them. Blocks.
+     */
+    void detach();
 
     /** Handle for an event subscription. */
     interface Subscription extends AutoCloseable {

@@ -17,6 +17,14 @@ public interface ClusterNodeFactory {
     ClusterNode start(Path stateDirectory) throws IOException;
 
     /**
+     * Returns whether an earlier daemon has left its node in the cluster, so that resources may be
+     * running. No node may be running on the directory.
+     */
+    default boolean isDetached(Path stateDirectory) throws IOException {
+        return false;
+    }
+
+    /**
      * Forms a new group of voters from this machine's state after the permanent loss of a majority.
      * No node may be running on the directory.
      *

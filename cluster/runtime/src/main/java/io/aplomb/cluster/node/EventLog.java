@@ -53,7 +53,7 @@ final class EventLog {
 
     private static NodeEvent.Kind kind(ClusterEvent.Kind kind) {
         return switch (kind) {
-            case NODE_UP, NODE_SUSPECT, NODE_LOST, NODE_LEFT -> NodeEvent.Kind.NODE;
+            case NODE_UP, NODE_RESUMED, NODE_SUSPECT, NODE_LOST, NODE_LEFT -> NodeEvent.Kind.NODE;
             case LEADER -> NodeEvent.Kind.LEADER;
             case LEASE_LAPSED, DEGRADED -> NodeEvent.Kind.QUORUM;
             case FENCED, FENCING_FAILED -> NodeEvent.Kind.FENCING;

@@ -2,6 +2,7 @@ package io.aplomb.cluster.node;
 
 import io.aplomb.cluster.agent.ExecutorListener;
 import io.aplomb.cluster.controller.Input;
+import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.cluster.watchdog.LeaseWatchdog;
 import io.aplomb.cluster.watchdog.LeasedResource;
@@ -15,24 +16,48 @@ import java.util.concurrent.TimeoutException;
  */
 final class ExecutorEventForwarder implements ExecutorListener {
     /**
-     * Registration timeout. It allows for a hung watchdog, which is replaced after five seconds.
+     * Registration timeout. It allows for a hung watchdog, which is replaced after five seconds at
+     * most.
      */
     private static final long WATCHDOG_TIMEOUT_S = 15;
 
+    private static final int OCF_NOT_RUNNING = 7;
+
     private final ControlLoop loop;
     private final LeaseWatchdog watchdog;
+    private final StartTracker starts;
     private final ClusterEventEmitter emitter;
 
-    ExecutorEventForwarder(ControlLoop loop, LeaseWatchdog watchdog, ClusterEventEmitter emitter) {
+    ExecutorEventForwarder(
+            ControlLoop loop,
+            LeaseWatchdog watchdog,
+            StartTracker starts,
+            ClusterEventEmitter emitter) {
         this.loop = loop;
         this.watchdog = watchdog;
+        this.starts = starts;
         this.emitter = emitter;
     }
 
     @Override
     public void result(OperationResult result) {
+        OperationRequest request = result.request();
+        if (provesStopped(result)) {
+            // The watchdog may know the resource from an earlier daemon, although the executor does
+            // not.
+            watchdog.release(request.resource());
+        }
+        starts.end(request);
         emitter.operationFinished(result);
         loop.submit(new Input.Finished(result));
+    }
+
+    private static boolean provesStopped(OperationResult result) {
+        OperationRequest request = result.request();
+        return result.status() == OperationResult.Status.DONE
+                && (request.isProbe()
+                        ? result.rc() == OCF_NOT_RUNNING
+                        : request.operation().equals("stop") && result.rc() == 0);
     }
 
     /**

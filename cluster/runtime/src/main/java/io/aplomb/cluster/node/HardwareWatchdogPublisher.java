@@ -11,7 +11,6 @@ final class HardwareWatchdogPublisher {
     private static final long RESEND_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final ClusterNode node;
-    private volatile boolean fed;
     private long publishedNs = System.nanoTime() - RESEND_NS;
     private boolean published;
 
@@ -19,18 +18,14 @@ final class HardwareWatchdogPublisher {
         this.node = node;
     }
 
-    /** Records the state that the lease watchdog reported. May be called from any thread. */
-    void fed(boolean now) {
-        fed = now;
-    }
-
     /**
      * Submits an update if the replicated attribute differs, as it does after a new session has
      * reset it. Call this periodically from one thread.
+     *
+     * @param now whether the lease watchdog feeds a device
      */
-    void poll() {
+    void poll(boolean now) {
         ClusterState state = node.state();
-        boolean now = fed;
         boolean recentlySent = now == published && System.nanoTime() - publishedNs < RESEND_NS;
         if (recentlySent
                 || !state.isUp(node.self())

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.node;
 
-import io.aplomb.cluster.controller.LeaseSettings;
+import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,16 +16,16 @@ import org.slf4j.LoggerFactory;
  * restarted process does not know which grants its predecessor issued, but learns from the file how
  * long they can last.
  *
- * <p>Not thread-safe.
+ * <p>Not thread-safe, except for {@link #longestMs}.
  */
 final class LeaseFile {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseFile.class);
-    private static final int DEFAULT_MS = LeaseSettings.DEFAULT.leaseMs();
+    private static final int DEFAULT_MS = SafetySettings.DEFAULT.leaseMs();
 
     private final Path file;
 
     /** The duration recorded on disk, which bounds every grant that this process has issued. */
-    private int persistedMs;
+    private volatile int persistedMs;
 
     private int usedMs;
     private long sinceNs;
@@ -53,7 +53,7 @@ final class LeaseFile {
                     "{} is unreadable, assuming the maximum lease duration: {}",
                     file,
                     damaged.toString());
-            return LeaseSettings.MAX_LEASE_MS;
+            return SafetySettings.MAX_LEASE_MS;
         }
     }
 
@@ -84,6 +84,11 @@ final class LeaseFile {
             sinceNs = nowNs;
         }
         return allowedMs;
+    }
+
+    /** Records that the watchdog may still be issuing grants of an earlier duration. */
+    void postpone(long nowNs) {
+        sinceNs = nowNs;
     }
 
     /** Lowers the recorded duration once all longer grants have expired. */

@@ -1,51 +1,94 @@
 package io.aplomb.cluster.node;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.aplomb.cluster.controller.Input;
 import io.aplomb.cluster.controller.NodeMessage;
 import io.aplomb.cluster.heartbeat.DownCause;
+import io.aplomb.cluster.heartbeat.HeartbeatPayload;
 import io.aplomb.cluster.heartbeat.LinkListener;
 import io.aplomb.cluster.heartbeat.LinkLoss;
-import io.aplomb.cluster.store.Store;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import io.aplomb.cluster.heartbeat.LinkSettings;
+import io.aplomb.cluster.heartbeat.Links;
+import io.aplomb.cluster.node.proto.LinkProto;
+import io.aplomb.cluster.pki.ClusterIdentity;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Listener that turns the failure detector's notifications into controller inputs and log events.
- * Called on the detector thread; never blocks.
+ * Connects the links to the controller, and exchanges the heartbeat keys over them. The listener
+ * methods are called on the links' thread, and never block.
  */
 final class LinkEventHandler implements LinkListener {
+    private static final Logger LOG = LoggerFactory.getLogger(LinkEventHandler.class);
+
     private final String self;
     private final ControlLoop loop;
     private final EventLog events;
     private final ClusterEventEmitter emitter;
-    private final Supplier<@Nullable Store> store;
+    private final NodeWatchdog watchdog;
+    private final Consumer<String> daemonEnded;
+    private final Links links;
 
     /**
-     * Creates the listener of the node {@code self}.
+     * Starts the links of a node, without peers.
      *
-     * @param store returns the current store, or null if it has not been opened yet
+     * @param daemonEnded receives the name of a node whose daemon has certainly ended
      */
     LinkEventHandler(
-            String self,
+            ClusterIdentity identity,
+            LinkSettings settings,
             ControlLoop loop,
             EventLog events,
             ClusterEventEmitter emitter,
-            Supplier<@Nullable Store> store) {
-        this.self = self;
+            NodeWatchdog watchdog,
+            Consumer<String> daemonEnded)
+            throws IOException, GeneralSecurityException {
+        this.self = identity.name();
         this.loop = loop;
         this.events = events;
         this.emitter = emitter;
-        this.store = store;
+        this.watchdog = watchdog;
+        this.daemonEnded = daemonEnded;
+        this.links = Links.start(identity, settings, this, HeartbeatPayload.NONE);
+    }
+
+    Links links() {
+        return links;
+    }
+
+    /** Sends a message of the controller, which may be addressed to this node. */
+    void send(String to, NodeMessage message) {
+        if (to.equals(self)) {
+            loop.submit(new Input.Received(self, message));
+        } else {
+            send(
+                    to,
+                    LinkProto.LinkMessage.newBuilder()
+                            .setNodeMessage(ByteString.copyFrom(message.encode())));
+        }
+    }
+
+    private void send(String to, LinkProto.LinkMessage.Builder message) {
+        if (!links.send(to, message.build().toByteArray())) {
+            LOG.debug("a message to {} was dropped", to);
+        }
     }
 
     @Override
     public void peerUp(String peer) {
+        watchdog.keyFor(peer)
+                .ifPresent(
+                        key -> send(peer, LinkProto.LinkMessage.newBuilder().setHeartbeatKey(key)));
         loop.submit(new Input.PeerUp(peer));
     }
 
     @Override
     public void peerDown(String peer, DownCause cause, long silentNs) {
-        emitter.peerDown(peer, cause, silentNs);
         Input.Loss loss =
                 switch (cause) {
                     case PROCESS_DEATH -> Input.Loss.PROCESS_DEATH;
@@ -53,35 +96,44 @@ final class LinkEventHandler implements LinkListener {
                     case SILENCE, GIVEN_UP, REMOVED -> Input.Loss.SILENCE;
                 };
         loop.submit(new Input.PeerDown(peer, loss));
-        Store known = store.get();
-        if (known != null) {
-            // the links start before the store
-            Thread.ofVirtual().start(() -> known.onPeerDead(peer));
+        if (loss != Input.Loss.SILENCE) {
+            daemonEnded.accept(peer);
         }
     }
 
     @Override
     public void linkDown(String peer, int link, LinkLoss reason) {
         emitter.link(peer, link, false);
-        event(NodeEvent.Kind.LINK, peer, "link " + link + " is lost: " + reason);
+        event(peer, "link " + link + " is lost: " + reason);
     }
 
     @Override
     public void linkUp(String peer, int link) {
         emitter.link(peer, link, true);
-        event(NodeEvent.Kind.LINK, peer, "link " + link + " works");
+        event(peer, "link " + link + " works");
     }
 
-    private void event(NodeEvent.Kind kind, String peer, String text) {
-        long nowMs = System.currentTimeMillis();
-        Thread.ofVirtual().start(() -> events.add(new NodeEvent(nowMs, kind, self, peer, text)));
+    private void event(String peer, String text) {
+        NodeEvent event =
+                new NodeEvent(System.currentTimeMillis(), NodeEvent.Kind.LINK, self, peer, text);
+        Thread.ofVirtual().start(() -> events.add(event));
     }
 
     @Override
     public void message(String peer, byte[] bytes) {
-        NodeMessage message = NodeMessage.decode(bytes);
-        if (message != null) {
-            loop.submit(new Input.Received(peer, message));
+        try {
+            LinkProto.LinkMessage envelope = LinkProto.LinkMessage.parseFrom(bytes);
+            switch (envelope.getBodyCase()) {
+                case HEARTBEAT_KEY -> watchdog.keyReceived(peer, envelope.getHeartbeatKey());
+                case NODE_MESSAGE ->
+                        Optional.ofNullable(
+                                        NodeMessage.decode(envelope.getNodeMessage().toByteArray()))
+                                .ifPresent(
+                                        message -> loop.submit(new Input.Received(peer, message)));
+                case BODY_NOT_SET -> LOG.debug("ignoring an unknown message from {}", peer);
+            }
+        } catch (InvalidProtocolBufferException malformed) {
+            LOG.debug("ignoring a malformed message from {}", peer);
         }
     }
 }

@@ -15,12 +15,11 @@ import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.Input;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
-import io.aplomb.cluster.controller.NodeMessage;
 import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.cluster.controller.Reply;
-import io.aplomb.cluster.heartbeat.LinkListener;
 import io.aplomb.cluster.heartbeat.Links;
+import io.aplomb.cluster.heartbeat.Peer;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.notify.AlertService;
 import io.aplomb.cluster.pki.ClusterIdentity;
@@ -30,17 +29,12 @@ import io.aplomb.cluster.store.Store;
 import io.aplomb.cluster.store.StoreListener;
 import io.aplomb.cluster.store.StoreStatus;
 import io.aplomb.cluster.watchdog.LeaseWatchdog;
-import io.aplomb.cluster.watchdog.LeaseWatchdogLog;
-import io.aplomb.cluster.watchdog.LeaseWatchdogSettings;
-import io.aplomb.cluster.watchdog.WatchdogReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,19 +77,18 @@ final class LiveNode implements ClusterNode {
     private final ReplicatedClusterState stateMachine;
     private final Controller controller;
     private final ControlLoop loop;
-    private final LeaseWatchdog leaseWatchdog;
-    private final NodeLease leases;
+    private final NodeWatchdog watchdog;
     private final NodeFencing fencing;
     private final Agents agents;
     private final AgentSpool spool;
     private final Executor executor;
+    private final OperationGate gate;
     private final ResourceShutdown stopping;
     private final Links links;
-    private final SafetyTuning tuning;
+    private final LinkEventHandler messages;
     private final HardwareWatchdogPublisher hardwareWatchdog = new HardwareWatchdogPublisher(this);
     private final VersionAnnouncer versions;
     private final NodeRejoins rejoins = new NodeRejoins(this);
-    private final ReplicationMonitor stores = new ReplicationMonitor();
     private final AlertService alerts;
     private final LocalStore localStore;
     private final Consumer<Long> superseded;
@@ -115,13 +108,7 @@ final class LiveNode implements ClusterNode {
     /** The membership last written to disk. Confined to the store's thread. */
     private @Nullable Membership savedMembership;
 
-    /** An operator's fencing confirmation that could not be committed for lack of a leader. */
-    private volatile Command.@Nullable RecordFencing pendingConfirmation;
-
     private final CountDownLatch left = new CountDownLatch(1);
-
-    /** Operations that are waiting for a lease. Confined to the controller thread. */
-    private final Deque<OperationRequest> waiting = new ArrayDeque<>();
 
     private long lastPollNs = System.nanoTime();
     private long lastCertificateNs = System.nanoTime();
@@ -155,20 +142,10 @@ final class LiveNode implements ClusterNode {
         this.versions = new VersionAnnouncer(this, settings.versions());
         this.localStore = createLocalStore(membership);
         try (StartupComponents parts = new StartupComponents()) {
-            LeaseWatchdogLog reportLog = files.watchdogLog();
-            emitter.replayWatchdogLog(reportLog);
-            this.leaseWatchdog =
-                    parts.add(
-                            LeaseWatchdog.start(
-                                    LeaseWatchdogSettings.DEFAULT,
-                                    reportLog,
-                                    this::onWatchdogReport));
-            this.leases =
-                    new NodeLease(
-                            self,
-                            new LeaseFile(state, System.nanoTime()),
-                            leaseWatchdog,
-                            () -> loop.submit(new Input.Tick()));
+            this.watchdog = new NodeWatchdog(state, self, loop::submit, emitter);
+            AutoCloseable _ = parts.add(watchdog::abandon);
+            LeaseWatchdog handle = watchdog.handle();
+            StartTracker starts = new StartTracker(handle);
             this.fencing = parts.add(settings.fencing().apply(self));
             AgentPaths paths = AgentPaths.of(self, state);
             this.agents = parts.add(Agents.open(paths, fencing));
@@ -177,21 +154,34 @@ final class LiveNode implements ClusterNode {
                             Executor.start(
                                     SystemTime.INSTANCE,
                                     agents,
-                                    new ExecutorEventForwarder(loop, leaseWatchdog, emitter),
+                                    new ExecutorEventForwarder(loop, handle, starts, emitter),
                                     MAX_CONCURRENT_OPERATIONS,
                                     1));
+            this.gate = new OperationGate(executor, handle, starts, loop::submit, emitter);
             this.stopping =
-                    new ResourceShutdown(executor, () -> loop.submit(new Input.AllStopped()));
+                    new ResourceShutdown(
+                            executor,
+                            handle,
+                            starts,
+                            gate,
+                            () -> loop.submit(new Input.AllStopped()));
             loop.submit(new Input.Restored(stateMachine.state()));
             if (files.takeRecovered()) {
                 // The operator who started this generation has confirmed that the others are down.
                 membership.members().forEach(each -> loop.submit(new Input.Confirmed(each.name())));
             }
-            LinkListener linkEvents =
-                    new LinkEventHandler(self, loop, events, emitter, () -> store);
-            this.links = parts.add(Links.start(identity, settings.links(), linkEvents, leases));
-            links.setPeers(MembershipConversions.peers(membership));
-            this.tuning = new SafetyTuning(settings.links(), links, leaseWatchdog);
+            this.messages =
+                    new LinkEventHandler(
+                            identity,
+                            settings.links(),
+                            loop,
+                            events,
+                            emitter,
+                            watchdog,
+                            this::suspect);
+            this.links = messages.links();
+            AutoCloseable _ = parts.add(() -> links.close(false));
+            setMembers(membership);
             this.store =
                     parts.add(localStore.open(membership, stateMachine, new StoreEventHandler()));
             this.alerts = parts.add(new AlertService(self, this::submit));
@@ -211,8 +201,7 @@ final class LiveNode implements ClusterNode {
 
     /**
      * Halts the process after the failure of a component without which this node would keep its
-     * resources but not manage them. Other nodes then consider it dead, and the watchdog stops its
-     * resources.
+     * resources but not manage them. The resources keep running, and the next daemon adopts them.
      */
     private static void haltOnError(Throwable error) {
         LOG.error("this node is halting because of an internal error", error);
@@ -308,11 +297,6 @@ final class LiveNode implements ClusterNode {
         if (stateMachine.state().membership().generation() < localMembership.generation()) {
             submitLater(new Command.ChangeMembership(null, localMembership));
         }
-        Command.RecordFencing record = pendingConfirmation;
-        if (record != null) {
-            pendingConfirmation = null;
-            submitLater(record);
-        }
     }
 
     @Override
@@ -338,9 +322,7 @@ final class LiveNode implements ClusterNode {
             fencing.confirm(target);
             loop.submit(new Input.Confirmed(target));
             if (store.status().leader().isEmpty()) {
-                // This lets the survivor of two nodes continue. Nothing can be committed before
-                // that.
-                pendingConfirmation = record;
+                // The controller commits this once the survivor of two nodes has continued alone.
                 return CompletableFuture.completedFuture(
                         new Reply.Accepted(stateMachine.state().version()));
             }
@@ -369,7 +351,14 @@ final class LiveNode implements ClusterNode {
     @Override
     public NodeView view() {
         return NodeViews.of(
-                self, controller, stateMachine, leases, links, store, events, unavailableReason());
+                self,
+                controller,
+                stateMachine,
+                watchdog.handle(),
+                links,
+                store,
+                events,
+                unavailableReason());
     }
 
     private String unavailableReason() {
@@ -432,7 +421,7 @@ final class LiveNode implements ClusterNode {
         }
         loop.submit(new Input.LeaveRequested());
         if (left.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-            close();
+            close(true);
             return true;
         }
         LOG.warn("{} did not leave gracefully within {}; stopping its resources", self, timeout);
@@ -440,42 +429,49 @@ final class LiveNode implements ClusterNode {
         return false;
     }
 
-    /** Stops all local resources and then the node, without coordinating with the cluster. */
+    /** Stops the guarded resources and then the node, without coordinating with the cluster. */
     void stopHere() throws InterruptedException {
-        if (closed) {
-            return;
+        if (!closed) {
+            stopping.stopOnce(controller.unguarded())
+                    .forEach(each -> LOG.error("{} was not stopped", each));
+            close(true);
         }
-        executor.stopAll().forEach(each -> LOG.error("{} was not stopped", each));
-        loop.close();
-        executor.close();
-        if (!executor.held().isEmpty()) {
-            // Do this while the other nodes still consider this one alive and do not start its
-            // resources.
-            LOG.warn("leaving these resources to the lease watchdog: {}", executor.held());
-            leaseWatchdog.closeAndStop();
-        }
-        close();
     }
 
-    private void close() {
+    @Override
+    public void detach() {
+        if (!closed) {
+            close(false);
+        }
+    }
+
+    /**
+     * Stops the components.
+     *
+     * @param leaving whether the watchdog exits too, after it has stopped any guarded resource
+     */
+    private void close(boolean leaving) {
         closed = true;
         loop.close();
+        stopping.cancel();
         alerts.close();
+        executor.close();
+        boolean stopped = leaving && watchdog.handle().shutDown();
         store.handOverLeadership();
-        links.close(true);
+        links.close(stopped);
         synchronized (replacing) {
             store.close();
         }
-        executor.close();
         spool.close();
         agents.close();
         fencing.close();
-        leaseWatchdog.close();
+        if (!leaving) {
+            watchdog.handle().detach();
+        }
     }
 
     /** Handles a change of the replicated state. Called on the store's thread. */
     private void changed(Input input) {
-        loop.submit(input);
         ClusterState now =
                 switch (input) {
                     case Input.Applied applied
@@ -491,6 +487,7 @@ final class LiveNode implements ClusterNode {
                 new SavedConfiguration(files.state()).save(now);
             }
         }
+        loop.submit(input);
     }
 
     /**
@@ -499,13 +496,27 @@ final class LiveNode implements ClusterNode {
      */
     private void adopt(ClusterState now) {
         try {
-            links.setPeers(MembershipConversions.peers(now.membership()));
-            tuning.update(SafetySettings.of(now.cib()).settings());
+            setMembers(now.membership());
+            watchdog.setSettings(SafetySettings.of(now.cib()).settings());
             fencing.configuration(now);
         } catch (RuntimeException defect) {
             LOG.error("cannot apply the committed configuration on this node", defect);
         }
         saveMembership(now.membership());
+    }
+
+    private void setMembers(Membership membership) {
+        List<Peer> members = MembershipConversions.peers(membership);
+        watchdog.setMembers(members);
+        links.setPeers(members);
+    }
+
+    /** Lets the store elect another leader without waiting for its timeout. */
+    private void suspect(String node) {
+        Store known = store;
+        if (known != null) { // the links start before the store
+            Thread.ofVirtual().start(() -> known.onPeerDead(node));
+        }
     }
 
     private void saveMembership(Membership now) {
@@ -533,15 +544,15 @@ final class LiveNode implements ClusterNode {
 
     private List<Input> poll() {
         List<Input> inputs = new ArrayList<>(1);
-        checkLease().ifPresent(inputs::add);
+        gate.poll();
         alerts.update(stateMachine.state(), controller.isEstablishedLeader());
         if (System.nanoTime() - lastPollNs > POLL_INTERVAL_NS) {
             lastPollNs = System.nanoTime();
-            tuning.poll();
             checkCertificate();
             versions.poll();
-            hardwareWatchdog.poll();
+            hardwareWatchdog.poll(watchdog.handle().isDeviceFed());
             StoreStatus status = store.status();
+            watchdog.poll(status.leader().isPresent(), links::isUp);
             LeadershipReconciler.correction(status, controller.leader(), controller.leaderTerm())
                     .ifPresent(
                             input -> {
@@ -550,7 +561,6 @@ final class LiveNode implements ClusterNode {
                             });
             if (controller.isEstablishedLeader()) {
                 rejoins.poll(stateMachine.state(), controller::isOfThisGeneration);
-                inputs.addAll(stores.poll(status, links::isUp, lastPollNs));
             }
         }
         return inputs;
@@ -574,49 +584,17 @@ final class LiveNode implements ClusterNode {
         }
     }
 
-    private Optional<Input> checkLease() {
-        Optional<Input> change =
-                switch (leases.poll()) {
-                    case NONE -> Optional.empty();
-                    case HELD -> Optional.of(new Input.LeaseHeld());
-                    case LAPSED -> Optional.of(new Input.LeaseExpired());
-                };
-        while (!waiting.isEmpty() && leases.remainingNs() > 0) {
-            execute(waiting.remove());
-        }
-        return change;
-    }
-
     private void applyEffect(Effect effect) {
         switch (effect) {
             case Effect.Submit submit -> submitLater(submit.command());
-            case Effect.Send send -> send(send.to(), send.message());
-            case Effect.Execute execute -> {
-                if (leases.remainingNs() > 0) {
-                    execute(execute.request());
-                } else {
-                    waiting.add(execute.request());
-                }
-            }
-            case Effect.Forget forget -> forget(forget.resource());
-            case Effect.StopEverything stop -> {
-                waiting.clear();
-                stopping.start(stop.reason());
-            }
+            case Effect.Send send -> messages.send(send.to(), send.message());
+            case Effect.Execute execute -> gate.submit(execute.request());
+            case Effect.Forget forget -> gate.forget(forget.resource());
+            case Effect.AdoptResources _ -> gate.adopt();
+            case Effect.StopEverything stop -> stopping.start(stop.reason(), stop.except());
             case Effect.Fence fence -> fence(fence);
-            case Effect.UpdateLeases update -> {
-                leases.update(update);
-                links.heartbeatNow();
-            }
-            case Effect.ReportRevocation notification ->
-                    send(
-                            notification.to(),
-                            new NodeMessage.RevocationAck(
-                                    notification.node(),
-                                    notification.session(),
-                                    notification.revocation(),
-                                    leases.remainingMs(notification.node())));
-            case Effect.SetLeaseExpiryPolicy lapse -> leases.policy(lapse.policy());
+            case Effect.ConfigureLease lease -> watchdog.configure(lease.configuration());
+            case Effect.LeaderSuspected leader -> suspect(leader.node());
             case Effect.ContinueAlone alone ->
                     Thread.ofVirtual().start(() -> continueAlone(alone.reason()));
             case Effect.RejoinGeneration restart -> rejoin(restart.generation());
@@ -650,39 +628,6 @@ final class LiveNode implements ClusterNode {
                                 });
     }
 
-    private void send(String to, NodeMessage message) {
-        if (to.equals(self)) {
-            loop.submit(new Input.Received(self, message));
-        } else if (!links.send(to, message.encode())) {
-            LOG.debug("{} to {} was dropped", message, to);
-        }
-    }
-
-    private void execute(OperationRequest request) {
-        if (!request.operation().equals("cancel")) {
-            emitter.operationStarted(request);
-            executor.execute(request);
-            return;
-        }
-        String operation = request.parameters().getOrDefault("CRM_meta_operation", "monitor");
-        boolean _ = executor.cancel(request.resource(), operation, request.intervalMs());
-        long nowS = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis());
-        loop.submit(
-                new Input.Finished(
-                        new OperationResult(
-                                request, 0, 0, OperationResult.Status.DONE, "", 0, 0, nowS, nowS)));
-    }
-
-    private void forget(String resource) {
-        for (OperationRequest request : executor.recurring()) {
-            if (request.resource().equals(resource)) {
-                boolean _ =
-                        executor.cancel(
-                                request.resource(), request.operation(), request.intervalMs());
-            }
-        }
-    }
-
     private void fence(Effect.Fence fence) {
         var _ =
                 fencing.fence(fence.target(), fence.action(), fence.timeoutMs(), fence.delayMs())
@@ -700,42 +645,6 @@ final class LiveNode implements ClusterNode {
                                                                         false,
                                                                         System.currentTimeMillis(),
                                                                         String.valueOf(failure)))));
-    }
-
-    private void onWatchdogReport(WatchdogReport watchdogReport) {
-        switch (watchdogReport) {
-            case WatchdogReport.Ready ready ->
-                    LOG.info("the lease watchdog is process {}", ready.pid());
-            case WatchdogReport.Acknowledged _ -> {
-                // handled by LeaseWatchdog itself
-            }
-            case WatchdogReport.Lapsed lapsed -> {
-                LOG.warn(
-                        "the lease has expired (detected {} ms late): {}",
-                        lapsed.lateMs(),
-                        lapsed.policy());
-                loop.submit(new Input.Tick());
-            }
-            case WatchdogReport.Stopped stopped -> {
-                emitter.watchdogStopped(stopped);
-                LOG.warn("the lease watchdog stopped {}: {}", stopped.id(), stopped.rc());
-            }
-            case WatchdogReport.Demoted demoted ->
-                    LOG.warn("the lease watchdog demoted {}", demoted.id());
-            case WatchdogReport.AllStopped all ->
-                    LOG.warn(
-                            "the lease watchdog finished in {} ms, {} failed",
-                            all.ms(),
-                            all.failed());
-            case WatchdogReport.SelfFencing self ->
-                    LOG.error("resetting this machine: {}", self.method());
-            case WatchdogReport.HardwareWatchdog fed -> hardwareWatchdog.fed(fed.fed());
-            case WatchdogReport.Message remark -> LOG.info("lease watchdog: {}", remark.text());
-            case WatchdogReport.Died died -> {
-                hardwareWatchdog.fed(false);
-                LOG.error("the lease watchdog died: {}", died.cause());
-            }
-        }
     }
 
     /** Handles store events. */

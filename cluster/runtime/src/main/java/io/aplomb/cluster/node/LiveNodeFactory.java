@@ -1,6 +1,7 @@
 package io.aplomb.cluster.node;
 
 import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.watchdog.LeaseWatchdog;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -16,6 +17,11 @@ public final class LiveNodeFactory implements ClusterNodeFactory {
     @Override
     public ClusterNode start(Path stateDirectory) throws IOException {
         return new SupervisedNode(stateDirectory, settings);
+    }
+
+    @Override
+    public boolean isDetached(Path stateDirectory) throws IOException {
+        return LeaseWatchdog.hasSession(stateDirectory);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.aplomb.cluster.node;
 
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.MembershipCodec;
-import io.aplomb.cluster.watchdog.LeaseWatchdogLog;
 import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,8 +13,8 @@ import java.util.Optional;
  * The files in a node's state directory, apart from its identity ({@code pki/}) and the store
  * ({@code store/}). {@code membership} holds the last known membership. {@code begun} holds the
  * identity with which the store was initialized. {@code recovered} exists from a recovery until the
- * next start. {@code guard} records what the lease watchdog did after the daemon died. Updates are
- * atomic, even across a power failure.
+ * next start. {@code guard} records what the lease watchdog did while no daemon was attached, and
+ * {@code guard.PID} is its socket. Updates are atomic, even across a power failure.
  */
 public final class NodeFiles {
     private static final String RECOVERED = "recovered";
@@ -34,10 +33,6 @@ public final class NodeFiles {
     /** Returns the store's data directory. */
     Path store() {
         return state.resolve("store");
-    }
-
-    LeaseWatchdogLog watchdogLog() {
-        return new LeaseWatchdogLog(state.resolve("guard"));
     }
 
     private Path membershipFile() {

@@ -6,10 +6,11 @@ import io.aplomb.cluster.fenceagent.FenceAgents;
 import io.aplomb.cluster.heartbeat.LinkSettings;
 import io.aplomb.cluster.store.StoreTimings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * Immutable node settings. Cluster properties may override some of them ({@link SafetyTuning}).
+ * Immutable node settings.
  *
  * @param fencing creates the fencing for the named node
  * @param program the main executable, which agents may call under its other names
@@ -24,13 +25,11 @@ public record NodeSettings(
         EventSink eventSink,
         VersionRange versions) {
 
-    /**
-     * Returns the defaults: failover in well under half a second, and fencing with the configured
-     * devices.
-     */
+    /** Returns the defaults, which include fencing with the configured devices. */
     public static NodeSettings defaults(Path program) {
         return new NodeSettings(
-                LinkSettings.defaults(),
+                LinkSettings.defaults()
+                        .withHeartbeat(Duration.ofMillis(500), Duration.ofSeconds(5)),
                 StoreTimings.STANDARD,
                 self -> new DeviceFencing(self, FenceAgents.ofThisMachine()),
                 program,

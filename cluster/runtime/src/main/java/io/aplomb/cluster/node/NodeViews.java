@@ -3,14 +3,17 @@ package io.aplomb.cluster.node;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Controller;
 import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.PendingRequest;
 import io.aplomb.cluster.heartbeat.Links;
 import io.aplomb.cluster.heartbeat.LinksReport;
+import io.aplomb.cluster.lease.LeaseStatus;
 import io.aplomb.cluster.node.NodeView.LinkView;
 import io.aplomb.cluster.node.NodeView.MemberView;
 import io.aplomb.cluster.store.MemberId;
 import io.aplomb.cluster.store.Store;
 import io.aplomb.cluster.store.StoreStatus;
+import io.aplomb.cluster.watchdog.LeaseWatchdog;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,10 +22,13 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /** Assembles a {@link NodeView} from the components of a node. */
 final class NodeViews {
     private static final long REPORT_TIMEOUT_MS = 500;
+    private static final LeaseStatus.Peer SELF = new LeaseStatus.Peer(true, 0, 0);
+    private static final LeaseStatus.Peer UNHEARD = new LeaseStatus.Peer(false, -1, 0);
 
     private NodeViews() {}
 
@@ -30,7 +36,7 @@ final class NodeViews {
             String self,
             Controller controller,
             ReplicatedClusterState stateMachine,
-            NodeLease leases,
+            LeaseWatchdog watchdog,
             Links links,
             Store store,
             EventLog events,
@@ -38,14 +44,19 @@ final class NodeViews {
         ClusterState state = stateMachine.state();
         StoreStatus status = store.status();
         Map<String, LinksReport.PeerReport> peers = peers(links);
+        Map<String, LeaseStatus.Peer> heard = watchdog.status().peers();
         List<MemberView> members = new ArrayList<>();
         for (Member member : state.membership().members()) {
             LinksReport.PeerReport peer = peers.get(member.name());
             boolean me = member.name().equals(self);
+            LeaseStatus.Peer heartbeats = me ? SELF : heard.getOrDefault(member.name(), UNHEARD);
             members.add(
                     new MemberView(
                             member.name(),
                             me || (peer != null && peer.up()),
+                            heartbeats.heard(),
+                            heartbeats.silentMs(),
+                            heartbeats.longestGapMs(),
                             -1,
                             peer == null ? List.of() : links(peer)));
         }
@@ -55,7 +66,8 @@ final class NodeViews {
                 status.term(),
                 stateMachine.index(),
                 noQuorumReason(state, status, members, failureReason),
-                Math.max(0, TimeUnit.NANOSECONDS.toMillis(leases.remainingNs())),
+                Math.max(0, TimeUnit.NANOSECONDS.toMillis(watchdog.remainingNs())),
+                watchdog.configuration().timing().silenceMs(),
                 controller.isEstablishedLeader() ? pendingOperations(state) : List.of(),
                 members,
                 events.newest());
@@ -98,26 +110,36 @@ final class NodeViews {
         if (!failureReason.isEmpty()) {
             return Optional.of(failureReason);
         }
-        if (status.leader().isPresent()) {
+        Membership membership = state.membership();
+        long linked = voters(membership, members, MemberView::reachable);
+        long heard = voters(membership, members, MemberView::heard);
+        int quorum = membership.quorum();
+        if (linked >= quorum && heard < quorum) {
+            return Optional.of(
+                    "%d of %d voters answer heartbeats (UDP), %d are needed"
+                            .formatted(heard, membership.voters(), quorum));
+        }
+        if (status.leader().isPresent() && heard >= quorum) {
             return Optional.empty();
         }
-        long reachable =
-                members.stream()
-                        .filter(MemberView::reachable)
-                        .filter(
-                                member ->
-                                        state.membership()
-                                                .find(member.name())
-                                                .filter(Member::votes)
-                                                .isPresent())
-                        .count();
-        int voters = state.membership().voters();
-        int quorum = state.membership().quorum();
+        if (linked >= quorum) {
+            return Optional.of("an election is in progress");
+        }
+        String reason =
+                "%d of %d voters are reachable from here, %d are needed"
+                        .formatted(linked, membership.voters(), quorum);
         return Optional.of(
-                reachable >= quorum
-                        ? "an election is in progress"
-                        : "%d of %d voters are reachable from here, %d are needed"
-                                .formatted(reachable, voters, quorum));
+                heard >= quorum
+                        ? reason + "; others answer heartbeats, but their daemons do not"
+                        : reason);
+    }
+
+    private static long voters(
+            Membership membership, List<MemberView> members, Predicate<MemberView> condition) {
+        return members.stream()
+                .filter(condition)
+                .filter(member -> membership.find(member.name()).filter(Member::votes).isPresent())
+                .count();
     }
 
     private static List<String> pendingOperations(ClusterState state) {

@@ -177,4 +177,15 @@ final class SupervisedNode implements ClusterNode {
             lock.unlock();
         }
     }
+
+    @Override
+    public void detach() {
+        lock.lock();
+        try {
+            stopped = true;
+            node.detach();
+        } finally {
+            lock.unlock();
+        }
+    }
 }

@@ -1,75 +1,147 @@
 package io.aplomb.cluster.watchdog;
 
-import io.aplomb.cluster.lease.LeaseExpiryPolicy;
-import io.aplomb.linux.Descriptors;
-import io.aplomb.linux.Processes;
-import io.aplomb.linux.SystemCallException;
-import java.io.Closeable;
+import com.google.protobuf.ByteString;
+import io.aplomb.cluster.heartbeat.Peer;
+import io.aplomb.cluster.lease.LeaseConfiguration;
+import io.aplomb.cluster.lease.LeasePhase;
+import io.aplomb.cluster.lease.LeaseStatus;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Daemon-side handle of the lease watchdog, a separate process that stops this node's resources
- * when its lease expires. This class starts the process, sends it commands and receives its
- * reports. If the process dies or hangs, it is restarted with the full state.
+ * Daemon-side handle of the lease watchdog, a separate process that exchanges heartbeats, maintains
+ * this node's lease and stops its resources when the lease ends. The process outlives the daemon.
+ * If it dies or hangs, it is replaced by one with the same state.
  *
- * <p>Thread-safe. Only the close methods wait for the process.
+ * <p>Thread-safe. Only the static methods and the methods that end the handle block.
  */
-public final class LeaseWatchdog implements Closeable {
+public final class LeaseWatchdog {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseWatchdog.class);
 
-    private static final int READ_BYTES = 1 << 14;
-    private static final int SIGKILL = 9;
-    private static final long RESTART_DELAY_MS = 1_000;
-    private static final long SHUTDOWN_TIMEOUT_MS = 5_000;
+    /**
+     * Time for a running process to answer a new daemon. It is long, because killing the process
+     * loses the only copy of its state.
+     */
+    private static final long ATTACH_TIMEOUT_MS = 10_000;
 
-    /** A process that lives at least this long does not count as a failed start. */
-    private static final long MIN_UPTIME_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Time for an acknowledgement, which allows for the replacement of a hung process. */
+    private static final long ACKNOWLEDGE_TIMEOUT_MS = 5_000;
 
-    private final List<String> program;
-    private final Consumer<WatchdogReport> listener;
     private final WatchdogOutbox outbox;
-    private final CountDownLatch ended = new CountDownLatch(1);
-    private volatile int pid;
+    private final WatchdogSupervisor supervisor;
+    private final ExecutorService reporter =
+            Executors.newSingleThreadExecutor(
+                    Thread.ofPlatform().daemon().name("lease-watchdog-reports").factory());
+
+    /** Receiver of the watchdog's messages. */
+    public interface Listener {
+        /** Receives a status on every change and ten times a second, in order. Must not block. */
+        void status(LeaseStatus status);
+
+        /** Receives the reports in order. */
+        void report(WatchdogReport report);
+    }
+
+    private record Running(
+            WatchdogConnection connection, WatchdogMessage.Hello hello, WatchdogState state) {}
 
     private LeaseWatchdog(
-            LeaseWatchdogSettings settings,
-            List<String> program,
-            Consumer<WatchdogReport> listener) {
-        this.program = List.copyOf(program);
-        this.listener = listener;
-        this.outbox = new WatchdogOutbox(settings);
+            WatchdogLauncher launcher,
+            WatchdogState state,
+            IntSupplier previousLeaseMs,
+            Listener listener) {
+        this.outbox = new WatchdogOutbox(state, listener::status);
+        this.supervisor =
+                new WatchdogSupervisor(
+                        launcher, outbox, previousLeaseMs, report -> forward(report, listener));
     }
 
     /**
-     * Starts the watchdog in the network namespace of the calling thread.
+     * Attaches to the watchdog of a state directory, or starts one in the namespaces of the calling
+     * thread. A running watchdog keeps its state until a method of this class changes it.
      *
-     * @param reportLog the log to which it writes its reports once the daemon is gone
-     * @param listener receives all reports in order, and must return promptly
+     * @param previousLeaseMs returns the longest grant that any process may have issued so far
      * @throws IOException if the process cannot be started
      */
-    public static LeaseWatchdog start(
-            LeaseWatchdogSettings settings,
-            LeaseWatchdogLog reportLog,
-            Consumer<WatchdogReport> listener)
+    public static LeaseWatchdog open(
+            Path directory, String self, IntSupplier previousLeaseMs, Listener listener)
             throws IOException {
-        LeaseWatchdog watchdog =
-                new LeaseWatchdog(settings, WatchdogLauncher.commandLine(reportLog), listener);
-        Running first = watchdog.spawn();
-        Thread _ =
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("lease-watchdog")
-                        .start(() -> watchdog.supervise(first));
+        return open(
+                new WatchdogLauncher(directory, WatchdogLauncher.THIS_BUILD),
+                self,
+                previousLeaseMs,
+                listener);
+    }
+
+    static LeaseWatchdog open(
+            WatchdogLauncher launcher, String self, IntSupplier previousLeaseMs, Listener listener)
+            throws IOException {
+        Optional<Running> running = find(launcher.directory());
+        if (running.isPresent() && !running.get().state().network().self().equals(self)) {
+            running.get().connection().close();
+            throw new IOException(
+                    "the lease watchdog of node %s is still running in %s (process %d)"
+                            .formatted(
+                                    running.get().state().network().self(),
+                                    launcher.directory(),
+                                    running.get().hello().pid()));
+        }
+        WatchdogState state =
+                running.map(Running::state).orElseGet(() -> WatchdogState.initial(self));
+        LeaseWatchdog watchdog = new LeaseWatchdog(launcher, state, previousLeaseMs, listener);
+        if (running.isPresent()) {
+            watchdog.supervisor.start(running.get().connection(), running.get().hello());
+        } else {
+            watchdog.supervisor.start();
+        }
         return watchdog;
+    }
+
+    /** Returns the initialized watchdog of a directory, and kills those that are hung or unused. */
+    private static Optional<Running> find(Path directory) throws IOException {
+        Optional<Running> found = Optional.empty();
+        for (WatchdogConnection connection : WatchdogConnection.connectAll(directory)) {
+            Optional<WatchdogMessage.Hello> hello = connection.awaitHello(ATTACH_TIMEOUT_MS);
+            Optional<WatchdogState> state = hello.flatMap(WatchdogMessage.Hello::state);
+            if (state.isPresent() && found.isEmpty()) {
+                found = Optional.of(new Running(connection, hello.orElseThrow(), state.get()));
+            } else {
+                LOG.warn(
+                        "killing the lease watchdog {}, which is hung or unused", connection.pid());
+                connection.kill();
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Returns whether an earlier daemon has left a watchdog with a session. No node may be running
+     * on the directory.
+     */
+    public static boolean hasSession(Path directory) throws IOException {
+        Optional<Running> running = find(directory);
+        running.ifPresent(found -> found.connection().close());
+        return running.filter(found -> found.state().lease().session() != 0).isPresent();
+    }
+
+    private void forward(WatchdogReport report, Listener listener) {
+        try {
+            reporter.execute(() -> listener.report(report));
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("dropping {}", report);
+        }
     }
 
     /** Applies new settings, which also affect any stop in progress. */
@@ -77,22 +149,52 @@ public final class LeaseWatchdog implements Closeable {
         outbox.configure(settings);
     }
 
+    /** Configures the lease protocol. */
+    public void configure(LeaseConfiguration configuration) {
+        outbox.configure(configuration);
+    }
+
+    /** Returns the last configuration, which may be that of an earlier daemon. */
+    public LeaseConfiguration configuration() {
+        return outbox.configuration();
+    }
+
+    /** Sets the members, including this node. The keys of removed members are dropped. */
+    public void setMembers(List<Peer> members) {
+        outbox.changeNetwork(network -> network.withMembers(members));
+    }
+
+    /** Returns the last members, which may be those of an earlier daemon. */
+    public List<Peer> members() {
+        return outbox.network().members();
+    }
+
+    /** Returns the key with which a peer verifies this node's heartbeats. It is confidential. */
+    public ByteString keyFor(Peer peer) {
+        return outbox.network().keyFor(peer);
+    }
+
+    /** Sets the key that a peer has sent for its heartbeats. One of the wrong size is ignored. */
+    public void setKey(Peer peer, ByteString key) {
+        if (key.size() == HeartbeatNetwork.KEY_BYTES) {
+            outbox.changeNetwork(network -> network.withKey(peer.id(), key));
+        }
+    }
+
     /**
-     * Sets the time until which this node may keep its resources.
+     * Shows that the daemon can manage its resources. Call this ten times a second.
      *
-     * @param deadlineNs a {@link System#nanoTime} value, which may also shorten the current lease
-     * @param policy the action to take when the deadline passes
+     * @param leaderContact whether the daemon is in contact with a leader, or is the leader
      */
-    public void lease(long deadlineNs, LeaseExpiryPolicy policy) {
-        outbox.lease(new WatchdogCommand.Lease(deadlineNs, policy));
+    public void keepalive(boolean leaderContact) {
+        outbox.send(new WatchdogCommand.Keepalive(leaderContact));
     }
 
     /**
      * Registers a resource. Call this before starting the resource, and again when its stop steps
      * change.
      *
-     * @return a future that completes once the watchdog knows the resource, after which it may be
-     *     started
+     * @return a future that completes once the watchdog knows the resource
      */
     public CompletableFuture<Void> register(LeasedResource resource) {
         return outbox.register(resource);
@@ -103,167 +205,104 @@ public final class LeaseWatchdog implements Closeable {
         outbox.release(id);
     }
 
-    /** Returns the PID of the watchdog, which changes on a restart. */
+    /**
+     * Names all resources that are being started or promoted. While one is named, the watchdog does
+     * not announce that the resources are stopped.
+     *
+     * @return a future after which an operation may begin, if {@link #remainingNs} is positive then
+     */
+    public CompletableFuture<Void> setStarting(Set<String> ids) {
+        return outbox.setStarting(ids);
+    }
+
+    /** Gives up the lease, and makes the watchdog stop all guarded resources. */
+    public void surrender(String reason) {
+        outbox.send(new WatchdogCommand.Surrender(reason));
+    }
+
+    /** Returns a future that completes once a status reflects all earlier calls. */
+    public CompletableFuture<Void> acknowledgement() {
+        return outbox.acknowledgement();
+    }
+
+    /** Returns the last status. */
+    public LeaseStatus status() {
+        return outbox.status();
+    }
+
+    /**
+     * Returns how long operations may still begin according to the last status; 0 if they may not.
+     */
+    public long remainingNs() {
+        LeaseStatus.OwnLease own = status().own();
+        return own.phase() == LeasePhase.ACTIVE
+                ? Math.max(0, own.untilNs() - BootClock.nowNs())
+                : 0;
+    }
+
+    /** Returns whether the watchdog was stopping resources at the last status. */
+    public boolean isStopping() {
+        return outbox.isStopping();
+    }
+
+    /** Returns whether the watchdog feeds a watchdog device. */
+    public boolean isDeviceFed() {
+        return outbox.isDeviceFed();
+    }
+
+    /** Returns the IDs of the registered resources that are guarded. */
+    public Set<String> guarded() {
+        return outbox.guarded();
+    }
+
+    /** Returns the PID of the watchdog, or 0 while it is being started or replaced. */
     public int pid() {
-        return pid;
+        return supervisor.pid();
+    }
+
+    /** Disconnects, and leaves the watchdog and the resources running for the next daemon. */
+    public void detach() {
+        if (pid() != 0 || configuration().ownSession() != 0) {
+            awaitAcknowledgement();
+        }
+        supervisor.stop().ifPresent(WatchdogConnection::close);
+        end();
     }
 
     /**
-     * Shuts down the watchdog and waits for it to exit. It finishes any stops in progress but
-     * starts no new ones.
+     * Gives up the lease and waits for the watchdog to exit. It first stops the guarded resources
+     * that are still registered. If that fails and self-fencing is configured, it fences this
+     * machine.
+     *
+     * @return whether all guarded resources are stopped
      */
-    @Override
-    public void close() {
-        close(false);
+    public boolean shutDown() {
+        if (!guarded().isEmpty()) {
+            awaitAcknowledgement();
+        }
+        supervisor.stop().ifPresent(this::shutDown);
+        end();
+        return guarded().isEmpty();
     }
 
-    /**
-     * Like {@link #close()}, but the watchdog first stops all registered resources. If that fails
-     * and self-fencing is configured, it fences this machine, because no other process remains to
-     * do so.
-     */
-    public void closeAndStop() {
-        close(true);
+    private void shutDown(WatchdogConnection connection) {
+        surrender("its daemon has stopped");
+        outbox.ping();
+        outbox.send(new WatchdogCommand.Shutdown());
+        boolean _ = connection.awaitExit(outbox.settings().stopMarginMs() + ACKNOWLEDGE_TIMEOUT_MS);
+        connection.kill();
     }
 
-    private void close(boolean stopAll) {
-        outbox.close(stopAll);
-        // The watchdog finishes any stops in progress before it exits.
-        long shutdownMs = outbox.settings().stopMarginMs() + SHUTDOWN_TIMEOUT_MS;
-        try {
-            if (!ended.await(shutdownMs, TimeUnit.MILLISECONDS)) {
-                kill();
-            }
-        } catch (InterruptedException interrupted) {
-            kill();
-            Thread.currentThread().interrupt();
-        }
+    private void awaitAcknowledgement() {
+        acknowledgement()
+                .completeOnTimeout(null, ACKNOWLEDGE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .exceptionally(_ -> null)
+                .join();
     }
 
-    /** A running watchdog process and the daemon's ends of its pipes. */
-    private record Running(int pid, int commandsFd, int reportsFd) {}
-
-    private Running spawn() throws SystemCallException {
-        Descriptors.Pipe commands = Descriptors.pipe();
-        Descriptors.Pipe reports = Descriptors.pipe();
-        try {
-            List<String> variables = new ArrayList<>();
-            WatchdogLauncher.ENVIRONMENT.forEach(
-                    (name, value) -> variables.add(name + '=' + value));
-            Descriptors.makeNonBlocking(commands.writeFd());
-            pid =
-                    Processes.spawnIsolated(
-                            program.getFirst(),
-                            program,
-                            variables,
-                            commands.readFd(),
-                            reports.writeFd());
-            return new Running(pid, commands.writeFd(), reports.readFd());
-        } catch (SystemCallException refused) {
-            Descriptors.close(commands.writeFd());
-            Descriptors.close(reports.readFd());
-            throw refused;
-        } finally {
-            Descriptors.close(commands.readFd());
-            Descriptors.close(reports.writeFd());
-        }
-    }
-
-    private void supervise(Running first) {
-        try {
-            communicate(first);
-            while (!outbox.isClosed()) {
-                try {
-                    communicate(spawn());
-                } catch (SystemCallException refused) {
-                    LOG.error("cannot start the lease watchdog: {}", refused.getMessage());
-                    outbox.pause(RESTART_DELAY_MS);
-                }
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        } finally {
-            outbox.abandon();
-            ended.countDown();
-        }
-    }
-
-    /** Exchanges messages with a watchdog process until it exits. */
-    private void communicate(Running running) throws InterruptedException {
-        long startNs = System.nanoTime();
-        WatchdogCommandWriter writer =
-                new WatchdogCommandWriter(outbox, running.commandsFd, this::kill);
-        Thread writing = Thread.ofPlatform().daemon().name("lease-watchdog-commands").start(writer);
-        String cause = "its pipe was closed";
-        try {
-            receive(running.reportsFd);
-        } catch (SystemCallException broken) {
-            cause = broken.getMessage();
-        }
-        writer.stop();
-        writing.join();
-        String status = terminate(running);
-        if (!outbox.isClosed()) {
-            notifyListener(new WatchdogReport.Died(running.pid, cause + ", " + status));
-            if (System.nanoTime() - startNs < MIN_UPTIME_NS) {
-                outbox.pause(RESTART_DELAY_MS);
-            }
-        }
-    }
-
-    private void receive(int fd) throws SystemCallException {
-        LineBuffer input = new LineBuffer();
-        for (byte[] bytes = Descriptors.read(fd, READ_BYTES);
-                bytes.length > 0;
-                bytes = Descriptors.read(fd, READ_BYTES)) {
-            input.add(bytes).forEach(this::receive);
-        }
-    }
-
-    private void receive(String line) {
-        WatchdogReport report;
-        try {
-            report = WatchdogReportCodec.read(line);
-        } catch (IllegalArgumentException unreadable) {
-            // The JVM may print its own messages to this pipe.
-            LOG.warn("lease watchdog output: {}", line);
-            return;
-        }
-        if (report instanceof WatchdogReport.Acknowledged(long number)) {
-            outbox.acknowledge(number);
-        } else {
-            notifyListener(report);
-        }
-    }
-
-    private void notifyListener(WatchdogReport report) {
-        try {
-            listener.accept(report);
-        } catch (RuntimeException failure) {
-            LOG.error("{}", report, failure);
-        }
-    }
-
-    /**
-     * Closes the pipes, and kills and reaps the process. A watchdog that has closed its pipes is
-     * useless even if it is still alive.
-     */
-    private static String terminate(Running running) {
-        try {
-            Descriptors.close(running.commandsFd);
-            Descriptors.close(running.reportsFd);
-            boolean _ = Processes.signal(running.pid, SIGKILL);
-            return "status " + Processes.awaitStatus(running.pid);
-        } catch (SystemCallException refused) {
-            return refused.reason();
-        }
-    }
-
-    private void kill() {
-        try {
-            boolean _ = Processes.signal(pid, SIGKILL);
-        } catch (SystemCallException refused) {
-            LOG.error("the lease watchdog hangs and cannot be killed: {}", refused.getMessage());
-        }
+    private void end() {
+        outbox.disconnect();
+        outbox.abandon();
+        reporter.close();
     }
 }

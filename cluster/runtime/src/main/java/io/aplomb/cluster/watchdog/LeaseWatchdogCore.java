@@ -1,211 +1,315 @@
 package io.aplomb.cluster.watchdog;
 
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeasePhase;
+import io.aplomb.cluster.lease.LeaseStatus;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.cluster.watchdog.TrackedResource.Stage;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
- * Decision logic of the lease watchdog, which maps (state, event, time) to effects.
+ * Decision logic of the lease watchdog, which maps (state, event, time) to effects. It maintains
+ * one invariant: a guarded resource runs only while the lease permits it.
  *
  * <pre>
- *             lease                deadline passes, or the daemon dies
- *  no lease ---------&gt; leased ---------------------------------&gt; stop round: all removals, then
- *                        ^                                        steps, dependents first
- *                        | lease                                       |
- *                        +---------------- all stopped &lt;---------------+
- *                                                                      | a stop failed, or the margin expired
- *                                                                      v
- *                                                                   self-fencing
+ *  lease                                   guarded resources
+ *  valid, or any under the policy FREEZE   keep running
+ *  the same, in phase RELEASING            orderly round
+ *  none, expired or surrendered            emergency round --failure, or margin over--&gt; self-fencing
  * </pre>
  *
- * <p>A resource that is registered without a lease is stopped immediately. A stop round always runs
- * to completion, even if a new lease arrives, because a partial stop is worse than a complete one.
- * The daemon is notified of what was stopped.
+ * <p>A round always runs to completion, even if a new lease arrives, because a partial stop is
+ * worse than a complete one. Unguarded resources are never touched.
  *
- * <p>The caller must deliver {@link WatchdogEvent.Tick} after the events that had arrived by that
- * time, so that a renewal written to the pipe before the deadline counts.
+ * <p>The core does not compare the lease with the clock. The caller delivers {@link
+ * WatchdogEvent.Lease} at {@link #dueNs}, whenever the phase changes, and after every command that
+ * affects the lease.
  */
 final class LeaseWatchdogCore {
 
     /** If the machine still runs this long after a reset attempt, the next method is tried. */
     private static final long FENCING_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
+    /** The age of the last keepalive at which the daemon cannot be trusted to cancel a start. */
+    private static final long DAEMON_UNRESPONSIVE_NS = TimeUnit.MILLISECONDS.toNanos(300);
+
     private static final int NO_FENCING = -1;
 
-    private final Map<String, TrackedResource> held = new LinkedHashMap<>();
     private final List<WatchdogEffect> effects = new ArrayList<>();
+    private final StopRound round = new StopRound(effects::add);
     private LeaseWatchdogSettings settings = LeaseWatchdogSettings.DEFAULT;
-
-    private boolean leased;
-    private boolean hadValidLease;
-    private boolean lapsed;
-    private long deadlineNs;
+    private LeaseStatus.OwnLease lease = WatchdogState.NO_LEASE;
     private LeaseExpiryPolicy policy = LeaseExpiryPolicy.STOP;
 
-    private boolean inRound;
-    private long roundSinceNs;
-    private boolean overdue;
+    /** Whether this process has its state but has not seen the lease yet. */
+    private boolean awaitingLease;
 
-    private boolean orphaned;
-    private boolean shuttingDown;
+    /** When this process took over. The stop margin does not begin earlier. */
+    private long initializedNs;
+
+    private int daemonPid;
+    private long keepaliveNs;
+    private Set<String> starting = Set.of();
+
+    /** Whether everything must stop for the rest of the session, regardless of the policy. */
+    private boolean surrendered;
+
+    private boolean stopReported;
+    private boolean overdue;
+    private boolean exiting;
     private boolean suicide;
     private int fencing = NO_FENCING;
     private long fencingUntilNs;
-    private long runs;
 
     /** Processes an event and returns its effects. The time must never decrease. */
     List<WatchdogEffect> on(WatchdogEvent event, long nowNs) {
         switch (event) {
-            case WatchdogEvent.CommandReceived(WatchdogCommand command) ->
-                    handleCommand(command, nowNs);
-            case WatchdogEvent.Orphaned _ -> orphaned(nowNs);
+            case WatchdogEvent.CommandReceived(WatchdogCommand command) -> handle(command, nowNs);
+            case WatchdogEvent.Lease update -> updateLease(update, nowNs);
+            case WatchdogEvent.Detached _ -> {
+                daemonPid = 0;
+                setStarting(Set.of());
+            }
+            case WatchdogEvent.Abandoned _ -> {
+                surrendered = true;
+                exiting = true;
+            }
             case WatchdogEvent.Removed(String id, boolean succeeded) ->
-                    removed(id, succeeded, nowNs);
-            case WatchdogEvent.StepEnded(long run, int rc) -> stepEnded(run, rc, nowNs);
+                    round.removed(id, succeeded, nowNs);
+            case WatchdogEvent.StepEnded(long run, int rc) -> round.stepEnded(run, rc, nowNs);
             case WatchdogEvent.FencingEnded(int method, int rc) -> fencingEnded(method, rc, nowNs);
-            case WatchdogEvent.Tick _ -> onTick(nowNs);
+        }
+        if (!awaitingLease) {
+            enforce(nowNs, nowNs);
+            advance(nowNs);
         }
         List<WatchdogEffect> result = List.copyOf(effects);
         effects.clear();
         return result;
     }
 
-    /**
-     * Returns when the next {@link WatchdogEvent.Tick} is due, or {@link Long#MAX_VALUE} if never.
-     */
+    /** Returns when the next event is due, or {@link Long#MAX_VALUE} if never. */
     long dueNs() {
-        long due = leased && !lapsed ? deadlineNs : Long.MAX_VALUE;
-        if (inRound && !overdue) {
+        long due =
+                Math.min(round.stepDeadlineNs(), lease.held() ? lease.untilNs() : Long.MAX_VALUE);
+        if (round.isEmergency() && !overdue) {
             due = Math.min(due, marginEndNs());
         }
-        if (inRound && held.values().stream().anyMatch(TrackedResource::isKillable)) {
+        if (round.hasKillable()) {
             due = Math.min(due, gracefulStopEndNs());
         }
-        if (fencing != NO_FENCING) {
-            due = Math.min(due, fencingUntilNs);
+        if (daemonPid != 0 && hasForbiddenStart()) {
+            due = Math.min(due, keepaliveNs + DAEMON_UNRESPONSIVE_NS);
         }
-        for (TrackedResource tracked : held.values()) {
-            due = Math.min(due, tracked.stepDeadlineNs);
-        }
-        return due;
+        return fencing == NO_FENCING ? due : Math.min(due, fencingUntilNs);
     }
 
     /**
-     * Returns whether to feed the hardware watchdog. It is fed while this machine holds no resource
-     * without a lease, or can still stop them all within the margin.
+     * Returns whether to feed the hardware watchdog. It is fed while this machine holds no guarded
+     * resource without a lease, or can still stop them all within the margin.
      */
     boolean shouldFeed(long nowNs) {
         if (fencing != NO_FENCING) {
             return false;
         }
-        if (inRound) {
-            return nowNs < marginEndNs();
-        }
-        return hasValidLease(nowNs)
-                || held.values().stream().noneMatch(LeaseWatchdogCore::hasFailed);
+        return round.isEmergency() ? nowNs < marginEndNs() : !hasUnsafeFailure();
     }
 
-    private boolean hasValidLease(long nowNs) {
-        return leased && !orphaned && nowNs < deadlineNs;
+    boolean isStopping() {
+        return round.isInProgress();
+    }
+
+    LeaseWatchdogSettings settings() {
+        return settings;
+    }
+
+    List<LeasedResource> resources() {
+        return round.resources();
+    }
+
+    /** Returns the IDs of the registered resources. */
+    Set<String> ids() {
+        return resources().stream().map(LeasedResource::id).collect(Collectors.toSet());
+    }
+
+    private void handle(WatchdogCommand command, long nowNs) {
+        switch (command) {
+            case WatchdogCommand.Attach(int pid) -> {
+                daemonPid = pid;
+                keepaliveNs = nowNs;
+                exiting = false;
+            }
+            case WatchdogCommand.Initialize(WatchdogState state, _) -> {
+                settings = state.settings();
+                state.resources().forEach(round::register);
+                initializedNs = nowNs;
+                awaitingLease = true;
+            }
+            case WatchdogCommand.Configure(LeaseWatchdogSettings changed) -> settings = changed;
+            case WatchdogCommand.Register(LeasedResource resource) -> round.register(resource);
+            case WatchdogCommand.Release(String id) -> round.release(id);
+            case WatchdogCommand.Starting(Set<String> ids) -> setStarting(ids);
+            case WatchdogCommand.Keepalive _ -> keepaliveNs = nowNs;
+            case WatchdogCommand.Surrender _ -> {
+                surrendered = true;
+                if (!round.isInProgress()) {
+                    round.clearFailures();
+                }
+            }
+            case WatchdogCommand.Shutdown _ -> exiting = true;
+            case WatchdogCommand.ConfigureLease _,
+                    WatchdogCommand.ConfigureNetwork _,
+                    WatchdogCommand.Mark _ -> {}
+        }
+    }
+
+    /** A start that has overlapped a stop may have undone it, so the resource is stopped again. */
+    private void setStarting(Set<String> ids) {
+        starting.stream().filter(id -> !ids.contains(id)).forEach(round::reset);
+        starting = ids;
+    }
+
+    private void updateLease(WatchdogEvent.Lease update, long nowNs) {
+        LeaseStatus.OwnLease before = lease;
+        lease = update.own();
+        policy = update.policy();
+        awaitingLease = false;
+        round.setUnguarded(update.unguarded());
+        boolean sameSession = lease.session() == before.session();
+        boolean samePhase = sameSession && lease.phase() == before.phase();
+        surrendered &= sameSession;
+        stopReported &= samePhase;
+        if (lease.phase() == LeasePhase.EXPIRED && !samePhase) {
+            expire(nowNs);
+        } else if (samePhase && before.held() && !lease.held()) {
+            reportLapse(policy, nowNs);
+        } else if (lease.phase() == LeasePhase.ACTIVE
+                && mayRun()
+                && lease.held()
+                && !round.isInProgress()) {
+            round.clearFailures();
+        }
+    }
+
+    private void expire(long nowNs) {
+        // A resource that an orderly round could not stop has not been killed yet.
+        round.clearFailures();
+        LeaseExpiryPolicy action = expiryAction();
+        if (!surrendered) {
+            reportLapse(action, nowNs);
+        }
+        if (action == LeaseExpiryPolicy.SUICIDE && !settings.selfFence().isEmpty()) {
+            suicide = true;
+            round.guarded().forEach(round::remove);
+            startSelfFencing(nowNs);
+        }
+        enforce(lease.untilNs(), nowNs);
+    }
+
+    private void reportLapse(LeaseExpiryPolicy action, long nowNs) {
+        emit(
+                new WatchdogReport.Lapsed(
+                        action, TimeUnit.NANOSECONDS.toMillis(nowNs - lease.untilNs())));
+    }
+
+    private LeaseExpiryPolicy expiryAction() {
+        boolean harmsUnguarded = policy == LeaseExpiryPolicy.SUICIDE && round.hasUnguarded();
+        return surrendered || harmsUnguarded || policy == LeaseExpiryPolicy.FREEZE
+                ? LeaseExpiryPolicy.STOP
+                : policy;
+    }
+
+    /** Returns whether other nodes cannot be starting this node's resources. */
+    private boolean mayRun() {
+        return switch (lease.phase()) {
+            case NONE, ACTIVE, RELEASING ->
+                    !surrendered && (lease.held() || policy == LeaseExpiryPolicy.FREEZE);
+            case EXPIRED, STOPPED -> false;
+        };
+    }
+
+    /**
+     * Queues the resources that must stop.
+     *
+     * @param dueNs since when they have had to stop
+     */
+    private void enforce(long dueNs, long nowNs) {
+        if (suicide) {
+            return;
+        }
+        if (!mayRun()) {
+            round.stopAtOnce(expiryAction() == LeaseExpiryPolicy.DEMOTE, dueNs);
+        } else if (lease.phase() == LeasePhase.RELEASING) {
+            round.stopInOrder(nowNs);
+        }
+    }
+
+    private void advance(long nowNs) {
+        if (daemonPid != 0
+                && hasForbiddenStart()
+                && nowNs >= keepaliveNs + DAEMON_UNRESPONSIVE_NS) {
+            // It could resume after another node has taken over, and complete the start.
+            emit(
+                    new WatchdogReport.Message(
+                            "killing the unresponsive daemon, which is starting " + starting));
+            effects.add(new WatchdogEffect.KillDaemon(daemonPid));
+            daemonPid = 0;
+        }
+        round.abortOverdueSteps(nowNs);
+        if (round.isEmergency() && nowNs >= gracefulStopEndNs()) {
+            round.killRemaining();
+        }
+        round.proceed(starting, nowNs);
+        checkFencing(nowNs);
+        if (!round.isInProgress()) {
+            reportStop();
+            if (exiting && fencing == NO_FENCING) {
+                effects.add(new WatchdogEffect.Exit(!hasUnsafeFailure()));
+            }
+        }
+    }
+
+    private boolean hasForbiddenStart() {
+        return (!mayRun() || lease.phase() == LeasePhase.RELEASING)
+                && round.guarded().stream().anyMatch(tracked -> starting.contains(tracked.id()));
+    }
+
+    private boolean hasUnsafeFailure() {
+        return !mayRun() && round.isAny(Stage.FAILED);
+    }
+
+    /** Tells the lease protocol that the stop which its phase demands has ended. */
+    private void reportStop() {
+        boolean complete = round.guarded().isEmpty();
+        boolean due =
+                lease.phase() == LeasePhase.RELEASING
+                        || (lease.phase() == LeasePhase.EXPIRED && complete);
+        if (due && !stopReported && !suicide && round.areUnguarded(starting)) {
+            stopReported = true;
+            effects.add(new WatchdogEffect.StopFinished(complete));
+        }
     }
 
     private long marginEndNs() {
-        return roundSinceNs + TimeUnit.MILLISECONDS.toNanos(settings.stopMarginMs());
+        return Math.max(round.sinceNs(), initializedNs)
+                + TimeUnit.MILLISECONDS.toNanos(settings.stopMarginMs());
     }
 
     private long gracefulStopEndNs() {
-        return roundSinceNs + TimeUnit.MILLISECONDS.toNanos(settings.gracefulStopMs());
+        return round.sinceNs() + TimeUnit.MILLISECONDS.toNanos(settings.gracefulStopMs());
     }
 
-    private void handleCommand(WatchdogCommand command, long nowNs) {
-        switch (command) {
-            case WatchdogCommand.Configure(LeaseWatchdogSettings changed) -> settings = changed;
-            case WatchdogCommand.Lease(long untilNs, LeaseExpiryPolicy lapsePolicy) ->
-                    lease(untilNs, lapsePolicy, nowNs);
-            case WatchdogCommand.Register(LeasedResource leasedResource) ->
-                    register(leasedResource, nowNs);
-            case WatchdogCommand.Release(String id) -> release(id, nowNs);
-            case WatchdogCommand.Mark(long number) -> emit(new WatchdogReport.Acknowledged(number));
-            case WatchdogCommand.StopAll _ -> {
-                leased = false;
-                startRound(LeaseExpiryPolicy.STOP, nowNs, nowNs);
-            }
-            case WatchdogCommand.Shutdown _ -> {
-                shuttingDown = true;
-                if (!inRound) {
-                    effects.add(new WatchdogEffect.Exit(true));
-                }
-            }
-        }
-    }
-
-    private void lease(long untilNs, LeaseExpiryPolicy lapsePolicy, long nowNs) {
-        leased = true;
-        deadlineNs = untilNs;
-        policy = lapsePolicy;
-        if (nowNs < untilNs) {
-            hadValidLease = true;
-            lapsed = false;
-            if (!inRound) {
-                clearFailures();
-            }
-        }
-    }
-
-    /** Clears the failed stops, because a valid lease allows those resources to run again. */
-    private void clearFailures() {
-        held.values().stream()
-                .filter(LeaseWatchdogCore::hasFailed)
-                .forEach(tracked -> tracked.settle(Stage.ACTIVE));
-    }
-
-    private void register(LeasedResource leasedResource, long nowNs) {
-        drop(leasedResource.id());
-        held.put(leasedResource.id(), new TrackedResource(leasedResource));
-        if (orphaned || !leased || (lapsed && policy != LeaseExpiryPolicy.FREEZE)) {
-            startRound(leased && !orphaned ? policy : LeaseExpiryPolicy.STOP, nowNs, nowNs);
-        }
-    }
-
-    private void release(String id, long nowNs) {
-        drop(id);
-        proceed(nowNs);
-    }
-
-    private void drop(String id) {
-        TrackedResource old = held.remove(id);
-        if (old != null && old.run != TrackedResource.NO_RUN) {
-            effects.add(new WatchdogEffect.Abort(old.run));
-        }
-    }
-
-    private void orphaned(long nowNs) {
-        orphaned = true;
-        emit(new WatchdogReport.Lapsed(LeaseExpiryPolicy.STOP, 0));
-        startRound(LeaseExpiryPolicy.STOP, nowNs, nowNs);
-    }
-
-    private void onTick(long nowNs) {
-        for (TrackedResource tracked : List.copyOf(held.values())) {
-            if (tracked.stage == Stage.RUNNING && nowNs >= tracked.stepDeadlineNs) {
-                effects.add(new WatchdogEffect.Abort(tracked.run));
-                failed(tracked, WatchdogReport.TIMED_OUT, nowNs);
-            }
-        }
-        if (leased && !lapsed && nowNs >= deadlineNs) {
-            lapse(nowNs);
-        }
-        killRemaining(nowNs);
-        proceed(nowNs);
-        if (inRound && !overdue && nowNs >= marginEndNs()) {
-            overdue = true;
+    private void checkFencing(long nowNs) {
+        boolean wasOverdue = overdue;
+        overdue = round.isEmergency() && nowNs >= marginEndNs();
+        if (overdue && !wasOverdue) {
             emit(new WatchdogReport.Message("not all resources were stopped in time"));
+        }
+        if (overdue || (!round.isInProgress() && hasUnsafeFailure())) {
             startSelfFencing(nowNs);
         }
         if (fencing != NO_FENCING && nowNs >= fencingUntilNs) {
@@ -213,234 +317,8 @@ final class LeaseWatchdogCore {
         }
     }
 
-    private void lapse(long nowNs) {
-        lapsed = true;
-        if (!hadValidLease && held.isEmpty()) {
-            // A node that has not joined yet has nothing to stop.
-            return;
-        }
-        emit(new WatchdogReport.Lapsed(policy, ms(nowNs - deadlineNs)));
-        if (policy == LeaseExpiryPolicy.SUICIDE && !settings.selfFence().isEmpty()) {
-            suicide = true;
-            held.values().forEach(this::remove);
-            startSelfFencing(nowNs);
-        } else if (policy != LeaseExpiryPolicy.FREEZE) {
-            if (inRound) {
-                // A lease that arrived during the round gives the resources it covered a new
-                // margin.
-                roundSinceNs = deadlineNs;
-                overdue = false;
-            }
-            startRound(policy, deadlineNs, nowNs);
-        }
-    }
-
-    /** Applies a policy to every resource that is not already being stopped. */
-    private void startRound(LeaseExpiryPolicy roundPolicy, long sinceNs, long nowNs) {
-        if (!inRound) {
-            inRound = true;
-            overdue = false;
-            roundSinceNs = sinceNs;
-        }
-        for (TrackedResource tracked : held.values()) {
-            boolean keeps =
-                    roundPolicy == LeaseExpiryPolicy.DEMOTE && isDemotable(tracked, held.size());
-            if (tracked.stage == Stage.ACTIVE && !(keeps && tracked.demoted)) {
-                tracked.queue(keeps);
-                if (!keeps) {
-                    remove(tracked);
-                }
-            }
-        }
-        killRemaining(nowNs);
-        proceed(nowNs);
-    }
-
-    /**
-     * Kills all resources that have not stopped gracefully in time, simultaneously as in a power
-     * failure, because other nodes start them as soon as the lease margin expires. Their stop steps
-     * then run to clean up.
-     */
-    private void killRemaining(long nowNs) {
-        if (!inRound || nowNs < gracefulStopEndNs()) {
-            return;
-        }
-        List<StopStep.Target> processes = new ArrayList<>();
-        for (TrackedResource tracked : held.values()) {
-            if (tracked.isKillable()) {
-                if (tracked.run != TrackedResource.NO_RUN) {
-                    effects.add(new WatchdogEffect.Abort(tracked.run));
-                }
-                tracked.kill();
-                processes.addAll(tracked.resource.processes());
-            }
-        }
-        if (!processes.isEmpty()) {
-            effects.add(new WatchdogEffect.Kill(processes));
-        }
-    }
-
-    /**
-     * Returns whether a resource can keep running demoted, which requires the same of its
-     * dependencies.
-     *
-     * @param depth the remaining recursion depth, which guards against cycles
-     */
-    private boolean isDemotable(TrackedResource tracked, int depth) {
-        if (tracked.resource.demote().isEmpty() || depth < 0) {
-            return false;
-        }
-        for (String need : tracked.resource.dependencies()) {
-            TrackedResource needed = held.get(need);
-            if (needed != null && !isDemotable(needed, depth - 1)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private void remove(TrackedResource tracked) {
-        tracked.removed = null;
-        if (!tracked.resource.removals().isEmpty()) {
-            effects.add(
-                    new WatchdogEffect.Remove(tracked.resource.id(), tracked.resource.removals()));
-        }
-    }
-
-    /**
-     * Starts every step that is not blocked by a dependent resource, and ends the round when none
-     * is left.
-     */
-    private void proceed(long nowNs) {
-        if (!inRound) {
-            return;
-        }
-        boolean more = true;
-        while (more) {
-            more = false;
-            for (TrackedResource tracked : List.copyOf(held.values())) {
-                if (tracked.stage == Stage.WAITING && !isNeeded(tracked.resource.id())) {
-                    startNext(tracked, nowNs);
-                    more = true;
-                }
-            }
-            if (!more && isAny(Stage.WAITING) && !isAny(Stage.RUNNING)) {
-                // The dependencies form a cycle. No order is correct, but any is better than not
-                // stopping.
-                held.values().stream()
-                        .filter(tracked -> tracked.stage == Stage.WAITING)
-                        .findFirst()
-                        .ifPresent(tracked -> startNext(tracked, nowNs));
-                more = true;
-            }
-        }
-        if (held.values().stream().noneMatch(tracked -> tracked.stage.isInProgress())) {
-            endRound(nowNs);
-        }
-    }
-
-    private boolean isAny(Stage stage) {
-        return held.values().stream().anyMatch(tracked -> tracked.stage == stage);
-    }
-
-    private boolean isNeeded(String id) {
-        return held.values().stream()
-                .anyMatch(
-                        tracked ->
-                                tracked.stage.isInProgress()
-                                        && tracked.resource.dependencies().contains(id));
-    }
-
-    private void startNext(TrackedResource tracked, long nowNs) {
-        List<StopStep> steps = tracked.steps();
-        if (tracked.next < steps.size()) {
-            StopStep step = steps.get(tracked.next);
-            tracked.next++;
-            tracked.markRunning(runs, nowNs + TimeUnit.MILLISECONDS.toNanos(step.timeoutMs()));
-            effects.add(new WatchdogEffect.Run(runs, step));
-            runs++;
-        } else if (tracked.removed == null) {
-            tracked.markRunning(TrackedResource.NO_RUN, Long.MAX_VALUE);
-        } else {
-            settle(tracked, tracked.removed ? 0 : WatchdogReport.NOT_REMOVED, nowNs);
-        }
-    }
-
-    private void removed(String id, boolean succeeded, long nowNs) {
-        TrackedResource tracked = held.get(id);
-        if (tracked == null) {
-            return;
-        }
-        tracked.removed = succeeded;
-        if (tracked.stage == Stage.RUNNING && tracked.run == TrackedResource.NO_RUN) {
-            settle(tracked, succeeded ? 0 : WatchdogReport.NOT_REMOVED, nowNs);
-            proceed(nowNs);
-        }
-    }
-
-    private void stepEnded(long run, int rc, long nowNs) {
-        for (TrackedResource tracked : List.copyOf(held.values())) {
-            if (tracked.run == run) {
-                if (rc == 0) {
-                    settle(tracked, rc, nowNs);
-                } else {
-                    failed(tracked, rc, nowNs);
-                }
-            }
-        }
-        proceed(nowNs);
-    }
-
-    /**
-     * Handles a failed step by trying the next one, falling back from demote to stop, or giving up.
-     */
-    private void failed(TrackedResource tracked, int rc, long nowNs) {
-        if (tracked.next < tracked.steps().size()) {
-            startNext(tracked, nowNs);
-        } else if (tracked.demoting) {
-            tracked.settle(Stage.ACTIVE);
-            tracked.queue(false);
-            remove(tracked);
-        } else {
-            settle(tracked, rc, nowNs);
-        }
-    }
-
-    private void settle(TrackedResource tracked, int rc, long nowNs) {
-        long sinceMs = ms(nowNs - roundSinceNs);
-        String id = tracked.resource.id();
-        if (tracked.demoting && rc == 0) {
-            tracked.demoted = true;
-            tracked.settle(Stage.ACTIVE);
-            emit(new WatchdogReport.Demoted(id, sinceMs));
-        } else {
-            tracked.settle(rc == 0 ? Stage.DONE : Stage.FAILED);
-            emit(new WatchdogReport.Stopped(id, rc, sinceMs));
-        }
-    }
-
-    private void endRound(long nowNs) {
-        inRound = false;
-        held.values().removeIf(tracked -> tracked.stage == Stage.DONE);
-        int failures = (int) held.values().stream().filter(LeaseWatchdogCore::hasFailed).count();
-        emit(new WatchdogReport.AllStopped(failures, ms(nowNs - roundSinceNs)));
-        boolean unsafe = failures > 0 && !hasValidLease(nowNs);
-        if (unsafe) {
-            startSelfFencing(nowNs);
-        } else {
-            clearFailures();
-        }
-        if ((orphaned || shuttingDown) && fencing == NO_FENCING) {
-            effects.add(new WatchdogEffect.Exit(!unsafe));
-        }
-    }
-
-    private static boolean hasFailed(TrackedResource tracked) {
-        return tracked.stage == Stage.FAILED;
-    }
-
     private void startSelfFencing(long nowNs) {
-        if (fencing == NO_FENCING && !settings.selfFence().isEmpty()) {
+        if (fencing == NO_FENCING) {
             fence(0, nowNs);
         }
     }
@@ -451,12 +329,9 @@ final class LeaseWatchdogCore {
      */
     private void fence(int number, long nowNs) {
         List<SelfFence> methods = settings.selfFence();
-        boolean reason = suicide || inRound || isAny(Stage.FAILED);
-        if (!reason) {
+        if (methods.isEmpty() || !(suicide || round.isInProgress() || round.isAny(Stage.FAILED))) {
             fencing = NO_FENCING;
-            if (orphaned || shuttingDown) {
-                effects.add(new WatchdogEffect.Exit(true));
-            }
+            suicide = false;
             return;
         }
         fencing = number % methods.size();
@@ -479,14 +354,5 @@ final class LeaseWatchdogCore {
 
     private void emit(WatchdogReport report) {
         effects.add(new WatchdogEffect.Report(report));
-    }
-
-    private static long ms(long ns) {
-        return TimeUnit.NANOSECONDS.toMillis(ns);
-    }
-
-    /** Returns the IDs of the registered resources, for tests. */
-    Set<String> ids() {
-        return Set.copyOf(held.keySet());
     }
 }

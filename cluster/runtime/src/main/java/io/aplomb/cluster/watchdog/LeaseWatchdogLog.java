@@ -1,7 +1,11 @@
 package io.aplomb.cluster.watchdog;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.aplomb.cluster.watchdog.proto.WatchdogProto;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -10,15 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * File in which the lease watchdog records its reports while the daemon is gone. The next daemon
+ * File in which the lease watchdog records its reports while no daemon is attached. The next daemon
  * reads it.
  */
 public final class LeaseWatchdogLog {
+
     private final Path file;
 
-    /** Creates a log backed by a file, which need not exist. */
-    public LeaseWatchdogLog(Path file) {
-        this.file = file;
+    /** Creates the log of a state directory. Its file need not exist. */
+    public LeaseWatchdogLog(Path state) {
+        this.file = state.resolve("guard");
     }
 
     /**
@@ -28,21 +33,14 @@ public final class LeaseWatchdogLog {
      */
     public record Entry(long atMs, WatchdogReport report) {}
 
-    Path file() {
-        return file;
-    }
-
-    /** Appends a report in its wire format. */
-    void add(String line) {
-        String entry = System.currentTimeMillis() + " " + line + "\n";
-        try {
-            var _ =
-                    Files.writeString(
-                            file,
-                            entry,
-                            StandardCharsets.US_ASCII,
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.APPEND);
+    void add(Entry entry) {
+        try (OutputStream out =
+                Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            WatchdogProto.LogEntry.newBuilder()
+                    .setAtMs(entry.atMs())
+                    .setReport(WatchdogMessageCodec.toProto(entry.report()))
+                    .build()
+                    .writeDelimitedTo(out);
         } catch (IOException ignored) {
             // There is nowhere to report this, and stopping resources must continue.
         }
@@ -54,22 +52,24 @@ public final class LeaseWatchdogLog {
      * @throws IOException if the file cannot be read
      */
     public List<Entry> drain() throws IOException {
-        List<String> lines;
+        InputStream in;
         try {
-            lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+            in = new ByteArrayInputStream(Files.readAllBytes(file));
         } catch (NoSuchFileException missing) {
             return List.of();
         }
         Files.delete(file);
         List<Entry> entries = new ArrayList<>();
-        for (String line : lines) {
-            String[] parts = line.split(" ", 2);
-            try {
+        try {
+            while (in.available() > 0) {
+                WatchdogProto.LogEntry entry = WatchdogProto.LogEntry.parseDelimitedFrom(in);
                 entries.add(
-                        new Entry(Long.parseLong(parts[0]), WatchdogReportCodec.read(parts[1])));
-            } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException truncated) {
-                // The line was truncated by a power failure.
+                        new Entry(
+                                entry.getAtMs(),
+                                WatchdogMessageCodec.fromProto(entry.getReport())));
             }
+        } catch (InvalidProtocolBufferException | IllegalArgumentException truncated) {
+            // The last entry was truncated by a power failure.
         }
         return entries;
     }

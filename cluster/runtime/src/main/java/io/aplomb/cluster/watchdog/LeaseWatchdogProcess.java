@@ -1,32 +1,29 @@
 package io.aplomb.cluster.watchdog;
 
-import io.aplomb.cluster.lease.LeaseExpiryPolicy;
+import io.aplomb.base.Check;
+import io.aplomb.cluster.lease.LeaseConfiguration;
+import io.aplomb.cluster.lease.LeaseStatus;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.HardwareWatchdogSettings;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.linux.BootTimer;
 import io.aplomb.linux.Descriptors;
-import io.aplomb.linux.MemoryLock;
 import io.aplomb.linux.Poller;
-import io.aplomb.linux.Scheduling;
 import io.aplomb.linux.SignalDisposition;
 import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Main class of the lease watchdog process, which reads commands from standard input and writes
- * reports to standard output. A single thread waits for commands, deadlines and the exit of child
- * processes. {@link LeaseWatchdog} starts it; it is not meant to be run by hand.
+ * Main class of the lease watchdog process. Its main thread waits for commands, deadlines and the
+ * exit of child processes, and applies the effects of {@link LeaseWatchdogCore}. {@link
+ * LeaseWatchdog} starts it; it is not meant to be run by hand.
  *
  * <p>Reacting to an expired lease needs no disk access and little memory: the pages are locked, a
  * warm-up has loaded the classes, and addresses are removed through netlink. Where permitted, the
@@ -34,310 +31,306 @@ import java.util.concurrent.TimeUnit;
  */
 public final class LeaseWatchdogProcess {
 
-    private static final int COMMANDS_FD = 0;
-    private static final int REPORTS_FD = 1;
-    private static final int ERRORS_FD = 2;
-    private static final int READ_BYTES = 1 << 16;
-
-    /** Higher than ordinary user processes, lower than the kernel's own threads. */
-    private static final int REAL_TIME_PRIORITY = 60;
-
     private static final int SIGHUP = 1;
     private static final int SIGINT = 2;
+    private static final int SIGUSR1 = 10;
     private static final int SIGTERM = 15;
+
+    /** Exit code for an internal error: EX_SOFTWARE of sysexits(3). */
+    private static final int EX_SOFTWARE = 70;
 
     /**
      * Limit on errors, so that a bug that recurs in every iteration cannot cause an endless loop.
      */
     private static final int MAX_ERRORS = 100;
 
-    private static final long FLUSH_TIMEOUT_MS = 500;
+    /** Interval of the checks whether a process without a daemon may exit. */
+    private static final long IDLE_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private static final Path KERNEL_LOG = Path.of("/dev/kmsg");
-    private static final Path SYSRQ_TRIGGER = Path.of("/proc/sysrq-trigger");
-    private static final long FENCING_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(30);
+    /** Time for the daemon that has started this process to attach to it. */
+    private static final long ATTACH_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final LeaseWatchdogCore core = new LeaseWatchdogCore();
-    private final LeaseClock clock = new LeaseClock();
-    private final LineBuffer input = new LineBuffer();
     private final Deque<WatchdogEvent> events = new ArrayDeque<>();
     private final HardwareWatchdogFeeder hardwareWatchdog = new HardwareWatchdogFeeder();
+    private final long startNs = BootClock.nowNs();
     private final Poller poller;
-    private final BootTimer timer;
-    private final NetworkRemover removals;
     private final StepRunner runner;
-    private final WatchdogReporter reporter;
+    private final DaemonEndpoint daemon;
+    private final MachineActions machine;
+    private final String build;
+    private final String notes;
+
+    /** Null until the process is initialized. */
+    private @Nullable HeartbeatService heartbeats;
+
+    private WatchdogMessage.@Nullable Status published;
     private Optional<HardwareWatchdogSettings> hardwareSettings = Optional.empty();
-    private boolean readingCommands = true;
+    private long mark;
     private boolean ended;
-    private int errors;
 
     private LeaseWatchdogProcess(
             Poller poller,
-            BootTimer timer,
             NetworkRemover removals,
             StepRunner runner,
-            WatchdogReporter reporter) {
+            Path state,
+            String build,
+            String notes)
+            throws IOException {
         this.poller = poller;
-        this.timer = timer;
-        this.removals = removals;
         this.runner = runner;
-        this.reporter = reporter;
+        this.build = build;
+        this.notes = notes;
+        this.daemon = new DaemonEndpoint(state, () -> wake(poller));
+        this.machine = new MachineActions(removals, runner, events::add, daemon::report);
     }
 
     /**
-     * Runs until the daemon sends the shutdown command, or until the daemon is gone and all
-     * resources are stopped. The only argument is the path of the report log.
+     * Runs until the daemon sends the shutdown command, or until it has stayed away and the
+     * resources are stopped. The arguments are the state directory and the build identity.
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        for (int signal : new int[] {SIGHUP, SIGINT, SIGTERM}) {
+        for (int signal : new int[] {SIGHUP, SIGINT, SIGUSR1, SIGTERM}) {
             SignalDisposition.ignore(signal);
         }
-        String notes = hardenProcess();
-        try (Poller poller = Poller.open();
-                BootTimer timer = BootTimer.open();
-                NetworkRemover removals = NetworkRemover.open();
-                StepRunner runner = StepRunner.open()) {
-            WatchdogWarmup.run(removals, runner, poller);
-            // Discard standard error, so that child processes cannot block on a log that is not
-            // being read.
-            Descriptors.dup2(runner.nullFd(), ERRORS_FD);
-            WatchdogReporter reporter =
-                    new WatchdogReporter(REPORTS_FD, new LeaseWatchdogLog(Path.of(arguments[0])));
-            reporter.send(new WatchdogReport.Ready((int) ProcessHandle.current().pid(), notes));
-            new LeaseWatchdogProcess(poller, timer, removals, runner, reporter).run();
-            reporter.close(FLUSH_TIMEOUT_MS);
-        }
+        // A process that has lost a thread must be replaced, not keep running without it.
+        Thread.setDefaultUncaughtExceptionHandler(LeaseWatchdogProcess::halt);
+        String notes = ProcessHardening.apply();
+        Poller poller = Poller.open();
+        NetworkRemover removals = NetworkRemover.open();
+        StepRunner runner = StepRunner.open();
+        WatchdogWarmup.run(removals, runner, poller);
+        LeaseWatchdogProcess process =
+                new LeaseWatchdogProcess(
+                        poller, removals, runner, Path.of(arguments[0]), arguments[1], notes);
+        // The daemon's log may not be read any more, and must not block this process or its
+        // children.
+        Descriptors.silenceStandardStreams();
+        process.run();
+        // An orderly exit of the JVM would wait for the threads that are in system calls.
+        Runtime.getRuntime().halt(0);
     }
 
-    /**
-     * Requests the protections that keep this process responsive when the system is overloaded.
-     * Returns a description of those that were denied.
-     */
-    private static String hardenProcess() {
-        StringJoiner notes = new StringJoiner("; ");
-        attempt(notes, "name", () -> write(Path.of("/proc/self/comm"), "aplomb-guard"));
-        attempt(
-                notes,
-                "exempt from the OOM killer",
-                () -> write(Path.of("/proc/self/oom_score_adj"), "-1000"));
-        attempt(notes, "locked in memory", MemoryLock::onFault);
-        attempt(notes, "real-time priority", () -> Scheduling.allRealTime(REAL_TIME_PRIORITY));
-        return notes.toString();
-    }
-
-    private static void write(Path file, String text) throws IOException {
-        var _ = Files.writeString(file, text, StandardOpenOption.WRITE);
-    }
-
-    private interface Attempt {
-        void run() throws IOException;
-    }
-
-    private static void attempt(StringJoiner notes, String what, Attempt attempt) {
+    private static void halt(Thread thread, Throwable failure) {
         try {
-            attempt.run();
-        } catch (IOException refused) {
-            notes.add("not " + what + ": " + refused.getMessage());
+            System.err.println("lease watchdog: " + thread.getName() + ": " + failure);
+        } finally {
+            Runtime.getRuntime().halt(EX_SOFTWARE);
         }
     }
 
-    private void run() throws SystemCallException {
-        while (!ended) {
-            try {
-                runOnce();
-            } catch (SystemCallException | RuntimeException failure) {
-                reporter.send(new WatchdogReport.Message("fault: " + failure));
-                errors++;
-                if (errors > MAX_ERRORS) {
-                    throw failure;
+    private static void wake(Poller poller) {
+        try {
+            poller.wake();
+        } catch (SystemCallException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    private void run() throws IOException, InterruptedException {
+        try (BootTimer timer = BootTimer.open()) {
+            int errors = 0;
+            while (!ended) {
+                try {
+                    runOnce(timer);
+                } catch (SystemCallException | RuntimeException failure) {
+                    daemon.report(new WatchdogReport.Message("fault: " + failure));
+                    errors++;
+                    if (errors > MAX_ERRORS) {
+                        throw failure;
+                    }
+                    poller.wake();
                 }
             }
         }
+        if (heartbeats != null) {
+            heartbeats.close();
+        }
         hardwareWatchdog.close();
+        daemon.close();
     }
 
-    private void runOnce() throws SystemCallException {
+    private void runOnce(BootTimer timer) throws SystemCallException {
         timer.set(Math.min(Math.min(core.dueNs(), hardwareWatchdog.nextNs()), runner.nextPollNs()));
         List<Integer> descriptors = new ArrayList<>(runner.descriptors());
         descriptors.add(timer.fd());
-        if (readingCommands) {
-            descriptors.add(COMMANDS_FD);
-        }
-        List<Integer> ready = poller.await(descriptors, -1);
+        List<Integer> ready = poller.await(descriptors, daemon.isAttached() ? -1 : IDLE_CHECK_NS);
         if (ready.contains(timer.fd())) {
             timer.acknowledge();
         }
-        if (ready.contains(COMMANDS_FD)) {
-            receive();
-        }
-        events.addAll(runner.collect(ready, BootTimer.nowNs()));
-        // Queued after the commands, so that a renewal that arrived in time counts even if it is
-        // read late.
-        events.add(new WatchdogEvent.Tick());
-        while (!events.isEmpty()) {
-            core.on(events.remove(), BootTimer.nowNs()).forEach(this::apply);
-        }
-        long nowNs = BootTimer.nowNs();
-        hardwareWatchdog.feed(core.shouldFeed(nowNs), nowNs).ifPresent(this::reportMessage);
-    }
-
-    private void receive() throws SystemCallException {
-        byte[] bytes = Descriptors.read(COMMANDS_FD, READ_BYTES);
-        if (bytes.length == 0) {
-            readingCommands = false;
-            events.add(new WatchdogEvent.Orphaned());
+        events.addAll(runner.collect(ready, BootClock.nowNs()));
+        deliverEvents();
+        daemon.receive(this::receive, this::detached);
+        if (heartbeats == null) {
+            ended |= !daemon.isAttached() && BootClock.nowNs() - startNs > ATTACH_TIMEOUT_NS;
             return;
         }
-        for (String line : input.add(bytes)) {
-            try {
-                receive(WatchdogCommandCodec.read(line));
-            } catch (IllegalArgumentException unreadable) {
-                reportMessage("malformed command: " + unreadable.getMessage());
-            }
+        HeartbeatService.Snapshot snapshot = updateLease(heartbeats);
+        if (snapshot.finished() && !daemon.isAttached()) {
+            deliver(new WatchdogEvent.Abandoned());
+        }
+        long nowNs = BootClock.nowNs();
+        hardwareWatchdog.feed(core.shouldFeed(nowNs), nowNs).ifPresent(this::reportMessage);
+        publish(snapshot.status());
+    }
+
+    private void detached() {
+        ended |= heartbeats == null;
+        deliver(new WatchdogEvent.Detached());
+    }
+
+    private void receive(WatchdogCommand command) {
+        if (command instanceof WatchdogCommand.Initialize(WatchdogState state, int leaseMs)) {
+            initialize(state, leaseMs);
+        } else if (command instanceof WatchdogCommand.Attach) {
+            greet();
+        }
+        deliver(new WatchdogEvent.CommandReceived(command));
+        if (heartbeats != null) {
+            forward(command, heartbeats);
         }
     }
 
-    private void receive(WatchdogCommand command) throws SystemCallException {
+    private void initialize(WatchdogState state, int previousLeaseMs) {
+        Check.state(heartbeats == null, "the watchdog is already initialized");
+        try {
+            heartbeats = new HeartbeatService(state, previousLeaseMs, () -> wake(poller));
+            heartbeats.start();
+        } catch (IOException noSelector) {
+            halt(Thread.currentThread(), noSelector);
+        }
+    }
+
+    private void greet() {
+        mark = 0;
+        published = null;
+        Optional<WatchdogState> state = Optional.ofNullable(heartbeats).map(this::state);
+        daemon.send(
+                new WatchdogMessage.Hello(
+                        (int) ProcessHandle.current().pid(), build, notes, state));
+    }
+
+    private WatchdogState state(HeartbeatService service) {
+        HeartbeatService.Snapshot snapshot = service.snapshot();
+        return new WatchdogState(
+                core.settings(),
+                snapshot.configuration(),
+                service.network(),
+                snapshot.status().own(),
+                core.resources());
+    }
+
+    /** Applies the commands that concern more than the core. */
+    private void forward(WatchdogCommand command, HeartbeatService service) {
         switch (command) {
-            case WatchdogCommand.Lease(long deadlineNs, LeaseExpiryPolicy policy) -> {
-                long bootNs = BootTimer.nowNs();
-                long byBootNs = clock.deadline(deadlineNs, bootNs, System.nanoTime());
-                events.add(
-                        new WatchdogEvent.CommandReceived(
-                                new WatchdogCommand.Lease(byBootNs, policy)));
+            case WatchdogCommand.Initialize _, WatchdogCommand.Configure _ -> {
+                var _ = updateLease(service);
+                configureHardwareWatchdog(core.settings().hardwareWatchdog());
             }
-            case WatchdogCommand.Configure(LeaseWatchdogSettings settings) -> {
-                events.add(new WatchdogEvent.CommandReceived(command));
-                configureHardwareWatchdog(settings.hardwareWatchdog());
+            case WatchdogCommand.ConfigureLease(LeaseConfiguration configuration) -> {
+                service.configure(configuration);
+                var _ = updateLease(service);
             }
-            case WatchdogCommand.Shutdown done -> {
-                readingCommands = false;
-                events.add(new WatchdogEvent.CommandReceived(done));
+            case WatchdogCommand.Surrender(String reason) -> {
+                service.surrender(reason);
+                var _ = updateLease(service);
             }
-            case WatchdogCommand.Register _,
+            case WatchdogCommand.ConfigureNetwork(HeartbeatNetwork network) ->
+                    service.configure(network);
+            case WatchdogCommand.Keepalive(boolean contact) -> service.keepalive(contact);
+            case WatchdogCommand.Mark(long number) -> mark = number;
+            case WatchdogCommand.Attach _,
+                    WatchdogCommand.Register _,
                     WatchdogCommand.Release _,
-                    WatchdogCommand.Mark _,
-                    WatchdogCommand.StopAll _ ->
-                    events.add(new WatchdogEvent.CommandReceived(command));
+                    WatchdogCommand.Starting _,
+                    WatchdogCommand.Shutdown _ -> {}
         }
     }
 
-    /**
-     * Opens, replaces or disarms the hardware watchdog. Does nothing if its settings are unchanged.
-     */
-    private void configureHardwareWatchdog(Optional<HardwareWatchdogSettings> wanted)
-            throws SystemCallException {
+    /** Tells the core the state of the lease, with the time at which that state was read. */
+    private HeartbeatService.Snapshot updateLease(HeartbeatService service) {
+        HeartbeatService.Snapshot snapshot = service.snapshot();
+        LeaseConfiguration configuration = snapshot.configuration();
+        WatchdogEvent lease =
+                new WatchdogEvent.Lease(
+                        snapshot.status().own(), configuration.policy(), configuration.unguarded());
+        core.on(lease, snapshot.nowNs()).forEach(this::apply);
+        deliverEvents();
+        return snapshot;
+    }
+
+    private void deliver(WatchdogEvent event) {
+        events.add(event);
+        deliverEvents();
+    }
+
+    private void deliverEvents() {
+        while (!events.isEmpty()) {
+            core.on(events.remove(), BootClock.nowNs()).forEach(this::apply);
+        }
+    }
+
+    private void publish(LeaseStatus lease) {
+        WatchdogMessage.Status last = published;
+        if (last == null
+                || last.mark() != mark
+                || last.stopping() != core.isStopping()
+                || lease.differsFrom(last.lease())) {
+            published =
+                    new WatchdogMessage.Status(
+                            lease, mark, core.isStopping(), core.ids(), hardwareWatchdog.isOpen());
+            daemon.send(published);
+        }
+    }
+
+    /** Opens, replaces or disarms the hardware watchdog, unless its settings are unchanged. */
+    private void configureHardwareWatchdog(Optional<HardwareWatchdogSettings> wanted) {
         if (wanted.equals(hardwareSettings)) {
             return;
         }
         hardwareSettings = wanted;
         if (wanted.isPresent()) {
-            hardwareWatchdog.open(wanted.get(), BootTimer.nowNs()).ifPresent(this::reportMessage);
+            hardwareWatchdog.open(wanted.get(), BootClock.nowNs()).ifPresent(this::reportMessage);
         } else {
             hardwareWatchdog.disarm();
             hardwareWatchdog.close();
         }
-        reporter.send(new WatchdogReport.HardwareWatchdog(hardwareWatchdog.isOpen()));
     }
 
     private void apply(WatchdogEffect effect) {
         switch (effect) {
             case WatchdogEffect.Remove(String id, List<LeasedResource.Removal> what) ->
-                    remove(id, what);
-            case WatchdogEffect.Kill(List<StopStep.Target> processes) -> {
-                if (!runner.kill(processes)) {
-                    reportMessage("some processes could not be killed");
-                }
-            }
+                    machine.remove(id, what);
+            case WatchdogEffect.Kill(List<StopStep.Target> processes) -> machine.kill(processes);
+            case WatchdogEffect.KillDaemon(int pid) -> machine.killDaemon(pid);
             case WatchdogEffect.Run(long run, StopStep step) ->
-                    runner.start(run, step, bootNs(), rc -> new WatchdogEvent.StepEnded(run, rc));
-            case WatchdogEffect.Abort(long run) -> runner.abort(run);
-            case WatchdogEffect.Fence(int number, SelfFence method) -> fence(number, method);
-            case WatchdogEffect.Report(WatchdogReport report) -> emit(report);
-            case WatchdogEffect.Exit(boolean safe) -> {
-                ended = true;
-                if (safe) {
-                    hardwareWatchdog.disarm();
-                }
-            }
-        }
-    }
-
-    private void remove(String id, List<LeasedResource.Removal> what) {
-        try {
-            removals.remove(what);
-            events.add(new WatchdogEvent.Removed(id, true));
-        } catch (SystemCallException refused) {
-            reportMessage(id + ": " + refused.getMessage());
-            events.add(new WatchdogEvent.Removed(id, false));
-        }
-    }
-
-    private void fence(int number, SelfFence method) {
-        switch (method) {
-            case SelfFence.Program(List<String> arguments) ->
                     runner.start(
-                            fencingRun(number),
-                            new StopStep.Command(
-                                    arguments, WatchdogLauncher.ENVIRONMENT, FENCING_TIMEOUT_MS),
-                            bootNs(),
-                            rc -> new WatchdogEvent.FencingEnded(number, rc));
-            case SelfFence.SysRq(char key) -> {
-                try {
-                    write(SYSRQ_TRIGGER, String.valueOf(key));
-                } catch (IOException refused) {
-                    reportMessage(method + " failed: " + refused.getMessage());
-                    events.add(new WatchdogEvent.FencingEnded(number, 1));
+                            run,
+                            step,
+                            BootClock.nowNs(),
+                            rc -> new WatchdogEvent.StepEnded(run, rc));
+            case WatchdogEffect.Abort(long run) -> runner.abort(run);
+            case WatchdogEffect.Fence(int number, SelfFence method) ->
+                    machine.fence(number, method);
+            case WatchdogEffect.StopFinished(boolean complete) -> {
+                Check.present(heartbeats, "heartbeats").stopFinished(complete);
+                wake(poller);
+            }
+            case WatchdogEffect.Report(WatchdogReport report) -> {
+                daemon.report(report);
+                MachineActions.logToKernel(report);
+            }
+            case WatchdogEffect.Exit(boolean safe) -> {
+                if (safe && !ended) {
+                    hardwareWatchdog.disarm();
+                    hardwareWatchdog.close();
                 }
+                ended = true;
             }
-        }
-    }
-
-    /**
-     * Returns a run ID for a fencing method, distinct from the core's run IDs (which start at 0)
-     * and from {@code NO_RUN}.
-     */
-    private static long fencingRun(int number) {
-        return TrackedResource.NO_RUN - 1 - number;
-    }
-
-    private void emit(WatchdogReport report) {
-        reporter.send(report);
-        switch (report) {
-            case WatchdogReport.Lapsed _,
-                    WatchdogReport.AllStopped _,
-                    WatchdogReport.SelfFencing _ ->
-                    logToKernel(report);
-            default -> {
-                // Other reports go only to the daemon.
-            }
-        }
-    }
-
-    /**
-     * Writes a report to the kernel log, the only log that never blocks and that reaches the
-     * console before a reset.
-     */
-    private static void logToKernel(WatchdogReport report) {
-        try {
-            byte[] line = ("<4>aplomb-guard: " + report + "\n").getBytes(StandardCharsets.UTF_8);
-            var _ = Files.write(KERNEL_LOG, line, StandardOpenOption.WRITE);
-        } catch (IOException unavailable) {
-            // Containers have no kernel log. The daemon still receives the report.
-            return;
         }
     }
 
     private void reportMessage(String text) {
-        reporter.send(new WatchdogReport.Message(text));
-    }
-
-    private static long bootNs() {
-        try {
-            return BootTimer.nowNs();
-        } catch (SystemCallException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        daemon.report(new WatchdogReport.Message(text));
     }
 }

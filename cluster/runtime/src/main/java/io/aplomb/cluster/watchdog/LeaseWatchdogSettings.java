@@ -1,6 +1,7 @@
 package io.aplomb.cluster.watchdog;
 
 import io.aplomb.base.Check;
+import io.aplomb.cluster.model.SafetySettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,11 @@ public record LeaseWatchdogSettings(
     public static final LeaseWatchdogSettings DEFAULT =
             new LeaseWatchdogSettings(20_000, List.of(), Optional.empty());
 
+    /** The part of the lease margin that is reserved for killing processes. */
+    private static final long KILL_MS = 500;
+
+    private static final long SHORT_MARGIN_MS = 2 * KILL_MS;
+
     public LeaseWatchdogSettings {
         Check.argument(gracefulStopMs >= 0, "gracefulStopMs");
         Check.argument(stopMarginMs > 0, "stopMarginMs");
@@ -39,6 +45,53 @@ public record LeaseWatchdogSettings(
             List<SelfFence> selfFence,
             Optional<HardwareWatchdogSettings> hardwareWatchdog) {
         this(0, stopMarginMs, selfFence, hardwareWatchdog);
+    }
+
+    /** Returns the settings that the cluster properties select. */
+    public static LeaseWatchdogSettings of(SafetySettings of) {
+        Optional<HardwareWatchdogSettings> watchdog =
+                of.watchdogDevice().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(
+                                new HardwareWatchdogSettings(
+                                        Path.of(of.watchdogDevice()), of.watchdogS()));
+        return new LeaseWatchdogSettings(
+                gracefulStopMs(of.marginMs()),
+                of.stopMarginMs(),
+                selfFenceMethods(of.selfFencing()),
+                watchdog);
+    }
+
+    /**
+     * Returns the time for a graceful stop: the margin that other nodes wait, minus the time needed
+     * for killing. Returns 0 if the margin is too short to try.
+     */
+    private static long gracefulStopMs(long marginMs) {
+        return marginMs < SHORT_MARGIN_MS ? 0 : marginMs - KILL_MS;
+    }
+
+    /**
+     * Returns the self-fencing methods. SysRq comes first because it needs neither disk nor memory;
+     * the others are for kernels without it.
+     */
+    private static List<SelfFence> selfFenceMethods(SafetySettings.SelfFencing mode) {
+        return switch (mode) {
+            case NONE -> List.of();
+            case RESET ->
+                    List.of(
+                            new SelfFence.SysRq('b'),
+                            new SelfFence.Program(systemd("reboot")),
+                            new SelfFence.Program(List.of("reboot", "-f")));
+            case OFF ->
+                    List.of(
+                            new SelfFence.SysRq('o'),
+                            new SelfFence.Program(systemd("poweroff")),
+                            new SelfFence.Program(List.of("poweroff", "-f")));
+        };
+    }
+
+    private static List<String> systemd(String verb) {
+        return List.of("systemctl", "--force", "--force", verb);
     }
 
     /**

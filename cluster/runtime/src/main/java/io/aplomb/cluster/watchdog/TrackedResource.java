@@ -27,7 +27,7 @@ final class TrackedResource {
     /** Run ID meaning that no step is running. */
     static final long NO_RUN = -1;
 
-    final LeasedResource resource;
+    LeasedResource resource;
     Stage stage = Stage.ACTIVE;
 
     /** Whether the demote steps are in use instead of the stop steps. */
@@ -45,11 +45,20 @@ final class TrackedResource {
     /** Whether its processes have been killed during the current stop. */
     boolean killed;
 
+    /** Number of process targets that were killed after an orderly stop. */
+    int swept;
+
+    boolean removalRequested;
+
     /** Whether its removals succeeded, or null while that is unknown. */
     @Nullable Boolean removed;
 
     TrackedResource(LeasedResource resource) {
         this.resource = resource;
+    }
+
+    String id() {
+        return resource.id();
     }
 
     /**

@@ -1,20 +1,29 @@
 package io.aplomb.cluster.watchdog;
 
-import io.aplomb.cluster.lease.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeaseConfiguration;
+import java.util.Set;
 
-/** A command from the daemon to the lease watchdog, sent as one line. */
+/** A command from the daemon to the lease watchdog. */
 sealed interface WatchdogCommand {
 
-    /** Supplies the settings. This is always the first command. */
-    record Configure(LeaseWatchdogSettings settings) implements WatchdogCommand {}
+    /** The first command on a connection. The reply is {@link WatchdogMessage.Hello}. */
+    record Attach(int daemonPid) implements WatchdogCommand {}
 
     /**
-     * Sets the time until which this node may keep its resources.
+     * Gives a new process its state, and starts its heartbeats.
      *
-     * @param deadlineNs a {@link System#nanoTime} value; all processes of a machine share that
-     *     clock
+     * @param previousLeaseMs the longest grant that an earlier process may have issued
      */
-    record Lease(long deadlineNs, LeaseExpiryPolicy policy) implements WatchdogCommand {}
+    record Initialize(WatchdogState state, int previousLeaseMs) implements WatchdogCommand {}
+
+    /** Replaces the settings. */
+    record Configure(LeaseWatchdogSettings settings) implements WatchdogCommand {}
+
+    /** Replaces the configuration of the lease protocol. */
+    record ConfigureLease(LeaseConfiguration configuration) implements WatchdogCommand {}
+
+    /** Replaces the members and their keys. */
+    record ConfigureNetwork(HeartbeatNetwork network) implements WatchdogCommand {}
 
     /** Registers a resource, or replaces its stop steps. */
     record Register(LeasedResource resource) implements WatchdogCommand {}
@@ -22,18 +31,22 @@ sealed interface WatchdogCommand {
     /** Unregisters a resource. */
     record Release(String id) implements WatchdogCommand {}
 
-    /** Requests an acknowledgement with {@link WatchdogReport.Acknowledged}. */
+    /** Names all resources that the daemon is starting or promoting. */
+    record Starting(Set<String> ids) implements WatchdogCommand {
+        public Starting {
+            ids = Set.copyOf(ids);
+        }
+    }
+
+    /** Shows that the daemon's control loop is running. */
+    record Keepalive(boolean leaderContact) implements WatchdogCommand {}
+
+    /** Requests a {@link WatchdogMessage.Status} with this number. */
     record Mark(long number) implements WatchdogCommand {}
 
-    /**
-     * Stops all resources regardless of the lease. Sent when the daemon gives up its lease with
-     * resources still active.
-     */
-    record StopAll() implements WatchdogCommand {}
+    /** Gives up the lease, and stops all guarded resources regardless of the expiry policy. */
+    record Surrender(String reason) implements WatchdogCommand {}
 
-    /**
-     * Makes the watchdog exit after it has finished the work in progress, without stopping anything
-     * else.
-     */
+    /** Makes the watchdog exit once it has finished the stops in progress. */
     record Shutdown() implements WatchdogCommand {}
 }

@@ -1,263 +1,190 @@
 package io.aplomb.cluster.watchdog;
 
-import io.aplomb.base.net.IpAddress;
-import io.aplomb.base.net.IpNetwork;
-import io.aplomb.cluster.lease.LeaseExpiryPolicy;
+import com.google.protobuf.ByteString;
+import io.aplomb.cluster.heartbeat.Peer;
+import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.HardwareWatchdogSettings;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
-import io.aplomb.linux.netlink.RouteKey;
+import io.aplomb.cluster.watchdog.proto.WatchdogProto;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
-/** Encodes and decodes watchdog commands as protocol lines. */
+/**
+ * Converts commands and the state that they carry to and from protobuf. Invalid or unknown content
+ * causes an {@link IllegalArgumentException}.
+ */
 final class WatchdogCommandCodec {
-
-    private static final String CONFIGURE = "configure";
-    private static final String LEASE = "lease";
-    private static final String HOLD = "hold";
-    private static final String RELEASE = "release";
-    private static final String MARK = "mark";
-    private static final String STOP_ALL = "stop-all";
-    private static final String DONE = "done";
 
     private WatchdogCommandCodec() {}
 
-    static String write(WatchdogCommand command) {
-        return switch (command) {
-            case WatchdogCommand.Configure(LeaseWatchdogSettings settings) ->
-                    configure(settings).toString();
-            case WatchdogCommand.Lease(long deadlineNs, LeaseExpiryPolicy policy) ->
-                    new ProtocolLine.Builder(LEASE)
-                            .add("until", deadlineNs)
-                            .add("policy", policy.name().toLowerCase(Locale.ROOT))
-                            .build()
-                            .toString();
-            case WatchdogCommand.Register(LeasedResource resource) -> resource(resource).toString();
-            case WatchdogCommand.Release(String id) ->
-                    new ProtocolLine.Builder(RELEASE).add("id", id).build().toString();
-            case WatchdogCommand.Mark(long number) ->
-                    new ProtocolLine.Builder(MARK).add("number", number).build().toString();
-            case WatchdogCommand.StopAll _ -> STOP_ALL;
-            case WatchdogCommand.Shutdown _ -> DONE;
+    static WatchdogProto.Command toProto(WatchdogCommand command) {
+        WatchdogProto.Command.Builder out = WatchdogProto.Command.newBuilder();
+        WatchdogProto.Command.Builder filled =
+                switch (command) {
+                    case WatchdogCommand.Attach(int pid) -> out.setAttach(pid);
+                    case WatchdogCommand.Initialize(WatchdogState state, int leaseMs) ->
+                            out.setInitialize(
+                                    WatchdogProto.Command.Initialize.newBuilder()
+                                            .setState(toProto(state))
+                                            .setPreviousLeaseMs(leaseMs));
+                    case WatchdogCommand.Configure(LeaseWatchdogSettings settings) ->
+                            out.setConfigure(toProto(settings));
+                    case WatchdogCommand.ConfigureLease(LeaseConfiguration configuration) ->
+                            out.setConfigureLease(LeaseCodec.toProto(configuration));
+                    case WatchdogCommand.ConfigureNetwork(HeartbeatNetwork network) ->
+                            out.setConfigureNetwork(toProto(network));
+                    case WatchdogCommand.Register(LeasedResource resource) ->
+                            out.setRegister(ResourceCodec.toProto(resource));
+                    case WatchdogCommand.Release(String id) -> out.setRelease(id);
+                    case WatchdogCommand.Starting(Set<String> ids) ->
+                            out.setStarting(
+                                    WatchdogProto.Command.Starting.newBuilder().addAllIds(ids));
+                    case WatchdogCommand.Keepalive(boolean contact) -> out.setKeepalive(contact);
+                    case WatchdogCommand.Mark(long number) -> out.setMark(number);
+                    case WatchdogCommand.Surrender(String reason) -> out.setSurrender(reason);
+                    case WatchdogCommand.Shutdown _ -> out.setShutdown(true);
+                };
+        return filled.build();
+    }
+
+    static WatchdogCommand fromProto(WatchdogProto.Command in) {
+        return switch (in.getBodyCase()) {
+            case ATTACH -> new WatchdogCommand.Attach(in.getAttach());
+            case INITIALIZE ->
+                    new WatchdogCommand.Initialize(
+                            fromProto(in.getInitialize().getState()),
+                            in.getInitialize().getPreviousLeaseMs());
+            case CONFIGURE -> new WatchdogCommand.Configure(fromProto(in.getConfigure()));
+            case CONFIGURE_LEASE ->
+                    new WatchdogCommand.ConfigureLease(
+                            LeaseCodec.fromProto(in.getConfigureLease()));
+            case CONFIGURE_NETWORK ->
+                    new WatchdogCommand.ConfigureNetwork(fromProto(in.getConfigureNetwork()));
+            case REGISTER ->
+                    new WatchdogCommand.Register(ResourceCodec.fromProto(in.getRegister()));
+            case RELEASE -> new WatchdogCommand.Release(in.getRelease());
+            case STARTING ->
+                    new WatchdogCommand.Starting(Set.copyOf(in.getStarting().getIdsList()));
+            case KEEPALIVE -> new WatchdogCommand.Keepalive(in.getKeepalive());
+            case MARK -> new WatchdogCommand.Mark(in.getMark());
+            case SURRENDER -> new WatchdogCommand.Surrender(in.getSurrender());
+            case SHUTDOWN -> new WatchdogCommand.Shutdown();
+            case BODY_NOT_SET -> throw new IllegalArgumentException("unknown command");
         };
     }
 
-    /**
-     * Decodes a command.
-     *
-     * @throws IllegalArgumentException if the line is malformed
-     */
-    static WatchdogCommand read(String text) {
-        ProtocolLine line = ProtocolLine.parse(text);
-        ProtocolLine.Reader fields = new ProtocolLine.Reader(line);
-        return switch (line.verb()) {
-            case CONFIGURE -> new WatchdogCommand.Configure(settings(fields));
-            case LEASE ->
-                    new WatchdogCommand.Lease(
-                            fields.next("until").longNumber(),
-                            LeaseExpiryPolicy.valueOf(
-                                    fields.next("policy").value().toUpperCase(Locale.ROOT)));
-            case HOLD -> new WatchdogCommand.Register(resource(fields));
-            case RELEASE -> new WatchdogCommand.Release(fields.next("id").value());
-            case MARK -> new WatchdogCommand.Mark(fields.next("number").longNumber());
-            case STOP_ALL -> new WatchdogCommand.StopAll();
-            case DONE -> new WatchdogCommand.Shutdown();
-            default -> throw new IllegalArgumentException("unknown command: " + line.verb());
-        };
+    static WatchdogProto.State toProto(WatchdogState state) {
+        return WatchdogProto.State.newBuilder()
+                .setSettings(toProto(state.settings()))
+                .setConfiguration(LeaseCodec.toProto(state.configuration()))
+                .setNetwork(toProto(state.network()))
+                .setLease(LeaseCodec.toProto(state.lease()))
+                .addAllResources(state.resources().stream().map(ResourceCodec::toProto).toList())
+                .build();
     }
 
-    private static ProtocolLine configure(LeaseWatchdogSettings settings) {
-        ProtocolLine.Builder line =
-                new ProtocolLine.Builder(CONFIGURE)
-                        .add("order", settings.gracefulStopMs())
-                        .add("margin", settings.stopMarginMs());
+    static WatchdogState fromProto(WatchdogProto.State state) {
+        return new WatchdogState(
+                fromProto(state.getSettings()),
+                LeaseCodec.fromProto(state.getConfiguration()),
+                fromProto(state.getNetwork()),
+                LeaseCodec.fromProto(state.getLease()),
+                state.getResourcesList().stream().map(ResourceCodec::fromProto).toList());
+    }
+
+    private static WatchdogProto.Settings toProto(LeaseWatchdogSettings settings) {
+        WatchdogProto.Settings.Builder out =
+                WatchdogProto.Settings.newBuilder()
+                        .setGracefulStopMs(settings.gracefulStopMs())
+                        .setStopMarginMs(settings.stopMarginMs());
+        settings.selfFence().forEach(method -> out.addSelfFence(toProto(method)));
         settings.hardwareWatchdog()
                 .ifPresent(
-                        watchdog ->
-                                line.add("watchdog", watchdog.device())
-                                        .add("timeout", watchdog.timeoutS()));
-        for (SelfFence method : settings.selfFence()) {
-            switch (method) {
-                case SelfFence.SysRq(char key) -> line.add("key", key);
-                case SelfFence.Program(List<String> arguments) -> {
-                    line.add("program", arguments.size());
-                    arguments.forEach(argument -> line.add("arg", argument));
-                }
-            }
-        }
-        return line.build();
+                        device ->
+                                out.setDevice(device.device().toString())
+                                        .setDeviceTimeoutS(device.timeoutS()));
+        return out.build();
     }
 
-    private static LeaseWatchdogSettings settings(ProtocolLine.Reader fields) {
-        long gracefulStopMs = fields.next("order").longNumber();
-        long marginMs = fields.next("margin").longNumber();
-        Optional<HardwareWatchdogSettings> watchdog = Optional.empty();
-        List<SelfFence> methods = new ArrayList<>();
-        while (fields.hasNext()) {
-            ProtocolLine.Field field = fields.next();
-            switch (field.key()) {
-                case "watchdog" ->
-                        watchdog =
-                                Optional.of(
-                                        new HardwareWatchdogSettings(
-                                                Path.of(field.value()),
-                                                fields.next("timeout").number()));
-                case "key" -> methods.add(new SelfFence.SysRq(field.value().charAt(0)));
-                case "program" ->
-                        methods.add(new SelfFence.Program(arguments(fields, field.number())));
-                default -> throw unexpected(field);
-            }
-        }
-        return new LeaseWatchdogSettings(gracefulStopMs, marginMs, methods, watchdog);
+    private static LeaseWatchdogSettings fromProto(WatchdogProto.Settings settings) {
+        return new LeaseWatchdogSettings(
+                settings.getGracefulStopMs(),
+                settings.getStopMarginMs(),
+                settings.getSelfFenceList().stream().map(WatchdogCommandCodec::fromProto).toList(),
+                settings.getDevice().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(
+                                new HardwareWatchdogSettings(
+                                        Path.of(settings.getDevice()),
+                                        settings.getDeviceTimeoutS())));
     }
 
-    private static List<String> arguments(ProtocolLine.Reader fields, int count) {
-        List<String> arguments = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            arguments.add(fields.next("arg").value());
-        }
-        return arguments;
-    }
-
-    private static ProtocolLine resource(LeasedResource resource) {
-        ProtocolLine.Builder line = new ProtocolLine.Builder(HOLD).add("id", resource.id());
-        resource.dependencies().stream().sorted().forEach(need -> line.add("need", need));
-        for (LeasedResource.Removal removal : resource.removals()) {
-            switch (removal) {
-                case LeasedResource.Address(IpAddress ip, String device) ->
-                        line.add("address", ip).add("device", device);
-                case LeasedResource.RouteRemoval(RouteKey route) ->
-                        line.add("route", route.destination())
-                                .add("kind", route.kind())
-                                .add("table", route.table())
-                                .add("tos", route.tos())
-                                .add("metric", route.metric())
-                                .add("protocol", route.protocol());
-            }
-        }
-        resource.processes().forEach(target -> target(target, line));
-        resource.stop().forEach(step -> step("stop", step, line));
-        resource.demote().forEach(step -> step("demote", step, line));
-        return line.build();
-    }
-
-    private static void step(String key, StopStep step, ProtocolLine.Builder line) {
-        switch (step) {
-            case StopStep.Command(
-                            List<String> arguments,
-                            Map<String, String> environment,
-                            long limitMs) -> {
-                line.add(key, "command").add("limit", limitMs).add("words", arguments.size());
-                arguments.forEach(argument -> line.add("arg", argument));
-                line.add("variables", environment.size());
-                environment.forEach((name, value) -> line.add("name", name).add("value", value));
-            }
-            case StopStep.Kill(StopStep.Target target, long graceMs, long limitMs) -> {
-                line.add(key, "kill").add("limit", limitMs).add("grace", graceMs);
-                target(target, line);
-            }
-        }
-    }
-
-    private static void target(StopStep.Target target, ProtocolLine.Builder line) {
-        switch (target) {
-            case StopStep.Group(int leader, long start) ->
-                    line.add("group", leader).add("start", start);
-            case StopStep.Session(int leader, long start) ->
-                    line.add("session", leader).add("start", start);
-            case StopStep.ControlGroup(String path) -> line.add("cgroup", path);
-            case StopStep.Marked(String first, String second) ->
-                    line.add("marked", first).add("and", second);
-            case StopStep.PidFile(String path) -> line.add("pidfile", path);
-        }
-    }
-
-    private static LeasedResource resource(ProtocolLine.Reader fields) {
-        String id = fields.next("id").value();
-        Set<String> needs = new LinkedHashSet<>();
-        List<LeasedResource.Removal> removals = new ArrayList<>();
-        List<StopStep> stop = new ArrayList<>();
-        List<StopStep> demote = new ArrayList<>();
-        List<StopStep.Target> processes = new ArrayList<>();
-        while (fields.hasNext()) {
-            ProtocolLine.Field field = fields.next();
-            switch (field.key()) {
-                case "need" -> needs.add(field.value());
-                case "address" ->
-                        removals.add(
-                                new LeasedResource.Address(
-                                        address(field.value()), fields.next("device").value()));
-                case "route" ->
-                        removals.add(new LeasedResource.RouteRemoval(route(field.value(), fields)));
-                case "stop" -> stop.add(step(field, fields));
-                case "demote" -> demote.add(step(field, fields));
-                default -> processes.add(target(field, fields));
-            }
-        }
-        return new LeasedResource(id, needs, removals, stop, demote, processes);
-    }
-
-    private static StopStep step(ProtocolLine.Field kind, ProtocolLine.Reader fields) {
-        long limitMs = fields.next("limit").longNumber();
-        return switch (kind.value()) {
-            case "command" -> {
-                List<String> arguments = arguments(fields, fields.next("words").number());
-                Map<String, String> environment = new LinkedHashMap<>();
-                int variables = fields.next("variables").number();
-                for (int i = 0; i < variables; i++) {
-                    String name = fields.next("name").value();
-                    environment.put(name, fields.next("value").value());
-                }
-                yield new StopStep.Command(arguments, environment, limitMs);
-            }
-            case "kill" -> {
-                long graceMs = fields.next("grace").longNumber();
-                yield new StopStep.Kill(target(fields.next(), fields), graceMs, limitMs);
-            }
-            default -> throw unexpected(kind);
+    private static WatchdogProto.Settings.SelfFence.Builder toProto(SelfFence method) {
+        WatchdogProto.Settings.SelfFence.Builder out =
+                WatchdogProto.Settings.SelfFence.newBuilder();
+        return switch (method) {
+            case SelfFence.Program(List<String> arguments) -> out.addAllArguments(arguments);
+            case SelfFence.SysRq(char key) -> out.setSysrq(key);
         };
     }
 
-    private static StopStep.Target target(ProtocolLine.Field field, ProtocolLine.Reader fields) {
-        return switch (field.key()) {
-            case "group" -> new StopStep.Group(field.number(), fields.next("start").longNumber());
-            case "session" ->
-                    new StopStep.Session(field.number(), fields.next("start").longNumber());
-            case "cgroup" -> new StopStep.ControlGroup(field.value());
-            case "marked" -> new StopStep.Marked(field.value(), fields.next("and").value());
-            case "pidfile" -> new StopStep.PidFile(field.value());
-            default -> throw unexpected(field);
-        };
+    private static SelfFence fromProto(WatchdogProto.Settings.SelfFence method) {
+        return method.getArgumentsCount() == 0
+                ? new SelfFence.SysRq((char) method.getSysrq())
+                : new SelfFence.Program(method.getArgumentsList());
     }
 
-    private static RouteKey route(String destination, ProtocolLine.Reader fields) {
-        IpNetwork network = IpNetwork.parse(destination);
-        if (network == null) {
-            throw new IllegalArgumentException("invalid network: " + destination);
+    private static WatchdogProto.Network toProto(HeartbeatNetwork network) {
+        WatchdogProto.Network.Builder out =
+                WatchdogProto.Network.newBuilder()
+                        .setSelf(network.self())
+                        .setSecret(network.secret());
+        network.members().forEach(member -> out.addMembers(toProto(member)));
+        network.keys().forEach((id, key) -> out.putKeys(id.toString(), key));
+        return out.build();
+    }
+
+    private static HeartbeatNetwork fromProto(WatchdogProto.Network network) {
+        Map<UUID, ByteString> keys = new HashMap<>();
+        network.getKeysMap().forEach((id, key) -> keys.put(UUID.fromString(id), key));
+        return new HeartbeatNetwork(
+                network.getSelf(),
+                network.getSecret(),
+                network.getMembersList().stream().map(WatchdogCommandCodec::fromProto).toList(),
+                keys);
+    }
+
+    private static WatchdogProto.Network.Member.Builder toProto(Peer member) {
+        WatchdogProto.Network.Member.Builder out =
+                WatchdogProto.Network.Member.newBuilder()
+                        .setName(member.name())
+                        .setId(member.id().toString());
+        for (InetSocketAddress address : member.addresses()) {
+            out.addAddresses(
+                    WatchdogProto.Network.Address.newBuilder()
+                            .setIp(address.getAddress().getHostAddress())
+                            .setPort(address.getPort()));
         }
-        int kind = fields.next("kind").number();
-        long table = fields.next("table").longNumber();
-        int tos = fields.next("tos").number();
-        long metric = fields.next("metric").longNumber();
-        return new RouteKey(kind, network, table, tos, metric, fields.next("protocol").number());
+        return out;
     }
 
-    private static IpAddress address(String text) {
-        IpAddress ip = IpAddress.parse(text);
-        if (ip == null) {
-            throw new IllegalArgumentException("invalid address: " + text);
-        }
-        return ip;
-    }
-
-    private static IllegalArgumentException unexpected(ProtocolLine.Field field) {
-        return new IllegalArgumentException("unexpected " + field.key() + "=" + field.value());
+    private static Peer fromProto(WatchdogProto.Network.Member member) {
+        return new Peer(
+                member.getName(),
+                UUID.fromString(member.getId()),
+                member.getAddressesList().stream()
+                        .map(
+                                each ->
+                                        new InetSocketAddress(
+                                                InetAddress.ofLiteral(each.getIp()),
+                                                each.getPort()))
+                        .toList());
     }
 }

@@ -19,6 +19,16 @@ sealed interface WatchdogEffect {
      */
     record Run(long run, StopStep step) implements WatchdogEffect {}
 
+    /** Kills the daemon, whose connection then ends. */
+    record KillDaemon(int pid) implements WatchdogEffect {}
+
+    /**
+     * Tells the lease protocol that the stop which its phase demands has ended.
+     *
+     * @param complete whether no guarded resource is left
+     */
+    record StopFinished(boolean complete) implements WatchdogEffect {}
+
     /** Kills the processes of a step and discards it. */
     record Abort(long run) implements WatchdogEffect {}
 

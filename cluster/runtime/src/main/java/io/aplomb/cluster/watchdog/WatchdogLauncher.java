@@ -1,21 +1,34 @@
 package io.aplomb.cluster.watchdog;
 
+import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.ProcessTable;
+import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
+import io.aplomb.linux.SystemCallException;
+import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.StringJoiner;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Command line that starts the lease watchdog as a second, minimal instance of this JVM. */
-final class WatchdogLauncher {
+/**
+ * Starts the lease watchdog as a second, minimal instance of this JVM.
+ *
+ * @param directory the node's state directory
+ * @param build identifies the program; a running watchdog with another identity is replaced
+ */
+record WatchdogLauncher(Path directory, String build) {
 
-    /** Environment of the watchdog and of the self-fencing programs that it runs. */
-    static final Map<String, String> ENVIRONMENT =
-            Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL", "C.UTF-8");
+    /** Identifies this program by its JVM and the files on its class path. */
+    static final String THIS_BUILD = identifyBuild();
 
+    private static final Logger LOG = LoggerFactory.getLogger(WatchdogLauncher.class);
     private static final String AOT_CACHE_OPTION = "-XX:AOTCache=";
 
     /**
@@ -36,15 +49,54 @@ final class WatchdogLauncher {
                     "-XX:ReservedCodeCacheSize=8m",
                     "-XX:-UsePerfData",
                     "-XX:+ExitOnOutOfMemoryError",
-                    // Standard output is reserved for reports.
+                    // for protobuf
+                    "--sun-misc-unsafe-memory-access=allow",
                     "-Xlog:disable",
                     "-XX:+DisplayVMOutputToStderr",
                     "--enable-native-access=ALL-UNNAMED");
 
-    private WatchdogLauncher() {}
+    private static String identifyBuild() {
+        StringJoiner build = new StringJoiner(" ").add(Runtime.version().toString());
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            File file = new File(entry);
+            build.add(entry + ":" + file.length() + ":" + file.lastModified());
+        }
+        return UUID.nameUUIDFromBytes(build.toString().getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /** Starts a process in the namespaces of the calling thread, without waiting for it. */
+    WatchdogConnection spawn() throws IOException {
+        List<String> program = commandLine();
+        List<String> variables = new ArrayList<>();
+        MachineActions.ENVIRONMENT.forEach((name, value) -> variables.add(name + '=' + value));
+        int nullFd = Descriptors.openReadWrite("/dev/null");
+        int pid;
+        try {
+            pid = Processes.spawnIsolated(program.getFirst(), program, variables, nullFd, nullFd);
+        } finally {
+            Descriptors.close(nullFd);
+        }
+        try {
+            return new WatchdogConnection(directory, pid);
+        } finally {
+            Thread _ =
+                    Thread.ofPlatform()
+                            .daemon()
+                            .name("lease-watchdog-reaper")
+                            .start(() -> reap(pid));
+        }
+    }
+
+    private static void reap(int pid) {
+        try {
+            LOG.debug("the lease watchdog {} has exited with {}", pid, Processes.awaitStatus(pid));
+        } catch (SystemCallException refused) {
+            LOG.warn("cannot wait for the lease watchdog {}: {}", pid, refused.getMessage());
+        }
+    }
 
     /** Returns the executable and its arguments. */
-    static List<String> commandLine(LeaseWatchdogLog reportLog) throws IOException {
+    private List<String> commandLine() throws IOException {
         List<String> arguments = new ArrayList<>();
         arguments.add(Files.readSymbolicLink(Path.of("/proc/self/exe")).toString());
         arguments.addAll(JVM_OPTIONS);
@@ -60,7 +112,8 @@ final class WatchdogLauncher {
         arguments.add("-cp");
         arguments.add(System.getProperty("java.class.path"));
         arguments.add(LeaseWatchdogProcess.class.getName());
-        arguments.add(reportLog.file().toAbsolutePath().toString());
+        arguments.add(directory.toAbsolutePath().toString());
+        arguments.add(build);
         return arguments;
     }
 }

@@ -1,248 +1,243 @@
 package io.aplomb.cluster.watchdog;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
+import io.aplomb.cluster.lease.LeaseConfiguration;
+import io.aplomb.cluster.lease.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeasePhase;
+import io.aplomb.cluster.lease.LeaseStatus;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pending commands for the lease watchdog. Only the latest lease and the latest state of each
- * resource are kept, so the outbox does not grow while it is not drained. Thread-safe.
+ * The daemon's copy of the watchdog's state. Each change is sent to the current process, and a new
+ * process receives the whole copy. Thread-safe; no method blocks.
  */
 final class WatchdogOutbox {
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
-    private LeaseWatchdogSettings settings;
-    private boolean settingsChanged;
-
-    /** All registered resources. */
+    private final Consumer<LeaseStatus> statusListener;
     private final Map<String, LeasedResource> resources = new LinkedHashMap<>();
 
-    /** The changes that have not been sent yet. */
-    private final Map<String, WatchdogCommand> changes = new LinkedHashMap<>();
+    /** The futures that wait for a mark, by its number. */
+    private final NavigableMap<Long, CompletableFuture<Void>> waiting = new TreeMap<>();
 
-    private List<CompletableFuture<Void>> waiting = new ArrayList<>();
-    private final Deque<Sent> sent = new ArrayDeque<>();
-    private WatchdogCommand.@Nullable Lease lease;
-    private boolean leaseChanged;
-    private boolean closed;
-    private boolean stopsAll;
+    private LeaseWatchdogSettings settings;
+    private LeaseConfiguration configuration;
+    private HeartbeatNetwork network;
+    private LeaseStatus status;
+    private Set<String> starting = Set.of();
+    private @Nullable WatchdogConnection connection;
+    private boolean stopping;
+    private boolean deviceFed;
     private long marks;
+    private long acknowledged;
 
-    /** A batch that was sent. The futures in {@code waiting} complete when it is acknowledged. */
-    private record Sent(long mark, List<CompletableFuture<Void>> waiting) {}
-
-    WatchdogOutbox(LeaseWatchdogSettings settings) {
-        this.settings = settings;
-    }
-
-    void configure(LeaseWatchdogSettings changedSettings) {
-        lock.lock();
-        try {
-            settingsChanged = settingsChanged || !settings.equals(changedSettings);
-            settings = changedSettings;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    LeaseWatchdogSettings settings() {
-        lock.lock();
-        try {
-            return settings;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    void lease(WatchdogCommand.Lease changedLease) {
-        lock.lock();
-        try {
-            lease = changedLease;
-            leaseChanged = true;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    CompletableFuture<Void> register(LeasedResource resource) {
-        CompletableFuture<Void> acknowledged = new CompletableFuture<>();
-        lock.lock();
-        try {
-            resources.put(resource.id(), resource);
-            changes.put(resource.id(), new WatchdogCommand.Register(resource));
-            waiting.add(acknowledged);
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
-        return acknowledged;
-    }
-
-    void release(String id) {
-        lock.lock();
-        try {
-            if (resources.remove(id) != null) {
-                changes.put(id, new WatchdogCommand.Release(id));
-                changed.signalAll();
-            }
-        } finally {
-            lock.unlock();
-        }
-    }
+    /** The mark that follows the last registration. */
+    private long registeredMark;
 
     /**
-     * Closes the outbox. Commands that are already queued are still sent.
+     * Creates a copy of a state.
      *
-     * @param stopAll whether the watchdog must stop all resources before it exits
+     * @param statusListener receives every status in order, and must not block
      */
-    void close(boolean stopAll) {
-        lock.lock();
-        try {
-            closed = true;
-            stopsAll |= stopAll;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+    WatchdogOutbox(WatchdogState state, Consumer<LeaseStatus> statusListener) {
+        this.statusListener = statusListener;
+        this.settings = state.settings();
+        this.configuration = state.configuration();
+        this.network = state.network();
+        this.status =
+                new LeaseStatus(configuration.id(), state.lease(), Map.of(), Map.of(), Map.of());
+        state.resources().forEach(resource -> resources.put(resource.id(), resource));
+    }
+
+    /** Sends all further commands to a process that has the state already. */
+    synchronized void connect(WatchdogConnection next) {
+        connection = next;
+        send(new WatchdogCommand.Starting(starting));
+        ping();
+    }
+
+    /** Sends the state and all further commands to a new process. */
+    synchronized void initialize(WatchdogConnection next, int previousLeaseMs) {
+        WatchdogState state =
+                new WatchdogState(
+                        settings,
+                        configuration,
+                        network,
+                        status.own(),
+                        List.copyOf(resources.values()));
+        // First, or a process without a lease could announce that nothing is being started.
+        next.send(new WatchdogCommand.Starting(starting));
+        next.send(new WatchdogCommand.Initialize(state, previousLeaseMs));
+        connect(next);
+    }
+
+    synchronized void disconnect() {
+        connection = null;
+        stopping = false;
+    }
+
+    synchronized void send(WatchdogCommand command) {
+        if (connection != null) {
+            connection.send(command);
         }
     }
 
-    boolean isClosed() {
-        lock.lock();
-        try {
-            return closed;
-        } finally {
-            lock.unlock();
+    synchronized void configure(LeaseWatchdogSettings next) {
+        if (!next.equals(settings)) {
+            settings = next;
+            send(new WatchdogCommand.Configure(next));
         }
     }
 
-    /** Sleeps for the given time, or until the outbox is closed. */
-    void pause(long ms) throws InterruptedException {
-        lock.lock();
-        try {
-            long leftNs = TimeUnit.MILLISECONDS.toNanos(ms);
-            while (!closed && leftNs > 0) {
-                leftNs = changed.awaitNanos(leftNs);
-            }
-        } finally {
-            lock.unlock();
+    synchronized void configure(LeaseConfiguration next) {
+        configuration = next;
+        send(new WatchdogCommand.ConfigureLease(next));
+    }
+
+    synchronized void changeNetwork(UnaryOperator<HeartbeatNetwork> change) {
+        HeartbeatNetwork next = change.apply(network);
+        if (!next.equals(network)) {
+            network = next;
+            send(new WatchdogCommand.ConfigureNetwork(next));
         }
     }
 
-    /** Queues the full state for a restarted watchdog. */
-    void resendAll() {
-        lock.lock();
-        try {
-            sent.forEach(batch -> waiting.addAll(batch.waiting));
-            sent.clear();
-            changes.clear();
-            resources
-                    .values()
-                    .forEach(
-                            resource ->
-                                    changes.put(
-                                            resource.id(), new WatchdogCommand.Register(resource)));
-            leaseChanged = lease != null;
-            settingsChanged = false;
-        } finally {
-            lock.unlock();
+    synchronized CompletableFuture<Void> register(LeasedResource resource) {
+        resources.put(resource.id(), resource);
+        send(new WatchdogCommand.Register(resource));
+        registeredMark = marks + 1;
+        return acknowledgement();
+    }
+
+    synchronized void release(String id) {
+        if (resources.remove(id) != null) {
+            send(new WatchdogCommand.Release(id));
         }
     }
 
-    /** Returns the commands that a new watchdog must receive before any lease or resource. */
-    List<WatchdogCommand> initialCommands() {
-        return List.of(new WatchdogCommand.Configure(settings()));
+    synchronized CompletableFuture<Void> setStarting(Set<String> ids) {
+        starting = Set.copyOf(ids);
+        send(new WatchdogCommand.Starting(starting));
+        return acknowledgement();
     }
 
-    /**
-     * Waits up to the given time for pending commands.
-     *
-     * @return one batch that ends with a mark, or an empty list if nothing is pending
-     */
-    List<WatchdogCommand> take(long ms) throws InterruptedException {
-        lock.lock();
-        try {
-            long leftNs = TimeUnit.MILLISECONDS.toNanos(ms);
-            while (!closed
-                    && changes.isEmpty()
-                    && !leaseChanged
-                    && !settingsChanged
-                    && leftNs > 0) {
-                leftNs = changed.awaitNanos(leftNs);
-            }
-            List<WatchdogCommand> commands = new ArrayList<>();
-            if (settingsChanged) {
-                commands.add(new WatchdogCommand.Configure(settings));
-                settingsChanged = false;
-            }
-            if (leaseChanged && lease != null) {
-                commands.add(lease);
-                leaseChanged = false;
-            }
-            commands.addAll(changes.values());
-            changes.clear();
-            if (stopsAll) {
-                commands.add(new WatchdogCommand.StopAll());
-                stopsAll = false;
-            }
-            if (!commands.isEmpty()) {
-                marks++;
-                commands.add(new WatchdogCommand.Mark(marks));
-                sent.add(new Sent(marks, waiting));
-                waiting = new ArrayList<>();
-            }
-            return commands;
-        } finally {
-            lock.unlock();
-        }
+    /** Requests a status. */
+    synchronized void ping() {
+        marks++;
+        send(new WatchdogCommand.Mark(marks));
     }
 
-    /** Returns the mark of the oldest unacknowledged batch, or 0 if there is none. */
-    long oldestUnacknowledged() {
-        lock.lock();
-        try {
-            Sent oldest = sent.peek();
-            return oldest == null ? 0 : oldest.mark;
-        } finally {
-            lock.unlock();
-        }
+    /** Returns a future that completes once a watchdog has processed all earlier commands. */
+    synchronized CompletableFuture<Void> acknowledgement() {
+        ping();
+        CompletableFuture<Void> future = new CompletableFuture<>();
+        waiting.put(marks, future);
+        return future;
     }
 
-    /** Records that the watchdog has processed all commands up to a mark. */
-    void acknowledge(long mark) {
-        List<CompletableFuture<Void>> acknowledged = new ArrayList<>();
-        lock.lock();
-        try {
-            while (!sent.isEmpty() && sent.element().mark <= mark) {
-                acknowledged.addAll(sent.remove().waiting);
+    void receive(WatchdogConnection from, WatchdogMessage.Status received) {
+        List<CompletableFuture<Void>> done;
+        synchronized (this) {
+            if (from != connection) {
+                return;
             }
-        } finally {
-            lock.unlock();
+            status = received.lease();
+            stopping = received.stopping();
+            deviceFed = received.deviceFed();
+            acknowledged = Math.max(acknowledged, received.mark());
+            if (received.mark() >= registeredMark) {
+                // The watchdog unregisters the resources that it has stopped.
+                resources.keySet().retainAll(received.registered());
+            }
+            statusListener.accept(status);
+            Map<Long, CompletableFuture<Void>> due = waiting.headMap(received.mark(), true);
+            done = List.copyOf(due.values());
+            due.clear();
         }
-        acknowledged.forEach(one -> one.complete(null));
+        done.forEach(future -> future.complete(null));
+    }
+
+    /** Returns whether the last known lease has run out, so that resources must stop. */
+    synchronized boolean hasRunOut(long nowNs) {
+        LeaseStatus.OwnLease own = status.own();
+        return (own.phase() == LeasePhase.ACTIVE || own.phase() == LeasePhase.RELEASING)
+                && own.untilNs() > 0
+                && nowNs >= own.untilNs()
+                && configuration.policy() != LeaseExpiryPolicy.FREEZE;
+    }
+
+    /** Reports the end of the lease if it has run out. Only for use while there is no process. */
+    synchronized void expireIfRunOut(long nowNs) {
+        if (hasRunOut(nowNs)) {
+            LeaseStatus.OwnLease own =
+                    new LeaseStatus.OwnLease(
+                            status.own().session(),
+                            LeasePhase.EXPIRED,
+                            false,
+                            status.own().untilNs(),
+                            "its lease watchdog has failed");
+            status =
+                    new LeaseStatus(
+                            status.configurationId(), own, Map.of(), Map.of(), status.peers());
+            deviceFed = false;
+            statusListener.accept(status);
+        }
     }
 
     /** Cancels the pending futures, because nothing more will be delivered. */
     void abandon() {
-        List<CompletableFuture<Void>> lost = new ArrayList<>();
-        lock.lock();
-        try {
-            sent.forEach(batch -> lost.addAll(batch.waiting));
-            lost.addAll(waiting);
-            sent.clear();
-        } finally {
-            lock.unlock();
+        List<CompletableFuture<Void>> lost;
+        synchronized (this) {
+            lost = List.copyOf(waiting.values());
+            waiting.clear();
         }
-        lost.forEach(one -> one.cancel(false));
+        lost.forEach(future -> future.cancel(false));
+    }
+
+    /** Records that no process could take over the watchdog device. */
+    synchronized void deviceAbandoned() {
+        deviceFed = false;
+    }
+
+    synchronized long acknowledged() {
+        return acknowledged;
+    }
+
+    synchronized boolean isStopping() {
+        return stopping;
+    }
+
+    synchronized boolean isDeviceFed() {
+        return deviceFed;
+    }
+
+    synchronized LeaseStatus status() {
+        return status;
+    }
+
+    synchronized LeaseWatchdogSettings settings() {
+        return settings;
+    }
+
+    synchronized LeaseConfiguration configuration() {
+        return configuration;
+    }
+
+    synchronized HeartbeatNetwork network() {
+        return network;
+    }
+
+    synchronized Set<String> guarded() {
+        Set<String> ids = new HashSet<>(resources.keySet());
+        ids.removeAll(configuration.unguarded());
+        return ids;
     }
 }

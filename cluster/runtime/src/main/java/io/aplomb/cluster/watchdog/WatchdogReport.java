@@ -2,22 +2,11 @@ package io.aplomb.cluster.watchdog;
 
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 
-/** A report from the lease watchdog about its state or its actions. Times are in milliseconds. */
+/** A report from the lease watchdog about its actions. Times are in milliseconds. */
 public sealed interface WatchdogReport {
 
     /**
-     * The watchdog has started.
-     *
-     * @param notes a human-readable list of the protections that the system denied, or empty if
-     *     there are none
-     */
-    record Ready(int pid, String notes) implements WatchdogReport {}
-
-    /** The watchdog has processed all commands before this mark. */
-    record Acknowledged(long number) implements WatchdogReport {}
-
-    /**
-     * The lease has expired or the daemon is gone, and the watchdog starts to apply the policy.
+     * The lease has expired, and the watchdog starts to apply the policy.
      *
      * @param lateMs the delay between the deadline and its detection
      */
@@ -49,23 +38,11 @@ public sealed interface WatchdogReport {
     record SelfFencing(String method) implements WatchdogReport {}
 
     /**
-     * State of the hardware watchdog.
-     *
-     * @param fed whether the device is open and being fed
-     */
-    record HardwareWatchdog(boolean fed) implements WatchdogReport {}
-
-    /**
      * A message for the log.
      *
      * @param text a single line
      */
     record Message(String text) implements WatchdogReport {}
-
-    /**
-     * The watchdog process died and is being restarted. {@link LeaseWatchdog} creates this report.
-     */
-    record Died(int pid, String cause) implements WatchdogReport {}
 
     /** Result of a step that timed out, as in timeout(1). */
     int TIMED_OUT = 124;

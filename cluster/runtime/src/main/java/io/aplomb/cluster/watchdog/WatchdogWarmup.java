@@ -1,18 +1,31 @@
 package io.aplomb.cluster.watchdog;
 
+import com.google.protobuf.ByteString;
 import io.aplomb.base.Check;
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.cluster.heartbeat.Peer;
+import io.aplomb.cluster.lease.Heartbeat;
+import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeasePhase;
+import io.aplomb.cluster.lease.LeaseStatus;
+import io.aplomb.cluster.lease.LeaseTiming;
+import io.aplomb.cluster.lease.Suspicion;
+import io.aplomb.cluster.watchdog.proto.WatchdogProto;
 import io.aplomb.linux.Poller;
-import io.aplomb.linux.SystemCallException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Warms up the code that handles an expired lease by running it once at startup. The classes are
- * then in memory even if the disk hangs, and the first real use is fast.
+ * Warms up the code that exchanges heartbeats and handles an expired lease by running it at
+ * startup. The classes are then in memory even if the disk hangs, and the first real use is fast.
  */
 final class WatchdogWarmup {
 
@@ -22,29 +35,30 @@ final class WatchdogWarmup {
     /** An unused address from a documentation range (RFC 5737). */
     private static final String UNUSED_ADDRESS = "192.0.2.255";
 
-    private static final int ITERATIONS = 20;
+    /** Few, because the lease is running out while a replacement process warms up. */
+    private static final int ITERATIONS = 3;
 
     private WatchdogWarmup() {}
 
-    static void run(NetworkRemover removals, StepRunner runner, Poller poller)
-            throws SystemCallException {
+    static void run(NetworkRemover removals, StepRunner runner, Poller poller) throws IOException {
         IpAddress unused = Check.present(IpAddress.parse(UNUSED_ADDRESS), UNUSED_ADDRESS);
-        LeasedResource.Address address = new LeasedResource.Address(unused, "");
-        StopStep command = new StopStep.Command(List.of("/bin/true"), Map.of(), TIMEOUT_MS);
+        StopStep command = new StopStep.Command(List.of("/bin/true"), Map.of("A", "b"), TIMEOUT_MS);
         StopStep kill = new StopStep.Kill(new StopStep.PidFile("/nonexistent/pid"), 1, TIMEOUT_MS);
         LeasedResource resource =
                 new LeasedResource(
                         "warmup",
                         Set.of(),
-                        List.of(address),
+                        List.of(new LeasedResource.Address(unused, "")),
                         List.of(command, kill),
                         List.of(),
                         List.of(new StopStep.Marked("warmup=", "of=nothing")));
+        WatchdogState state = state(resource);
+        exchangeHeartbeats(state);
         for (int i = 0; i < ITERATIONS; i++) {
-            decide(resource);
+            decide(state);
             removals.remove(resource.removals());
-            boolean _ = runner.kill(resource.processes());
         }
+        boolean _ = runner.kill(resource.processes());
         runner.start(0, command, 0, rc -> new WatchdogEvent.StepEnded(0, rc));
         runner.start(1, kill, 0, rc -> new WatchdogEvent.StepEnded(1, rc));
         int ends = 0;
@@ -55,28 +69,97 @@ final class WatchdogWarmup {
         runner.abort(0);
     }
 
-    private static void decide(LeasedResource resource) {
-        LeaseWatchdogCore core = new LeaseWatchdogCore();
-        List<WatchdogCommand> commands =
-                List.of(
-                        new WatchdogCommand.Configure(LeaseWatchdogSettings.DEFAULT),
-                        new WatchdogCommand.Lease(1, LeaseExpiryPolicy.STOP),
-                        new WatchdogCommand.Register(resource),
-                        new WatchdogCommand.Mark(1));
-        for (WatchdogCommand watchdogCommand : commands) {
-            var _ =
-                    core.on(
-                            new WatchdogEvent.CommandReceived(
-                                    WatchdogCommandCodec.read(
-                                            WatchdogCommandCodec.write(watchdogCommand))),
-                            0);
-        }
-        for (WatchdogEffect effect : core.on(new WatchdogEvent.Tick(), 2)) {
-            if (effect instanceof WatchdogEffect.Report(WatchdogReport report)) {
-                var _ = WatchdogReportCodec.read(WatchdogReportCodec.write(report));
+    /** Returns the state of a node with one peer. Both have port 0, so nothing is ever sent. */
+    private static WatchdogState state(LeasedResource resource) {
+        List<InetSocketAddress> nowhere =
+                List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        Peer other = new Peer("b", new UUID(0, 2), nowhere);
+        ByteString secret = ByteString.copyFrom(new byte[HeartbeatNetwork.KEY_BYTES]);
+        HeartbeatNetwork network =
+                new HeartbeatNetwork(
+                        "a",
+                        secret,
+                        List.of(new Peer("a", new UUID(0, 1), nowhere), other),
+                        Map.of());
+        LeaseConfiguration configuration =
+                new LeaseConfiguration(
+                        "warmup",
+                        1,
+                        Set.of("a", "b"),
+                        Map.of(
+                                "a",
+                                new LeaseConfiguration.Session(1, 0),
+                                "b",
+                                new LeaseConfiguration.Session(1, 1)),
+                        LeaseTiming.DEFAULT,
+                        LeaseExpiryPolicy.STOP,
+                        Set.of());
+        return new WatchdogState(
+                LeaseWatchdogSettings.DEFAULT,
+                configuration,
+                network.withKey(other.id(), network.keyFor(network.members().getFirst())),
+                WatchdogState.NO_LEASE,
+                List.of(resource));
+    }
+
+    private static void exchangeHeartbeats(WatchdogState state) throws IOException {
+        HeartbeatNetwork network = state.network();
+        HeartbeatCodec other =
+                new HeartbeatCodec(
+                        new HeartbeatNetwork("b", network.secret(), network.members(), Map.of()));
+        Heartbeat.Sender sender =
+                new Heartbeat.Sender(
+                        1,
+                        LeasePhase.ACTIVE,
+                        true,
+                        Map.of("a", new Suspicion(1, Suspicion.Level.SUSPECT)));
+        try (HeartbeatService service = new HeartbeatService(state, 1, () -> {})) {
+            for (int i = 1; i <= ITERATIONS; i++) {
+                Heartbeat heartbeat =
+                        new Heartbeat(
+                                1,
+                                i,
+                                BootClock.nowNs(),
+                                1,
+                                true,
+                                sender,
+                                new Heartbeat.Grant(1, 1));
+                service.receive(ByteBuffer.wrap(other.encode("a", heartbeat)));
+                service.keepalive(true);
+                long _ = service.exchange();
+                encode(
+                        new WatchdogMessage.Status(
+                                service.snapshot().status(), 1, false, Set.of(), false));
             }
         }
-        var _ = core.on(new WatchdogEvent.Removed(resource.id(), true), 2);
-        var _ = core.on(new WatchdogEvent.StepEnded(0, 0), 2);
+    }
+
+    private static void decide(WatchdogState state) throws IOException {
+        LeaseWatchdogCore core = new LeaseWatchdogCore();
+        byte[] bytes =
+                WatchdogCommandCodec.toProto(new WatchdogCommand.Initialize(state, 1))
+                        .toByteArray();
+        List<WatchdogEvent> events =
+                List.of(
+                        new WatchdogEvent.CommandReceived(
+                                WatchdogCommandCodec.fromProto(
+                                        WatchdogProto.Command.parseFrom(bytes))),
+                        new WatchdogEvent.Lease(
+                                new LeaseStatus.OwnLease(1, LeasePhase.EXPIRED, false, 1, ""),
+                                LeaseExpiryPolicy.STOP,
+                                Set.of()),
+                        new WatchdogEvent.Removed("warmup", true),
+                        new WatchdogEvent.StepEnded(0, 0));
+        for (WatchdogEvent event : events) {
+            for (WatchdogEffect effect : core.on(event, 2)) {
+                if (effect instanceof WatchdogEffect.Report(WatchdogReport report)) {
+                    encode(new WatchdogMessage.Report(report));
+                }
+            }
+        }
+    }
+
+    private static void encode(WatchdogMessage message) {
+        byte[] _ = WatchdogMessageCodec.toProto(message).toByteArray();
     }
 }

@@ -1,12 +1,13 @@
 /**
- * The lease watchdog: a small process beside the daemon that stops this machine's resources when
- * the lease expires or the daemon dies. It also feeds the hardware watchdog, and resets the machine
- * if stopping fails.
+ * The lease watchdog: a small process that outlives the daemon. It exchanges heartbeats with the
+ * other nodes, maintains this node's lease, and stops the resources when the lease ends. It also
+ * feeds the hardware watchdog, and resets the machine if stopping fails.
  *
  * <pre>
- *  daemon                            watchdog (separate process and session)
- *  LeaseWatchdog --commands (pipe)-> LeaseWatchdogProcess -> LeaseWatchdogCore (pure)
- *                &lt;--reports (pipe)--                      -> NetworkRemover, StepRunner
+ *  daemon                           watchdog (separate process and session)
+ *  LeaseWatchdog &lt;--Unix socket--&gt; LeaseWatchdogProcess -&gt; HeartbeatService -&gt; LeaseKeeper (pure)
+ *   WatchdogOutbox                                       -&gt; LeaseWatchdogCore, StopRound (pure)
+ *   WatchdogSupervisor                                   -&gt; MachineActions, StepRunner
  * </pre>
  *
  * docs/internals/safety.md explains which guarantees hold and why.

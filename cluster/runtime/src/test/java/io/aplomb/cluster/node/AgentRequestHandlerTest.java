@@ -243,6 +243,11 @@ class AgentRequestHandlerTest {
         }
 
         @Override
+        public void detach() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public boolean stop(Duration limit) {
             throw new UnsupportedOperationException();
         }

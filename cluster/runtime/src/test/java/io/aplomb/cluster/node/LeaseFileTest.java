@@ -28,7 +28,7 @@ class LeaseFileTest {
         Path noDirectory = Files.createFile(state.resolve("full"));
         LeaseFile file = new LeaseFile(noDirectory, 0);
 
-        assertThat(file.use(5000, S)).isEqualTo(300);
+        assertThat(file.use(5000, S)).isEqualTo(2500);
         Files.delete(noDirectory);
         assertThat(file.use(5000, 2 * S)).isEqualTo(5000);
     }
@@ -37,14 +37,14 @@ class LeaseFileTest {
     void shorterDuration_isPersistedOnlyAfterLongerGrantsExpire() {
         LeaseFile file = new LeaseFile(state, 0);
         int _ = file.use(5000, S);
-        assertThat(file.use(1000, 10 * S)).isEqualTo(1000);
+        assertThat(file.use(3000, 10 * S)).isEqualTo(3000);
         file.poll(15 * S);
         assertThat(new LeaseFile(state, 0).longestMs()).isEqualTo(5000);
 
         file.poll(15 * S + 1);
-        assertThat(new LeaseFile(state, 0).longestMs()).isEqualTo(1000);
+        assertThat(new LeaseFile(state, 0).longestMs()).isEqualTo(3000);
         assertThat(file.use(300, 20 * S)).isEqualTo(300);
-        file.poll(22 * S);
+        file.poll(24 * S);
         assertThat(state.resolve("lease")).doesNotExist();
     }
 

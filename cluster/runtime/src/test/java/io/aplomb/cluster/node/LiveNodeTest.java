@@ -196,15 +196,14 @@ class LiveNodeTest {
         ClusterNode node = started(1).getFirst();
         ClusterState before = currentState(node);
         Path dog = Files.createFile(directory.resolve("dog"));
-        Reply _ = set(node, before, Map.of("watchdog-device", dog.toString(), "lease-time", "2s"));
+        Reply _ = set(node, before, Map.of("watchdog-device", dog.toString(), "lease-time", "3s"));
 
         await(node, state -> "true".equals(state.property("have-watchdog")));
         assertThat(Watchdogs.isFed(node.state(), "node1")).isTrue();
-        assertThat(directory.resolve("node1/lease")).hasContent("2000");
-        Reply refused =
-                set(node, before, Map.of("beat-interval", "100ms", "beat-silence", "500ms"));
+        assertThat(directory.resolve("node1/lease")).hasContent("3000");
+        Reply refused = set(node, before, Map.of("beat-interval", "100ms", "beat-silence", "5s"));
 
-        assertThat(((Reply.Refused) refused).reason()).contains("lease-time (300ms)");
+        assertThat(((Reply.Refused) refused).reason()).contains("lease-time (2500ms)");
         Reply _ = set(node, before, Map.of());
         await(node, state -> "false".equals(state.property("have-watchdog")));
         assertThat(Files.readString(dog)).matches("\\.+V");

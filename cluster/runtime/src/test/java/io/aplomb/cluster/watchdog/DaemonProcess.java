@@ -2,22 +2,23 @@ package io.aplomb.cluster.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeaseTiming;
+import io.aplomb.cluster.watchdog.proto.WatchdogProto;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.ProcessDescriptor;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Handle for a {@link WatchdogTestDaemon} that runs in its own network namespace. */
 final class DaemonProcess implements AutoCloseable {
@@ -27,34 +28,32 @@ final class DaemonProcess implements AutoCloseable {
     private static final int TIMEOUT_S = 60;
 
     private final Process process;
-    private final Writer commands;
-    private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-    private int watchdogPid;
+    private final BlockingQueue<WatchdogMessage.Status> answers = new LinkedBlockingQueue<>();
+    private final RecordingWatchdogListener reports = new RecordingWatchdogListener();
+    private volatile int watchdogPid;
 
     private DaemonProcess(Process process) {
         this.process = process;
-        this.commands = process.outputWriter(StandardCharsets.UTF_8);
     }
 
-    static DaemonProcess start(
-            NetworkThread machine, Path reportLog, LeaseWatchdogSettings settings)
+    static DaemonProcess start(NetworkThread machine, Path state, LeaseWatchdogSettings settings)
             throws Exception {
         ProcessBuilder builder =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "--enable-native-access=ALL-UNNAMED",
+                                "--sun-misc-unsafe-memory-access=allow",
                                 "-XX:TieredStopAtLevel=1",
                                 "-XX:+UseSerialGC",
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 WatchdogTestDaemon.class.getName(),
-                                reportLog.toString())
+                                state.toString())
                         .redirectError(ProcessBuilder.Redirect.INHERIT);
         DaemonProcess daemon = new DaemonProcess(machine.run(builder::start));
         Thread.ofVirtual().start(daemon::read);
         daemon.send(new WatchdogCommand.Configure(settings));
-        WatchdogReport ready = daemon.await("ready");
-        daemon.watchdogPid = ((WatchdogReport.Ready) ready).pid();
+        daemon.send(new WatchdogCommand.ConfigureLease(SoleVoter.leased()));
         return daemon;
     }
 
@@ -62,39 +61,65 @@ final class DaemonProcess implements AutoCloseable {
         return watchdogPid;
     }
 
-    void send(WatchdogCommand command) throws IOException {
-        write(WatchdogCommandCodec.write(command));
+    /** Sends a command, and returns the status after the watchdog has processed it. */
+    WatchdogMessage.Status send(WatchdogCommand command) throws Exception {
+        WatchdogCommandCodec.toProto(command).writeDelimitedTo(process.getOutputStream());
+        process.getOutputStream().flush();
+        WatchdogMessage.Status answer = answers.poll(TIMEOUT_S, TimeUnit.SECONDS);
+        assertThat(answer).as("the answer to %s", command).isNotNull();
+        return answer;
     }
 
-    /** Grants a lease starting now and returns its deadline as a {@link System#nanoTime} value. */
-    long lease(long ms, LeaseExpiryPolicy policy) throws Exception {
-        write("for " + ms + " " + policy);
-        return Long.parseLong(awaitLine("until ").split(" ")[1]);
+    /**
+     * Ends the lease after a time, and returns a lower bound of its deadline as a {@link
+     * System#nanoTime} value.
+     */
+    long expireIn(int ms) throws Exception {
+        long deadlineNs = 0;
+        for (LeaseConfiguration each : SoleVoter.expiring(ms, LeaseExpiryPolicy.STOP, Set.of())) {
+            deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
+            send(new WatchdogCommand.ConfigureLease(each));
+        }
+        return deadlineNs;
     }
 
-    /** Registers a resource and waits for the watchdog's acknowledgement. */
+    /** Shortens the time for which the daemon may be absent. */
+    void setDaemonTimeout(int ms) throws Exception {
+        LeaseTiming timing = new LeaseTiming(20, 260, 300, ms);
+        send(
+                new WatchdogCommand.ConfigureLease(
+                        SoleVoter.leased(LeaseExpiryPolicy.STOP, timing, Set.of())));
+    }
+
     void register(LeasedResource resource) throws Exception {
         send(new WatchdogCommand.Register(resource));
-        String _ = awaitLine("held " + resource.id());
     }
 
-    private void write(String line) throws IOException {
-        commands.write(line + "\n");
-        commands.flush();
+    <T extends WatchdogReport> T await(Class<T> kind) throws InterruptedException {
+        return reports.next(kind);
     }
 
-    /** Waits for the next report with the given verb. */
-    WatchdogReport await(String verb) throws InterruptedException {
-        return WatchdogReportCodec.read(awaitLine(verb + " "));
+    /** Returns the daemon's exit status. */
+    int awaitDaemonExit() throws InterruptedException {
+        assertThat(process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
+        return process.exitValue();
     }
 
-    private String awaitLine(String prefix) throws InterruptedException {
-        String line;
-        do {
-            line = lines.poll(TIMEOUT_S, TimeUnit.SECONDS);
-            assertThat(line).as("a line %s", prefix).isNotNull();
-        } while (!line.startsWith(prefix));
-        return line;
+    private void read() {
+        try (InputStream in = process.getInputStream()) {
+            for (WatchdogProto.Message next = WatchdogProto.Message.parseDelimitedFrom(in);
+                    next != null;
+                    next = WatchdogProto.Message.parseDelimitedFrom(in)) {
+                switch (WatchdogMessageCodec.fromProto(next)) {
+                    case WatchdogMessage.Hello hello ->
+                            watchdogPid = hello.pid() == 0 ? watchdogPid : hello.pid();
+                    case WatchdogMessage.Status status -> answers.add(status);
+                    case WatchdogMessage.Report(WatchdogReport report) -> reports.report(report);
+                }
+            }
+        } catch (IOException ended) {
+            // The process was killed. All its earlier output has been read.
+        }
     }
 
     void suspend() throws IOException {
@@ -127,22 +152,9 @@ final class DaemonProcess implements AutoCloseable {
         }
     }
 
-    private void read() {
-        try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
-            for (@Nullable String line = reader.readLine();
-                    line != null;
-                    line = reader.readLine()) {
-                lines.add(line);
-            }
-        } catch (IOException ended) {
-            // The process was killed. All its earlier output has been read.
-            return;
-        }
-    }
-
     @Override
     public void close() throws IOException {
-        process.destroyForcibly();
+        var _ = process.destroyForcibly().onExit().join();
         boolean _ = Processes.signal(watchdogPid, SIGKILL);
     }
 }

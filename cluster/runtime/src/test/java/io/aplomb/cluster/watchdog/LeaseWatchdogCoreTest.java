@@ -3,10 +3,14 @@ package io.aplomb.cluster.watchdog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeasePhase;
+import io.aplomb.cluster.lease.LeaseStatus;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,15 +25,21 @@ class LeaseWatchdogCoreTest {
     private static final long MARGIN_MS = 5_000;
 
     private final LeaseWatchdogCore core = new LeaseWatchdogCore();
+    private final List<Boolean> stopsFinished = new ArrayList<>();
     private long nowMs;
+    private long session;
+    private long untilMs;
+    private LeasePhase phase = LeasePhase.NONE;
+    private LeaseExpiryPolicy policy = LeaseExpiryPolicy.STOP;
+    private Set<String> unguarded = Set.of();
 
     @Test
     void lease_renewedInTime_touchesNothing() {
-        send(lease(100));
+        lease(100);
         send(register(stopping("db")));
         for (int round = 1; round < 50; round++) {
             at(round * 90L);
-            assertThat(send(lease(nowMs + 100))).isEmpty();
+            assertThat(lease(nowMs + 100)).isEmpty();
             assertThat(time()).isEmpty();
         }
         assertThat(core.dueNs()).isEqualTo(ns(nowMs + 100));
@@ -37,7 +47,7 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void deadline_removesAddresses_thenStopsDependents_thenDependencies() {
-        send(lease(100));
+        lease(100);
         send(register(stopping("disk")));
         send(
                 register(
@@ -65,7 +75,7 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void noGracePeriod_processesAreKilledFirst_andTheStepsCleanUp() {
-        send(lease(100));
+        lease(100);
         send(register(stopping("disk")));
         send(register(process("db", Set.of("disk"))));
         send(register(process("web", Set.of("db"))));
@@ -84,7 +94,7 @@ class LeaseWatchdogCoreTest {
         send(
                 new WatchdogCommand.Configure(
                         new LeaseWatchdogSettings(300, 5_000, List.of(), Optional.empty())));
-        send(lease(100));
+        lease(100);
         send(register(process("db", Set.of())));
         send(register(process("web", Set.of("db"))));
         send(register(process("mail", Set.of("db"))));
@@ -101,7 +111,7 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void resourceBeingDemoted_isNotKilled() {
-        send(lease(100, LeaseExpiryPolicy.DEMOTE));
+        lease(100, LeaseExpiryPolicy.DEMOTE);
         StopStep.Target mark = new StopStep.Marked("A=", "B=");
         send(
                 register(
@@ -113,7 +123,7 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void independentResources_stopConcurrently() {
-        send(lease(100));
+        lease(100);
         send(register(stopping("a")));
         send(register(stopping("b")));
         at(100);
@@ -123,7 +133,7 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void cyclicDependencies_stillStop() {
-        send(lease(100));
+        lease(100);
         send(register(new LeasedResource("a", Set.of("b"), List.of(), steps(1), List.of())));
         send(register(new LeasedResource("b", Set.of("a"), List.of(), steps(1), List.of())));
         at(100);
@@ -134,7 +144,7 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void step_overItsLimit_isAbortedAndTheNextOneTried() {
-        send(lease(100));
+        lease(100);
         send(register(new LeasedResource("db", Set.of(), List.of(), steps(2), List.of())));
         at(100);
         assertThat(time()).contains("run 0 command");
@@ -149,7 +159,7 @@ class LeaseWatchdogCoreTest {
     @Test
     void noStepSucceeds_machineIsReset_andTheHardwareWatchdogIsNotFed() {
         send(new WatchdogCommand.Configure(fencingBy("reboot", "sysrq")));
-        send(lease(100));
+        lease(100);
         send(register(stopping("db")));
         at(100);
         assertThat(time()).contains("run 0 command");
@@ -171,7 +181,7 @@ class LeaseWatchdogCoreTest {
     @Test
     void marginExpires_selfFencingRunsUntilAllIsStopped() {
         send(new WatchdogCommand.Configure(fencingBy("reboot")));
-        send(lease(100));
+        lease(100);
         send(register(new LeasedResource("db", Set.of(), List.of(), steps(10), List.of())));
         for (at(100); nowMs < 100 + MARGIN_MS; at(nowMs + LIMIT_MS)) {
             assertThat(time()).doesNotContain("fence 0");
@@ -187,21 +197,21 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void noSelfFencingMethod_hardwareWatchdogIsNotFed() {
-        send(lease(100));
+        lease(100);
         send(register(stopping("db")));
         at(100);
         time();
         assertThat(on(new WatchdogEvent.StepEnded(0, 1)))
                 .containsExactly("stopped id=db rc=1 ms=0", "all-stopped failed=1 ms=0");
         assertThat(core.shouldFeed(ns(nowMs))).isFalse();
-        assertThat(send(lease(nowMs + 100))).isEmpty();
+        assertThat(lease(nowMs + 100)).isEmpty();
         assertThat(core.shouldFeed(ns(nowMs))).as("it has the right to it again").isTrue();
     }
 
     @Test
     void failedAddressRemoval_isAFailure() {
         send(new WatchdogCommand.Configure(fencingBy("reboot")));
-        send(lease(100));
+        lease(100);
         send(
                 register(
                         new LeasedResource(
@@ -213,19 +223,19 @@ class LeaseWatchdogCoreTest {
     }
 
     @Test
-    void freeze_deadlineTouchesNothing_deathStopsAll() {
-        send(lease(100, LeaseExpiryPolicy.FREEZE));
+    void freeze_deadlineTouchesNothing_abandonmentStopsAll() {
+        lease(100, LeaseExpiryPolicy.FREEZE);
         send(register(stopping("db")));
         at(100);
         assertThat(time()).containsExactly("lapsed policy=freeze late=0");
         assertThat(send(register(stopping("web")))).isEmpty();
         assertThat(core.shouldFeed(ns(nowMs))).isTrue();
-        assertThat(on(new WatchdogEvent.Orphaned())).contains("run 0 command", "run 1 command");
+        assertThat(on(new WatchdogEvent.Abandoned())).contains("run 0 command", "run 1 command");
     }
 
     @Test
     void demote_keepsWhatCanBeDemoted_andStopsTheRest() {
-        send(lease(100, LeaseExpiryPolicy.DEMOTE));
+        lease(100, LeaseExpiryPolicy.DEMOTE);
         send(register(stopping("web")));
         send(register(promoted("db", Set.of())));
         at(100);
@@ -239,7 +249,7 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void demote_whatNeedsSomethingThatStops_isStopped() {
-        send(lease(100, LeaseExpiryPolicy.DEMOTE));
+        lease(100, LeaseExpiryPolicy.DEMOTE);
         send(register(stopping("disk")));
         send(register(promoted("db", Set.of("disk"))));
         at(100);
@@ -248,7 +258,7 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void demoteFails_itIsStopped() {
-        send(lease(100, LeaseExpiryPolicy.DEMOTE));
+        lease(100, LeaseExpiryPolicy.DEMOTE);
         send(register(promoted("db", Set.of())));
         at(100);
         assertThat(time()).contains("run 0 kill");
@@ -260,7 +270,7 @@ class LeaseWatchdogCoreTest {
     @Test
     void suicide_resetsAtOnce_withTheAddressesGone() {
         send(new WatchdogCommand.Configure(fencingBy("reboot")));
-        send(lease(100, LeaseExpiryPolicy.SUICIDE));
+        lease(100, LeaseExpiryPolicy.SUICIDE);
         send(
                 register(
                         new LeasedResource(
@@ -276,29 +286,16 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void suicide_withoutAMethod_stopsResources() {
-        send(lease(100, LeaseExpiryPolicy.SUICIDE));
+        lease(100, LeaseExpiryPolicy.SUICIDE);
         send(register(stopping("db")));
         at(100);
         assertThat(time()).contains("run 0 command");
     }
 
     @Test
-    void daemonDies_allIsStoppedImmediately_andTheWatchdogExits() {
-        send(lease(1_000_000));
+    void daemonStaysAway_andAStopFails_exitsWithTheHardwareWatchdogArmed() {
         send(register(stopping("db")));
-        at(10);
-        assertThat(on(new WatchdogEvent.Orphaned()))
-                .containsExactly("lapsed policy=stop late=0", "run 0 command");
-        at(20);
-        assertThat(on(new WatchdogEvent.StepEnded(0, 0)))
-                .containsExactly(
-                        "stopped id=db rc=0 ms=10", "all-stopped failed=0 ms=10", "end safe");
-    }
-
-    @Test
-    void daemonDies_andAStopFails_exitsWithTheHardwareWatchdogArmed() {
-        send(register(stopping("db")));
-        assertThat(on(new WatchdogEvent.Orphaned())).contains("lapsed policy=stop late=0");
+        assertThat(on(new WatchdogEvent.Abandoned())).isEmpty();
         assertThat(on(new WatchdogEvent.StepEnded(0, 1)))
                 .containsExactly(
                         "stopped id=db rc=1 ms=0", "all-stopped failed=1 ms=0", "end unsafe");
@@ -306,16 +303,16 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void shutdown_exitsWithoutStoppingAnything() {
-        send(lease(100));
+        lease(100);
         send(register(stopping("db")));
         assertThat(send(new WatchdogCommand.Shutdown())).containsExactly("end safe");
     }
 
     @Test
-    void shutdownWithStopAll_stopsResourcesDespiteAValidLease() {
-        send(lease(100));
+    void surrender_stopsResourcesDespiteAValidLease() {
+        lease(100);
         send(register(stopping("db")));
-        assertThat(send(new WatchdogCommand.StopAll()))
+        assertThat(send(new WatchdogCommand.Surrender("test")))
                 .hasSize(1)
                 .first()
                 .asString()
@@ -328,7 +325,7 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void shutdownDuringARound_waitsForItsEnd() {
-        send(lease(100));
+        lease(100);
         send(register(stopping("db")));
         at(100);
         time();
@@ -344,31 +341,21 @@ class LeaseWatchdogCoreTest {
     }
 
     @Test
-    void nodeThatHasNotJoined_losesNothing_butMayHoldNothingEither() {
-        at(100);
-        assertThat(send(lease(99))).isEmpty();
-        assertThat(time()).isEmpty();
-        assertThat(core.dueNs()).isEqualTo(Long.MAX_VALUE);
-        assertThat(send(register(stopping("db")))).containsExactly("run 0 command");
-    }
-
-    @Test
     void resourceRegisteredAfterTheDeadline_isStoppedImmediately() {
-        send(lease(100));
+        lease(100);
         at(100);
-        assertThat(time())
-                .containsExactly("lapsed policy=stop late=0", "all-stopped failed=0 ms=0");
+        assertThat(time()).containsExactly("lapsed policy=stop late=0");
         at(200);
         assertThat(send(register(stopping("db")))).containsExactly("run 0 command");
     }
 
     @Test
     void renewalDuringARound_roundCompletes_andLaterResourcesAreKept() {
-        send(lease(100));
+        lease(100);
         send(register(stopping("db")));
         at(100);
         time();
-        assertThat(send(lease(1_000))).isEmpty();
+        assertThat(lease(1_000)).isEmpty();
         assertThat(send(register(stopping("web")))).isEmpty();
         assertThat(on(new WatchdogEvent.StepEnded(0, 0)))
                 .containsExactly("stopped id=db rc=0 ms=0", "all-stopped failed=0 ms=0");
@@ -378,26 +365,8 @@ class LeaseWatchdogCoreTest {
     }
 
     @Test
-    void renewalAlreadyInThePipe_countsBeforeTheTick() {
-        send(lease(100));
-        send(register(stopping("db")));
-        at(105);
-        assertThat(send(lease(200))).isEmpty();
-        assertThat(time()).isEmpty();
-    }
-
-    @Test
-    void earlierDeadline_counts() {
-        send(lease(1_000_000));
-        send(register(stopping("db")));
-        at(10);
-        send(lease(0));
-        assertThat(time()).containsExactly("lapsed policy=stop late=10", "run 0 command");
-    }
-
-    @Test
     void release_whileItIsStopped_endsTheRound() {
-        send(lease(100));
+        lease(100);
         send(register(stopping("db")));
         at(100);
         time();
@@ -407,7 +376,7 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void release_letsItsDependenciesStop() {
-        send(lease(100));
+        lease(100);
         send(register(stopping("disk")));
         send(register(new LeasedResource("db", Set.of("disk"), List.of(), steps(1), List.of())));
         at(100);
@@ -418,7 +387,7 @@ class LeaseWatchdogCoreTest {
 
     @Test
     void registration_withOtherSteps_replacesTheOldOne() {
-        send(lease(100));
+        lease(100);
         send(register(stopping("db")));
         send(
                 register(
@@ -428,12 +397,223 @@ class LeaseWatchdogCoreTest {
         assertThat(time()).containsExactly("lapsed policy=stop late=0", "remove db");
     }
 
-    private List<String> send(WatchdogCommand command) {
-        return on(new WatchdogEvent.CommandReceived(command));
+    @Test
+    void daemonDies_nothingStops() {
+        lease(1_000);
+        send(register(stopping("db")));
+
+        assertThat(on(new WatchdogEvent.Detached())).isEmpty();
+        assertThat(time()).isEmpty();
     }
 
+    @Test
+    void sessionEnds_withoutResources_nothingIsReported() {
+        lease(1_000);
+        session = 0;
+        untilMs = 0;
+        phase = LeasePhase.NONE;
+
+        assertThat(time()).isEmpty();
+        assertThat(core.dueNs()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void releasing_stopsInOrder_withoutKillsOrMargin_andThenSweeps() {
+        send(new WatchdogCommand.Configure(fencingBy("reboot")));
+        lease(1_000_000);
+        send(register(vip()));
+        StopStep slow = new StopStep.Command(List.of("stop"), Map.of(), 10 * MARGIN_MS);
+        StopStep.Target mark = new StopStep.Marked("state", "db");
+        send(
+                register(
+                        new LeasedResource(
+                                "db",
+                                Set.of("vip"),
+                                List.of(),
+                                List.of(slow),
+                                List.of(),
+                                List.of(mark))));
+
+        phase = LeasePhase.RELEASING;
+        assertThat(time()).containsExactly("run 0 command");
+        at(2 * MARGIN_MS);
+        assertThat(time()).isEmpty();
+        assertThat(core.shouldFeed(ns(nowMs))).isTrue();
+
+        assertThat(on(new WatchdogEvent.StepEnded(0, 0))).containsExactly("run 1 kill");
+        assertThat(on(new WatchdogEvent.StepEnded(1, 0)))
+                .containsExactly("stopped id=db rc=0 ms=10000", "remove vip");
+        assertThat(stopsFinished).isEmpty();
+        on(new WatchdogEvent.Removed("vip", true));
+        assertThat(stopsFinished).containsExactly(true);
+    }
+
+    @Test
+    void releasing_andTheLeaseEnds_becomesAnEmergencyRound() {
+        lease(100);
+        send(register(vip()));
+        send(register(process("db", Set.of("vip"))));
+        phase = LeasePhase.RELEASING;
+        time();
+
+        at(100);
+
+        assertThat(time())
+                .containsExactly(
+                        "lapsed policy=stop late=0",
+                        "remove vip",
+                        "abort 0",
+                        "kill db",
+                        "run 1 command");
+    }
+
+    @Test
+    void releasing_andAStopFails_theResourceIsKilledEvenUnderFreeze() {
+        send(new WatchdogCommand.Configure(fencingBy("reboot")));
+        lease(1_000, LeaseExpiryPolicy.FREEZE);
+        send(register(process("db", Set.of())));
+        phase = LeasePhase.RELEASING;
+        time();
+        assertThat(on(new WatchdogEvent.StepEnded(0, 1))).doesNotContain("fence 0");
+        assertThat(stopsFinished).containsExactly(false);
+
+        phase = LeasePhase.EXPIRED;
+        untilMs = nowMs;
+
+        assertThat(time()).containsExactly("lapsed policy=stop late=0", "kill db", "run 1 command");
+        on(new WatchdogEvent.StepEnded(1, 0));
+        assertThat(stopsFinished).containsExactly(false, true);
+    }
+
+    @Test
+    void demotedResource_countsAsLeft_untilItIsReleased() {
+        lease(100, LeaseExpiryPolicy.DEMOTE);
+        send(register(promoted("db", Set.of())));
+        at(100);
+        time();
+        on(new WatchdogEvent.StepEnded(0, 0));
+        assertThat(stopsFinished).isEmpty();
+
+        send(new WatchdogCommand.Release("db"));
+
+        assertThat(stopsFinished).containsExactly(true);
+    }
+
+    @Test
+    void unguardedResources_areNeverTouchedOrCounted() {
+        send(new WatchdogCommand.Configure(fencingBy("reboot")));
+        unguarded = Set.of("vip", "db");
+        time();
+        assertThat(send(register(vip()))).isEmpty();
+        lease(100, LeaseExpiryPolicy.SUICIDE);
+        send(register(process("db", Set.of())));
+
+        at(100);
+
+        assertThat(time()).containsExactly("lapsed policy=stop late=0");
+        assertThat(stopsFinished).containsExactly(true);
+        assertThat(send(new WatchdogCommand.Surrender("test"))).isEmpty();
+        assertThat(on(new WatchdogEvent.Abandoned())).containsExactly("end safe");
+    }
+
+    @Test
+    void startInProgress_delaysTheAnnouncement_andTheResourceIsStoppedAgainAfterIt() {
+        send(new WatchdogCommand.Attach(42));
+        lease(100);
+        send(new WatchdogCommand.Starting(Set.of("db")));
+        send(register(stopping("db")));
+        at(100);
+        assertThat(time()).containsExactly("lapsed policy=stop late=0", "run 0 command");
+        on(new WatchdogEvent.StepEnded(0, 0));
+
+        assertThat(send(new WatchdogCommand.Starting(Set.of()))).containsExactly("run 1 command");
+        assertThat(stopsFinished).isEmpty();
+        on(new WatchdogEvent.StepEnded(1, 0));
+        assertThat(stopsFinished).containsExactly(true);
+    }
+
+    @Test
+    void startInProgress_anUnresponsiveDaemonIsKilled_butOnlyWithoutALease() {
+        send(new WatchdogCommand.Attach(42));
+        lease(1_000);
+        send(new WatchdogCommand.Starting(Set.of("db")));
+        send(register(stopping("db")));
+        at(900);
+        assertThat(time()).isEmpty();
+        send(new WatchdogCommand.Keepalive(true));
+        at(1_000);
+        assertThat(time()).doesNotContain("kill daemon 42");
+        assertThat(core.dueNs()).isEqualTo(ns(1_200));
+
+        at(1_200);
+
+        assertThat(time()).contains("kill daemon 42");
+    }
+
+    @Test
+    void replacement_inheritsResources_andStopsThemOnlyIfTheLeaseHasEnded() {
+        WatchdogState state =
+                new WatchdogState(
+                        fencingBy("reboot"),
+                        LeaseConfiguration.NONE,
+                        HeartbeatNetwork.create("a"),
+                        WatchdogState.NO_LEASE,
+                        List.of(stopping("db")));
+        at(60_000);
+        assertThat(send(new WatchdogCommand.Initialize(state, 0))).isEmpty();
+
+        // The stop margin counts from the start of this process.
+        assertThat(lease(1)).containsExactly("lapsed policy=stop late=59999", "run 0 command");
+    }
+
+    private List<String> lease(long deadlineMs) {
+        return lease(deadlineMs, LeaseExpiryPolicy.STOP);
+    }
+
+    /** Renews the lease. After an expiry, that takes a new session. */
+    private List<String> lease(long deadlineMs, LeaseExpiryPolicy onExpiry) {
+        if (phase != LeasePhase.ACTIVE) {
+            session++;
+            phase = LeasePhase.ACTIVE;
+        }
+        untilMs = deadlineMs;
+        policy = onExpiry;
+        return time();
+    }
+
+    /** Delivers the state of the lease at the current time. */
     private List<String> time() {
-        return on(new WatchdogEvent.Tick());
+        boolean held = nowMs < untilMs;
+        if (!held && phase != LeasePhase.NONE && policy != LeaseExpiryPolicy.FREEZE) {
+            phase = LeasePhase.EXPIRED;
+        }
+        return on(
+                new WatchdogEvent.Lease(
+                        new LeaseStatus.OwnLease(session, phase, held, ns(untilMs), ""),
+                        policy,
+                        unguarded));
+    }
+
+    private static String describe(WatchdogReport report) {
+        return switch (report) {
+            case WatchdogReport.Lapsed(LeaseExpiryPolicy action, long lateMs) ->
+                    "lapsed policy=" + action.name().toLowerCase(Locale.ROOT) + " late=" + lateMs;
+            case WatchdogReport.Stopped(String id, int rc, long ms) ->
+                    "stopped id=" + id + " rc=" + rc + " ms=" + ms;
+            case WatchdogReport.Demoted(String id, long ms) -> "demoted id=" + id + " ms=" + ms;
+            case WatchdogReport.AllStopped(int failed, long ms) ->
+                    "all-stopped failed=" + failed + " ms=" + ms;
+            case WatchdogReport.SelfFencing(String method) -> "self-fencing method=" + method;
+            case WatchdogReport.Message(String text) -> text;
+        };
+    }
+
+    private static LeasedResource vip() {
+        return new LeasedResource("vip", Set.of(), List.of(address()), List.of(), List.of());
+    }
+
+    private List<String> send(WatchdogCommand command) {
+        return on(new WatchdogEvent.CommandReceived(command));
     }
 
     private void at(long ms) {
@@ -457,11 +637,16 @@ class LeaseWatchdogCoreTest {
                                 "run " + run + " kill";
                         case WatchdogEffect.Abort(long run) -> "abort " + run;
                         case WatchdogEffect.Fence(int number, _) -> "fence " + number;
-                        case WatchdogEffect.Report(WatchdogReport report) ->
-                                WatchdogReportCodec.write(report);
+                        case WatchdogEffect.Report(WatchdogReport report) -> describe(report);
+                        case WatchdogEffect.KillDaemon(int pid) -> "kill daemon " + pid;
+                        case WatchdogEffect.StopFinished(boolean complete) -> {
+                            stopsFinished.add(complete);
+                            yield "";
+                        }
                         case WatchdogEffect.Exit(boolean safe) -> safe ? "end safe" : "end unsafe";
                     });
         }
+        seen.removeIf(String::isEmpty);
         return seen;
     }
 
@@ -471,14 +656,6 @@ class LeaseWatchdogCoreTest {
             methods.add(new SelfFence.Program(List.of(program)));
         }
         return new LeaseWatchdogSettings(MARGIN_MS, methods, Optional.empty());
-    }
-
-    private static WatchdogCommand lease(long untilMs) {
-        return lease(untilMs, LeaseExpiryPolicy.STOP);
-    }
-
-    private static WatchdogCommand lease(long untilMs, LeaseExpiryPolicy policy) {
-        return new WatchdogCommand.Lease(ns(untilMs), policy);
     }
 
     private static WatchdogCommand register(LeasedResource hold) {

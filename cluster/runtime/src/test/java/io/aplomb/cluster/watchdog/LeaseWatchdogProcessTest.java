@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
-import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.HardwareWatchdogSettings;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.lab.fixture.NetworkThread;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 @SystemTest
 class LeaseWatchdogProcessTest {
     private static final String ADDRESS = "192.0.2.50";
-    private static final long LONG_MS = 3_600_000;
     private static final long LIMIT_MS = 60_000;
     private static final int LIMIT_S = 60;
     private static final int SIGKILL = 9;
@@ -73,8 +71,7 @@ class LeaseWatchdogProcessTest {
     @Test
     void daemonIsSuspended_addressAndRouteAreRemovedAtTheDeadline_notBefore() throws Exception {
         machine.ip("route add 198.51.100.0/24 dev left proto " + ROUTE_PROTOCOL);
-        try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
-            long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
+        try (DaemonProcess daemon = DaemonProcess.start(machine, directory, LENIENT_SETTINGS)) {
             LeasedResource vip =
                     new LeasedResource(
                             "vip", Set.of(), List.of(address(), route()), List.of(), List.of());
@@ -83,10 +80,7 @@ class LeaseWatchdogProcessTest {
                     machine.run(
                             () -> {
                                 try (NetworkEvents events = NetworkEvents.open(ROUTE_PROTOCOL)) {
-                                    long deadlineNs = daemon.lease(1_500, LeaseExpiryPolicy.STOP);
-                                    // Once this is acknowledged, the watchdog has received all
-                                    // earlier commands.
-                                    daemon.register(vip);
+                                    long deadlineNs = daemon.expireIn(1_500);
                                     daemon.suspend();
                                     awaitRemoval(events);
                                     return System.nanoTime() - deadlineNs;
@@ -98,13 +92,11 @@ class LeaseWatchdogProcessTest {
                     .doesNotContain(ADDRESS);
             assertThat(machine.ip("route show")).doesNotContain("198.51.100");
             daemon.resume();
-            assertThat(daemon.await("lapsed")).isInstanceOf(WatchdogReport.Lapsed.class);
-            assertThat(daemon.await("stopped")).matches(report -> succeeded(report, "vip"));
+            assertThat(daemon.await(WatchdogReport.Lapsed.class))
+                    .isInstanceOf(WatchdogReport.Lapsed.class);
+            assertThat(daemon.await(WatchdogReport.Stopped.class))
+                    .matches(report -> succeeded(report, "vip"));
         }
-    }
-
-    private Path reportLog() {
-        return directory.resolve("diary");
     }
 
     private static void awaitRemoval(NetworkEvents events) throws Exception {
@@ -126,20 +118,21 @@ class LeaseWatchdogProcessTest {
     }
 
     @Test
-    void daemonIsKilled_allIsStoppedInOrder_andTheWatchdogExits() throws Exception {
+    void daemonStaysAway_allIsStoppedInOrder_andTheWatchdogExits() throws Exception {
         Path output = directory.resolve("said");
-        try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
-            long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.FREEZE);
+        try (DaemonProcess daemon = DaemonProcess.start(machine, directory, LENIENT_SETTINGS)) {
             daemon.register(
                     new LeasedResource("vip", Set.of(), List.of(address()), List.of(), List.of()));
             daemon.register(stopping("disk", Set.of(), "echo disk $LETTER >> " + output));
             daemon.register(stopping("db", Set.of("disk"), "ip -o addr >&2; echo db >> " + output));
+            daemon.setDaemonTimeout(1_000);
+
             daemon.kill();
             daemon.awaitWatchdogExit();
             assertThat(Files.readAllLines(output)).containsExactly("db", "disk ä");
             assertThat(machine.ip("addr show dev left")).doesNotContain(ADDRESS);
         }
-        LeaseWatchdogLog reportLog = new LeaseWatchdogLog(reportLog());
+        LeaseWatchdogLog reportLog = new LeaseWatchdogLog(directory);
         assertThat(reportLog.drain())
                 .extracting(LeaseWatchdogLog.Entry::report)
                 .filteredOn(WatchdogReport.Stopped.class::isInstance)
@@ -157,13 +150,13 @@ class LeaseWatchdogProcessTest {
         Path done = directory.resolve("done");
         StopStep first = command("sleep 5003 & echo $! > " + pids + "; " + hang, 10_000);
         StopStep second = command("touch " + done, LIMIT_MS);
-        try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
-            long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
+        try (DaemonProcess daemon = DaemonProcess.start(machine, directory, LENIENT_SETTINGS)) {
             daemon.register(
                     new LeasedResource(
                             "db", Set.of(), List.of(), List.of(first, second), List.of()));
-            long _ = daemon.lease(0, LeaseExpiryPolicy.STOP);
-            assertThat(daemon.await("stopped")).matches(report -> succeeded(report, "db"));
+            long _ = daemon.expireIn(0);
+            assertThat(daemon.await(WatchdogReport.Stopped.class))
+                    .matches(report -> succeeded(report, "db"));
             assertThat(done).exists();
             List<String> started = Files.readAllLines(pids);
             assertThat(started).isNotEmpty();
@@ -187,14 +180,14 @@ class LeaseWatchdogProcessTest {
                                 "trap '' TERM; echo $$ > " + ready + "; sleep 5004 & wait; wait")
                         .inheritIO()
                         .start();
-        try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
-            long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
+        try (DaemonProcess daemon = DaemonProcess.start(machine, directory, LENIENT_SETTINGS)) {
             int leader = (int) stubborn.pid();
             long start = ProcessTable.status(leader).map(ProcessStatus::startTicks).orElseThrow();
             StopStep kill = new StopStep.Kill(new StopStep.Session(leader, start), 300, LIMIT_MS);
             daemon.register(new LeasedResource("p", Set.of(), List.of(), List.of(kill), List.of()));
-            long _ = daemon.lease(0, LeaseExpiryPolicy.STOP);
-            assertThat(daemon.await("stopped")).matches(report -> succeeded(report, "p"));
+            long _ = daemon.expireIn(0);
+            assertThat(daemon.await(WatchdogReport.Stopped.class))
+                    .matches(report -> succeeded(report, "p"));
             assertThat(stubborn.waitFor(LIMIT_S, TimeUnit.SECONDS)).isTrue();
         } finally {
             stubborn.destroyForcibly();
@@ -216,14 +209,14 @@ class LeaseWatchdogProcessTest {
         StopStep.Target mark = new StopStep.Marked("TEST_STATE=" + directory, "TEST_RESOURCE=db");
         Path cleaned = directory.resolve("cleaned");
         StopStep stop = command("touch " + cleaned, LIMIT_MS);
-        try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
-            long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
+        try (DaemonProcess daemon = DaemonProcess.start(machine, directory, LENIENT_SETTINGS)) {
             daemon.register(
                     new LeasedResource(
                             "db", Set.of(), List.of(), List.of(stop), List.of(), List.of(mark)));
             assertThat(started.inputReader().readLine()).isEqualTo("ready");
-            long _ = daemon.lease(0, LeaseExpiryPolicy.STOP);
-            assertThat(daemon.await("stopped")).matches(report -> succeeded(report, "db"));
+            long _ = daemon.expireIn(0);
+            assertThat(daemon.await(WatchdogReport.Stopped.class))
+                    .matches(report -> succeeded(report, "db"));
             assertThat(cleaned).exists();
             assertThat(started.waitFor(LIMIT_S, TimeUnit.SECONDS)).isTrue();
             for (String pid : Files.readAllLines(pids)) {
@@ -237,13 +230,13 @@ class LeaseWatchdogProcessTest {
     @Test
     void processWithAReusedPid_isLeftAlone() throws Exception {
         Process innocent = new ProcessBuilder("setsid", "sleep", "5005").start();
-        try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
-            long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
+        try (DaemonProcess daemon = DaemonProcess.start(machine, directory, LENIENT_SETTINGS)) {
             StopStep kill =
                     new StopStep.Kill(new StopStep.Group((int) innocent.pid(), 1), 0, LIMIT_MS);
             daemon.register(new LeasedResource("p", Set.of(), List.of(), List.of(kill), List.of()));
-            long _ = daemon.lease(0, LeaseExpiryPolicy.STOP);
-            assertThat(daemon.await("stopped")).matches(report -> succeeded(report, "p"));
+            long _ = daemon.expireIn(0);
+            assertThat(daemon.await(WatchdogReport.Stopped.class))
+                    .matches(report -> succeeded(report, "p"));
             assertThat(innocent.isAlive()).isTrue();
         } finally {
             innocent.destroyForcibly();
@@ -252,29 +245,46 @@ class LeaseWatchdogProcessTest {
 
     @Test
     void watchdogIsKilled_itsReplacementGetsTheFullState() throws Exception {
-        try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
-            long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
+        try (DaemonProcess daemon = DaemonProcess.start(machine, directory, LENIENT_SETTINGS)) {
             daemon.register(
                     new LeasedResource("vip", Set.of(), List.of(address()), List.of(), List.of()));
             assertThat(Processes.signal(daemon.watchdogPid(), SIGKILL)).isTrue();
-            assertThat(daemon.await("died")).isInstanceOf(WatchdogReport.Died.class);
-            WatchdogReport again = daemon.await("ready");
+            assertThat(daemon.await(WatchdogReport.Message.class).text()).contains("has exited");
             daemon.register(stopping("db", Set.of(), "true"));
-            daemon.kill();
-            DaemonProcess.awaitExit(((WatchdogReport.Ready) again).pid());
+            assertThat(machine.ip("addr show dev left")).contains(ADDRESS);
+            long _ = daemon.expireIn(0);
+            assertThat(daemon.await(WatchdogReport.AllStopped.class).failed()).isZero();
             assertThat(machine.ip("addr show dev left")).doesNotContain(ADDRESS);
         }
     }
 
     @Test
-    void shutdown_stopsNothing() throws Exception {
-        try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
-            long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
+    void daemonIsKilled_nothingStops_andTheNextOneAttaches() throws Exception {
+        try (DaemonProcess daemon = DaemonProcess.start(machine, directory, LENIENT_SETTINGS)) {
             daemon.register(
                     new LeasedResource("vip", Set.of(), List.of(address()), List.of(), List.of()));
-            daemon.send(new WatchdogCommand.Shutdown());
-            daemon.awaitWatchdogExit();
-            assertThat(machine.ip("addr show dev left")).contains(ADDRESS);
+
+            daemon.kill();
+
+            try (DaemonProcess next = DaemonProcess.start(machine, directory, LENIENT_SETTINGS)) {
+                assertThat(next.watchdogPid()).isEqualTo(daemon.watchdogPid());
+                assertThat(next.send(new WatchdogCommand.Mark(0)).registered())
+                        .containsExactly("vip");
+                assertThat(machine.ip("addr show dev left")).contains(ADDRESS);
+            }
+        }
+    }
+
+    @Test
+    void daemonIsSuspendedDuringAStart_itIsKilledWhenTheLeaseEnds() throws Exception {
+        try (DaemonProcess daemon = DaemonProcess.start(machine, directory, LENIENT_SETTINGS)) {
+            daemon.send(new WatchdogCommand.Starting(Set.of("db")));
+            daemon.register(stopping("db", Set.of(), "true"));
+            long _ = daemon.expireIn(1_000);
+
+            daemon.suspend();
+
+            assertThat(daemon.awaitDaemonExit()).isEqualTo(128 + SIGKILL);
         }
     }
 
@@ -290,18 +300,18 @@ class LeaseWatchdogProcessTest {
                                 new SelfFence.Program(
                                         List.of("sh", "-c", "cat " + watchdog + " > " + reset))),
                         Optional.of(new HardwareWatchdogSettings(watchdog, 1)));
-        try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), settings)) {
-            long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
+        try (DaemonProcess daemon = DaemonProcess.start(machine, directory, settings)) {
             daemon.register(stopping("db", Set.of(), "exit 1"));
-            long _ = daemon.lease(0, LeaseExpiryPolicy.STOP);
-            assertThat(daemon.await("all-stopped"))
+            long _ = daemon.expireIn(0);
+            assertThat(daemon.await(WatchdogReport.AllStopped.class))
                     .matches(
                             report ->
                                     report instanceof WatchdogReport.AllStopped(int failed, _)
                                             && failed == 1);
-            assertThat(daemon.await("self-fencing"))
+            assertThat(daemon.await(WatchdogReport.SelfFencing.class))
                     .isEqualTo(new WatchdogReport.SelfFencing("false"));
-            assertThat(daemon.await("self-fencing")).isInstanceOf(WatchdogReport.SelfFencing.class);
+            assertThat(daemon.await(WatchdogReport.SelfFencing.class))
+                    .isInstanceOf(WatchdogReport.SelfFencing.class);
             try (var watch = directory.getFileSystem().newWatchService()) {
                 var _ =
                         directory.register(
@@ -323,8 +333,7 @@ class LeaseWatchdogProcessTest {
                         LIMIT_MS,
                         List.of(),
                         Optional.of(new HardwareWatchdogSettings(watchdog, 1)));
-        try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), settings)) {
-            long _ = daemon.lease(LONG_MS, LeaseExpiryPolicy.STOP);
+        try (DaemonProcess daemon = DaemonProcess.start(machine, directory, settings)) {
             try (var watch = directory.getFileSystem().newWatchService()) {
                 var _ =
                         directory.register(
@@ -350,13 +359,10 @@ class LeaseWatchdogProcessTest {
                         LIMIT_MS,
                         List.of(),
                         Optional.of(new HardwareWatchdogSettings(watchdog, 1)));
-        try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), LENIENT_SETTINGS)) {
-            daemon.send(new WatchdogCommand.Configure(with));
-            assertThat(daemon.await("watchdog"))
-                    .isEqualTo(new WatchdogReport.HardwareWatchdog(true));
-            daemon.send(new WatchdogCommand.Configure(LENIENT_SETTINGS));
-            assertThat(daemon.await("watchdog"))
-                    .isEqualTo(new WatchdogReport.HardwareWatchdog(false));
+        try (DaemonProcess daemon = DaemonProcess.start(machine, directory, LENIENT_SETTINGS)) {
+            assertThat(daemon.send(new WatchdogCommand.Configure(with)).deviceFed()).isTrue();
+            assertThat(daemon.send(new WatchdogCommand.Configure(LENIENT_SETTINGS)).deviceFed())
+                    .isFalse();
             assertThat(Files.readString(watchdog)).matches("\\.*V");
             Path other = Files.createFile(directory.resolve("other"));
             daemon.send(
@@ -365,8 +371,7 @@ class LeaseWatchdogProcessTest {
                                     LIMIT_MS,
                                     List.of(),
                                     Optional.of(new HardwareWatchdogSettings(other, 1)))));
-            assertThat(daemon.await("watchdog"))
-                    .isEqualTo(new WatchdogReport.HardwareWatchdog(true));
+            assertThat(daemon.send(new WatchdogCommand.Mark(0)).deviceFed()).isTrue();
             daemon.send(new WatchdogCommand.Shutdown());
             daemon.awaitWatchdogExit();
             assertThat(Files.readString(other)).matches("\\.+V");
@@ -379,9 +384,8 @@ class LeaseWatchdogProcessTest {
         LeaseWatchdogSettings with =
                 new LeaseWatchdogSettings(
                         LIMIT_MS, List.of(), Optional.of(new HardwareWatchdogSettings(none, 1)));
-        try (DaemonProcess daemon = DaemonProcess.start(machine, reportLog(), with)) {
-            assertThat(daemon.await("watchdog"))
-                    .isEqualTo(new WatchdogReport.HardwareWatchdog(false));
+        try (DaemonProcess daemon = DaemonProcess.start(machine, directory, with)) {
+            assertThat(daemon.send(new WatchdogCommand.Mark(0)).deviceFed()).isFalse();
         }
     }
 

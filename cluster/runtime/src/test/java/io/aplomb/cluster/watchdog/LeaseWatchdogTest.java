@@ -2,138 +2,226 @@ package io.aplomb.cluster.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.cluster.heartbeat.Peer;
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeasePhase;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
+import io.aplomb.testkit.Polling;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the daemon's side of the lease watchdog against a real watchdog process. Needs no
+ * Tests the daemon's side of the lease watchdog against real watchdog processes. Needs no
  * privileges.
  */
 @Timeout(180)
 class LeaseWatchdogTest {
+
+    private static final int SIGKILL = 9;
     private static final int SIGSTOP = 19;
     private static final int LIMIT_S = 60;
-    private static final long LONG_NS = TimeUnit.HOURS.toNanos(1);
 
-    /** Produces far more data than a pipe holds. */
+    /** Produces far more data than a socket buffer holds. */
     private static final int MANY = 500;
 
-    private static final LeaseWatchdogSettings SETTINGS =
-            new LeaseWatchdogSettings(60_000, List.of(), Optional.empty());
+    private final RecordingWatchdogListener listener = new RecordingWatchdogListener();
+    private final List<LeaseWatchdog> opened = new ArrayList<>();
 
-    private final BlockingQueue<WatchdogReport> reports = new LinkedBlockingQueue<>();
     @TempDir private Path directory;
 
-    private LeaseWatchdog start() throws IOException {
-        return LeaseWatchdog.start(
-                SETTINGS, new LeaseWatchdogLog(directory.resolve("diary")), reports::add);
+    @AfterEach
+    void shutDown() {
+        opened.forEach(LeaseWatchdog::shutDown);
     }
 
-    @Test
-    void registration_isAcknowledgedBeforeTheResourceStarts() throws Exception {
-        try (LeaseWatchdog watchdog = start()) {
-            watchdog.lease(System.nanoTime() + LONG_NS, LeaseExpiryPolicy.STOP);
-            watchdog.register(stopping("db")).get(LIMIT_S, TimeUnit.SECONDS);
-            watchdog.lease(System.nanoTime(), LeaseExpiryPolicy.STOP);
-            assertThat(next(WatchdogReport.Stopped.class))
-                    .matches(stopped -> stopped.id().equals("db") && stopped.rc() == 0);
-            assertThat(next(WatchdogReport.AllStopped.class).failed()).isZero();
+    private LeaseWatchdog open(String build) throws IOException {
+        LeaseWatchdog watchdog =
+                LeaseWatchdog.open(
+                        new WatchdogLauncher(directory, build), SoleVoter.NAME, () -> 0, listener);
+        opened.add(watchdog);
+        return watchdog;
+    }
+
+    private LeaseWatchdog startWith(LeasedResource... resources) throws Exception {
+        LeaseWatchdog watchdog = open("first");
+        watchdog.configure(SoleVoter.leased());
+        for (LeasedResource resource : resources) {
+            watchdog.register(resource).get(LIMIT_S, TimeUnit.SECONDS);
         }
+        return watchdog;
+    }
+
+    private static void expire(
+            LeaseWatchdog watchdog, LeaseExpiryPolicy policy, String... unguarded) {
+        SoleVoter.expiring(0, policy, Set.of(unguarded)).forEach(watchdog::configure);
+    }
+
+    private static void awaitPhase(LeaseWatchdog watchdog, LeasePhase phase) throws Exception {
+        Polling.await(
+                phase.name(),
+                10,
+                () -> watchdog.status().own().phase() == phase,
+                () -> watchdog.status().toString());
     }
 
     @Test
-    void close_leavesNoProcess() throws Exception {
-        LeaseWatchdog watchdog = start();
+    void expiry_stopsTheGuardedResources_andNeitherReleasedNorUnguardedOnes() throws Exception {
+        LeaseWatchdog watchdog =
+                startWith(stopping("released"), stopping("unguarded"), stopping("db"));
+        watchdog.release("released");
+
+        expire(watchdog, LeaseExpiryPolicy.STOP, "unguarded");
+
+        awaitPhase(watchdog, LeasePhase.STOPPED);
+        assertThat(watchdog.remainingNs()).isZero();
+        assertThat(watchdog.shutDown()).isTrue();
+        assertThat(listener.reports)
+                .filteredOn(WatchdogReport.Stopped.class::isInstance)
+                .singleElement()
+                .matches(
+                        report ->
+                                report instanceof WatchdogReport.Stopped(String id, int rc, _)
+                                        && id.equals("db")
+                                        && rc == 0);
+    }
+
+    @Test
+    void shutDown_stopsTheResourcesDespiteAValidLease_andLeavesNothing() throws Exception {
+        LeaseWatchdog watchdog = startWith(stopping("db"));
         int pid = watchdog.pid();
-        watchdog.lease(System.nanoTime() + LONG_NS, LeaseExpiryPolicy.STOP);
-        watchdog.register(stopping("db")).get(LIMIT_S, TimeUnit.SECONDS);
-        watchdog.close();
-        assertThat(ProcessTable.status(pid)).as("ended, and asked for").isEmpty();
-        assertThat(reports).noneMatch(WatchdogReport.Stopped.class::isInstance);
+        Path socket = WatchdogConnection.socket(directory, pid);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(socket)))
+                .isEqualTo("rw-------");
+
+        assertThat(watchdog.shutDown()).isTrue();
+
+        assertThat(listener.reports).noneMatch(WatchdogReport.Lapsed.class::isInstance);
+        assertThat(listener.next(WatchdogReport.Stopped.class).id()).isEqualTo("db");
+        assertThat(ProcessTable.running(pid)).isEmpty();
+        assertThat(socket).doesNotExist();
     }
 
     @Test
-    void closeAndStop_stopsAllResources_despiteAValidLease() throws Exception {
-        LeaseWatchdog watchdog = start();
-        watchdog.lease(System.nanoTime() + LONG_NS, LeaseExpiryPolicy.STOP);
-        watchdog.register(stopping("db")).get(LIMIT_S, TimeUnit.SECONDS);
-        watchdog.closeAndStop();
-        assertThat(next(WatchdogReport.Stopped.class).id()).isEqualTo("db");
+    void missingProgram_isReportedAsNotStarted_andTheShutdownAsIncomplete() throws Exception {
+        StopStep step =
+                new StopStep.Command(List.of("/nonexistent/agent", "stop"), Map.of(), 1_000);
+        LeaseWatchdog watchdog =
+                startWith(new LeasedResource("x", Set.of(), List.of(), List.of(step), List.of()));
+
+        assertThat(watchdog.shutDown()).isFalse();
+
+        assertThat(listener.next(WatchdogReport.Stopped.class).rc())
+                .isEqualTo(WatchdogReport.NOT_STARTED);
+    }
+
+    @Test
+    void nextDaemon_attaches_andTakesOverTheState() throws Exception {
+        LeaseWatchdog first = startWith(stopping("db"));
+        Peer peer =
+                new Peer(
+                        "node2", UUID.randomUUID(), List.of(new InetSocketAddress("127.0.0.2", 1)));
+        first.setMembers(List.of(peer));
+        int pid = first.pid();
+        first.detach();
+        assertThat(LeaseWatchdog.hasSession(directory)).isTrue();
+
+        LeaseWatchdog second = open("first");
+        second.acknowledgement().get(LIMIT_S, TimeUnit.SECONDS);
+
+        assertThat(second.pid()).isEqualTo(pid);
+        assertThat(second.configuration()).isEqualTo(first.configuration());
+        assertThat(second.members()).containsExactly(peer);
+        assertThat(second.keyFor(peer)).isEqualTo(first.keyFor(peer));
+        assertThat(second.guarded()).containsExactly("db");
+        assertThat(second.remainingNs()).isPositive();
+        assertThat(listener.reports).isEmpty();
+    }
+
+    @Test
+    void watchdogOfAnotherBuild_isReplaced_andItsSuccessorGuardsTheResources() throws Exception {
+        LeaseWatchdog first = startWith(stopping("db"));
+        int pid = first.pid();
+        first.detach();
+        listener.statuses.clear();
+
+        LeaseWatchdog second = open("second");
+
+        assertThat(listener.next(WatchdogReport.Message.class).text()).contains("another build");
+        second.acknowledgement().get(LIMIT_S, TimeUnit.SECONDS);
+        assertThat(second.pid()).isNotEqualTo(pid);
+        assertThat(ProcessTable.running(pid)).isEmpty();
+        assertThat(listener.statuses).isNotEmpty().allMatch(status -> status.own().held());
+        expire(second, LeaseExpiryPolicy.STOP);
+        assertThat(listener.next(WatchdogReport.Stopped.class).id()).isEqualTo("db");
     }
 
     @Test
     void hungWatchdog_blocksNoCaller_andIsReplaced() throws Exception {
-        try (LeaseWatchdog watchdog = start()) {
-            int first = next(WatchdogReport.Ready.class).pid();
-            assertThat(Processes.signal(first, SIGSTOP)).isTrue();
-            List<CompletableFuture<Void>> known = new ArrayList<>();
-            for (int i = 0; i < MANY; i++) {
-                watchdog.lease(System.nanoTime() + LONG_NS, LeaseExpiryPolicy.STOP);
-                known.add(watchdog.register(stopping("resource-" + i)));
-            }
-            CompletableFuture<Void> all =
-                    CompletableFuture.allOf(known.toArray(CompletableFuture[]::new));
-            assertThat(all).as("it is asleep").isNotDone();
-            all.get(LIMIT_S, TimeUnit.SECONDS);
-            assertThat(next(WatchdogReport.Died.class).pid()).isEqualTo(first);
-            assertThat(watchdog.pid()).isNotEqualTo(first);
-            watchdog.lease(System.nanoTime(), LeaseExpiryPolicy.FREEZE);
-            assertThat(next(WatchdogReport.Lapsed.class).policy())
-                    .isEqualTo(LeaseExpiryPolicy.FREEZE);
+        LeaseWatchdog watchdog = startWith(stopping("db"));
+        int first = watchdog.pid();
+        assertThat(Processes.signal(first, SIGSTOP)).isTrue();
+
+        List<CompletableFuture<Void>> known = new ArrayList<>();
+        for (int i = 0; i < MANY; i++) {
+            known.add(watchdog.register(stopping("resource-" + i)));
         }
+        CompletableFuture<Void> all =
+                CompletableFuture.allOf(known.toArray(CompletableFuture[]::new));
+
+        assertThat(all).isNotDone();
+        all.get(LIMIT_S, TimeUnit.SECONDS);
+        assertThat(listener.next(WatchdogReport.Message.class).text()).contains("does not answer");
+        assertThat(watchdog.pid()).isNotEqualTo(first);
+        assertThat(watchdog.guarded()).hasSize(MANY + 1);
+        watchdog.guarded().forEach(watchdog::release);
     }
 
     @Test
-    void releasedResource_isNotStopped() throws Exception {
-        try (LeaseWatchdog watchdog = start()) {
-            watchdog.lease(System.nanoTime() + LONG_NS, LeaseExpiryPolicy.STOP);
-            watchdog.register(stopping("a")).get(LIMIT_S, TimeUnit.SECONDS);
-            watchdog.release("a");
-            watchdog.register(stopping("b")).get(LIMIT_S, TimeUnit.SECONDS);
-            watchdog.lease(System.nanoTime(), LeaseExpiryPolicy.STOP);
-            assertThat(next(WatchdogReport.Stopped.class).id()).isEqualTo("b");
-            assertThat(next(WatchdogReport.AllStopped.class).failed()).isZero();
+    void noWorkingWatchdog_andTheLeaseRunsOut_theDaemonLearnsOfTheExpiry() throws Exception {
+        LeaseWatchdog watchdog = startWith(stopping("db"));
+        SoleVoter.expiring(700, LeaseExpiryPolicy.STOP, Set.of()).forEach(watchdog::configure);
+        watchdog.acknowledgement().get(LIMIT_S, TimeUnit.SECONDS);
+        // A new process cannot listen without the directory.
+        Path moved = directory.resolveSibling(directory.getFileName() + "-moved");
+        Files.move(directory, moved);
+        try {
+            assertThat(Processes.signal(watchdog.pid(), SIGKILL)).isTrue();
+            awaitPhase(watchdog, LeasePhase.EXPIRED);
+        } finally {
+            Files.move(moved, directory);
         }
+
+        assertThat(listener.next(WatchdogReport.Stopped.class).id()).isEqualTo("db");
+        awaitPhase(watchdog, LeasePhase.STOPPED);
     }
 
     @Test
-    void missingProgram_isReportedAsNotStarted() throws Exception {
-        try (LeaseWatchdog watchdog = start()) {
-            watchdog.lease(System.nanoTime() + LONG_NS, LeaseExpiryPolicy.STOP);
-            StopStep step =
-                    new StopStep.Command(List.of("/nonexistent/agent", "stop"), Map.of(), 1_000);
-            watchdog.register(
-                            new LeasedResource("x", Set.of(), List.of(), List.of(step), List.of()))
-                    .get(LIMIT_S, TimeUnit.SECONDS);
-            watchdog.lease(System.nanoTime(), LeaseExpiryPolicy.STOP);
-            assertThat(next(WatchdogReport.Stopped.class).rc())
-                    .isEqualTo(WatchdogReport.NOT_STARTED);
+    void staleSocket_isRemoved() throws Exception {
+        Path socket = WatchdogConnection.socket(directory, 1);
+        try (ServerSocketChannel dead = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            dead.bind(UnixDomainSocketAddress.of(socket));
         }
-    }
 
-    private <T extends WatchdogReport> T next(Class<T> kind) throws InterruptedException {
-        while (true) {
-            WatchdogReport report = reports.poll(LIMIT_S, TimeUnit.SECONDS);
-            assertThat(report).as("a report %s", kind.getSimpleName()).isNotNull();
-            if (kind.isInstance(report)) {
-                return kind.cast(report);
-            }
-        }
+        assertThat(LeaseWatchdog.hasSession(directory)).isFalse();
+        assertThat(socket).doesNotExist();
     }
 
     private static LeasedResource stopping(String id) {

@@ -3,15 +3,24 @@ package io.aplomb.cluster.watchdog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
+import io.aplomb.cluster.heartbeat.Peer;
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
+import io.aplomb.cluster.lease.LeasePhase;
+import io.aplomb.cluster.lease.LeaseStatus;
+import io.aplomb.cluster.lease.Suspicion;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.HardwareWatchdogSettings;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
+import io.aplomb.cluster.watchdog.proto.WatchdogProto;
 import io.aplomb.linux.netlink.RouteKey;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,111 +28,132 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the line protocol between the daemon and the lease watchdog. */
+/** Tests the protocol between the daemon and the lease watchdog. */
 class WatchdogProtocolTest {
     private static final int CASES = 2_000;
     private static final long SEED = 20_261_121;
+    private static final List<WatchdogReport> REPORTS =
+            List.of(
+                    new WatchdogReport.Lapsed(LeaseExpiryPolicy.DEMOTE, 3),
+                    new WatchdogReport.Stopped("group:a b=c%", 124, 5000),
+                    new WatchdogReport.Demoted("db", 1),
+                    new WatchdogReport.AllStopped(2, 77),
+                    new WatchdogReport.SelfFencing("reboot -f"),
+                    new WatchdogReport.Message("two lines"));
 
     @Test
-    void commands_roundTrip() {
+    void commands_roundTrip() throws IOException {
         Random random = new Random(SEED);
         for (int i = 0; i < CASES; i++) {
             WatchdogCommand command = command(random);
-            String line = WatchdogCommandCodec.write(command);
-            assertThat(line).as("case %d", i).isPrintable().doesNotContain("\n");
-            assertThat(WatchdogCommandCodec.read(line))
-                    .as("case %d: %s", i, line)
+            byte[] bytes = WatchdogCommandCodec.toProto(command).toByteArray();
+
+            assertThat(WatchdogCommandCodec.fromProto(WatchdogProto.Command.parseFrom(bytes)))
+                    .as("case %d", i)
                     .isEqualTo(command);
         }
     }
 
     @Test
-    void reports_roundTrip() {
-        List<WatchdogReport> reports =
+    void messages_roundTrip() throws IOException {
+        LeaseStatus lease =
+                new LeaseStatus(
+                        "id",
+                        new LeaseStatus.OwnLease(3, LeasePhase.RELEASING, true, 77, "why"),
+                        Map.of("b", new Suspicion(4, Suspicion.Level.STOPPED)),
+                        Map.of("b", new LeaseStatus.Revocation(4, 2, -9)),
+                        Map.of("b", new LeaseStatus.Peer(true, -1, 12)));
+        List<WatchdogMessage> messages = new ArrayList<>();
+        messages.add(new WatchdogMessage.Hello(4711, "build", "not locked: äh?", Optional.empty()));
+        messages.add(new WatchdogMessage.Hello(1, "", "", Optional.of(state(new Random(SEED)))));
+        messages.add(new WatchdogMessage.Status(lease, 5, true, Set.of("db"), false));
+        REPORTS.forEach(report -> messages.add(new WatchdogMessage.Report(report)));
+
+        for (WatchdogMessage message : messages) {
+            byte[] bytes = WatchdogMessageCodec.toProto(message).toByteArray();
+
+            assertThat(WatchdogMessageCodec.fromProto(WatchdogProto.Message.parseFrom(bytes)))
+                    .isEqualTo(message);
+        }
+    }
+
+    @Test
+    void invalidCommand_isRefused() {
+        WatchdogProto.Resource.Builder resource = WatchdogProto.Resource.newBuilder().setId("a");
+        WatchdogProto.Removal.Builder nowhere =
+                WatchdogProto.Removal.newBuilder()
+                        .setAddress(WatchdogProto.Removal.Address.newBuilder().setIp("nowhere"));
+        for (WatchdogProto.Command.Builder command :
                 List.of(
-                        new WatchdogReport.Ready(4711, "not locked in memory: why, äh?"),
-                        new WatchdogReport.Ready(1, ""),
-                        new WatchdogReport.Acknowledged(Long.MAX_VALUE),
-                        new WatchdogReport.Lapsed(LeaseExpiryPolicy.DEMOTE, 3),
-                        new WatchdogReport.Stopped("group:a b=c%", 124, 5000),
-                        new WatchdogReport.Demoted("db", 1),
-                        new WatchdogReport.AllStopped(2, 77),
-                        new WatchdogReport.SelfFencing("reboot -f"),
-                        new WatchdogReport.Message("two\nlines"),
-                        new WatchdogReport.Died(9, "status 137"));
-        for (WatchdogReport report : reports) {
-            String line = WatchdogReportCodec.write(report);
-            assertThat(line).doesNotContain("\n");
-            assertThat(WatchdogReportCodec.read(line)).isEqualTo(report);
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "lease",
-                "lease until=x policy=stop",
-                "lease until=1 policy=never",
-                "hold id=a nothing=1",
-                "hold id=a",
-                "hold id=a address=nowhere device=",
-                "hold id=a stop=prayer limit=1",
-                "release id=%4",
-                "release id=%ff",
-                "release name",
-                "reboot now=1"
-            })
-    void unreadableLine_isRefused(String line) {
-        assertThatThrownBy(() -> WatchdogCommandCodec.read(line))
-                .isInstanceOf(IllegalArgumentException.class);
-    }
-
-    @Test
-    void bytes_areSplitIntoLines_regardlessOfReadBoundaries() {
-        byte[] all = "one\ntwo\n\nthree\nfo".getBytes(StandardCharsets.US_ASCII);
-        for (int size = 1; size <= all.length; size++) {
-            LineBuffer buffer = new LineBuffer();
-            List<String> lines = new ArrayList<>();
-            for (int at = 0; at < all.length; at += size) {
-                int end = Math.min(all.length, at + size);
-                lines.addAll(buffer.add(java.util.Arrays.copyOfRange(all, at, end)));
-            }
-            assertThat(lines).containsExactly("one", "two", "", "three");
+                        WatchdogProto.Command.newBuilder(),
+                        WatchdogProto.Command.newBuilder().setRegister(resource.clone()),
+                        WatchdogProto.Command.newBuilder()
+                                .setRegister(resource.clone().addRemovals(nowhere)),
+                        WatchdogProto.Command.newBuilder()
+                                .setRegister(
+                                        resource.clone().addStop(WatchdogProto.Step.newBuilder())),
+                        WatchdogProto.Command.newBuilder()
+                                .setConfigureLease(
+                                        WatchdogProto.LeaseConfiguration.newBuilder()
+                                                .setPolicyValue(99)))) {
+            assertThatThrownBy(() -> WatchdogCommandCodec.fromProto(command.build()))
+                    .isInstanceOf(IllegalArgumentException.class);
         }
     }
 
     @Test
-    void deadline_afterASuspend_countsTheSuspendedTime() {
-        LeaseClock clock = new LeaseClock();
-        // The machine was suspended for 5 s before this.
-        assertThat(clock.deadline(1_000, 5_900, 900)).isEqualTo(6_000);
-        // The machine was suspended for 300, and it is unknown whether the deadline was computed
-        // before or after that.
-        assertThat(clock.deadline(1_050, 6_250, 950)).isEqualTo(6_050);
-        // The next deadline was computed after the suspend.
-        assertThat(clock.deadline(1_100, 6_300, 1_000)).isEqualTo(6_400);
-        assertThat(clock.deadline(Long.MAX_VALUE, 6_300, 1_000)).isEqualTo(Long.MAX_VALUE);
+    void log_withATruncatedEntry_returnsTheOthers(@TempDir Path state) throws IOException {
+        LeaseWatchdogLog log = new LeaseWatchdogLog(state);
+        REPORTS.forEach(report -> log.add(new LeaseWatchdogLog.Entry(1, report)));
+        byte[] bytes = Files.readAllBytes(state.resolve("guard"));
+        Files.write(state.resolve("guard"), Arrays.copyOf(bytes, bytes.length - 1));
+
+        assertThat(log.drain())
+                .extracting(LeaseWatchdogLog.Entry::report)
+                .isEqualTo(REPORTS.subList(0, REPORTS.size() - 1));
     }
 
     private static WatchdogCommand command(Random random) {
-        return switch (random.nextInt(7)) {
+        return switch (random.nextInt(14)) {
             case 0 -> new WatchdogCommand.Configure(settings(random));
-            case 1 ->
-                    new WatchdogCommand.Lease(
-                            random.nextLong(),
-                            LeaseExpiryPolicy.values()[
-                                    random.nextInt(LeaseExpiryPolicy.values().length)]);
+            case 1 -> new WatchdogCommand.ConfigureLease(state(random).configuration());
             case 2 -> new WatchdogCommand.Release(text(random) + "x");
             case 3 -> new WatchdogCommand.Mark(random.nextLong());
             case 4 -> new WatchdogCommand.Shutdown();
-            case 5 -> new WatchdogCommand.StopAll();
+            case 5 -> new WatchdogCommand.Surrender(text(random));
+            case 6 -> new WatchdogCommand.Attach(random.nextInt());
+            case 7 -> new WatchdogCommand.Initialize(state(random), random.nextInt());
+            case 8 -> new WatchdogCommand.ConfigureNetwork(state(random).network());
+            case 9 -> new WatchdogCommand.Starting(Set.copyOf(arguments(random)));
+            case 10 -> new WatchdogCommand.Keepalive(random.nextBoolean());
             default -> new WatchdogCommand.Register(hold(random));
         };
+    }
+
+    private static WatchdogState state(Random random) {
+        Peer peer =
+                new Peer(
+                        text(random),
+                        new UUID(random.nextLong(), 1),
+                        List.of(
+                                new InetSocketAddress("192.0.2.1", 5405),
+                                new InetSocketAddress("2001:db8::1", 1)));
+        LeaseExpiryPolicy policy = LeaseExpiryPolicy.values()[random.nextInt(4)];
+        LeasePhase phase = LeasePhase.values()[random.nextInt(5)];
+        return new WatchdogState(
+                settings(random),
+                SoleVoter.expiring(random.nextInt(), policy, Set.copyOf(arguments(random)))
+                        .getLast(),
+                HeartbeatNetwork.create("a")
+                        .withMembers(List.of(peer))
+                        .withKey(peer.id(), ByteString.copyFromUtf8("key")),
+                new LeaseStatus.OwnLease(
+                        1, phase, random.nextBoolean(), random.nextLong(), text(random)),
+                List.of(hold(random)));
     }
 
     private static LeaseWatchdogSettings settings(Random random) {

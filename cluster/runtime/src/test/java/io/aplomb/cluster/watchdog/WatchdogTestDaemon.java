@@ -1,57 +1,84 @@
 package io.aplomb.cluster.watchdog;
 
-import io.aplomb.cluster.lease.LeaseExpiryPolicy;
-import java.io.BufferedReader;
+import io.aplomb.cluster.lease.LeaseConfiguration;
+import io.aplomb.cluster.lease.LeaseStatus;
+import io.aplomb.cluster.watchdog.proto.WatchdogProto;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Test daemon that runs in its own process, so that it can be suspended and killed. It forwards the
- * commands from standard input to a lease watchdog and prints the reports. It also accepts {@code
- * for MS POLICY}, which grants a lease starting now.
+ * commands from standard input to a lease watchdog, and writes the reports to standard output. It
+ * answers each command with the watchdog's PID in a hello message, followed by a status.
  */
-final class WatchdogTestDaemon {
+final class WatchdogTestDaemon implements LeaseWatchdog.Listener {
+
     private WatchdogTestDaemon() {}
 
-    /** Runs the daemon. The only argument is the path of the watchdog's report log. */
-    public static void main(String[] args) throws IOException {
-        BufferedReader input =
-                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        WatchdogCommand first = WatchdogCommandCodec.read(input.readLine());
-        if (!(first instanceof WatchdogCommand.Configure(LeaseWatchdogSettings settings))) {
-            throw new IOException("settings come first");
-        }
+    /** Runs the daemon. The only argument is the state directory. */
+    public static void main(String[] args) throws Exception {
         LeaseWatchdog watchdog =
-                LeaseWatchdog.start(
-                        settings,
-                        new LeaseWatchdogLog(Path.of(args[0])),
-                        report -> print(WatchdogReportCodec.write(report)));
-        for (String line = input.readLine(); line != null; line = input.readLine()) {
-            if (line.startsWith("for ")) {
-                String[] lease = line.split(" ");
-                long untilNs =
-                        System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Long.parseLong(lease[1]));
-                watchdog.lease(untilNs, LeaseExpiryPolicy.valueOf(lease[2]));
-                print("until " + untilNs);
-                continue;
+                LeaseWatchdog.open(
+                        Path.of(args[0]), SoleVoter.NAME, () -> 0, new WatchdogTestDaemon());
+        var _ =
+                Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory())
+                        .scheduleAtFixedRate(
+                                () -> watchdog.keepalive(true), 0, 100, TimeUnit.MILLISECONDS);
+        for (WatchdogProto.Command next = WatchdogProto.Command.parseDelimitedFrom(System.in);
+                next != null;
+                next = WatchdogProto.Command.parseDelimitedFrom(System.in)) {
+            WatchdogCommand command = WatchdogCommandCodec.fromProto(next);
+            forward(command, watchdog);
+            if (!(command instanceof WatchdogCommand.Shutdown)) {
+                watchdog.acknowledgement().get();
             }
-            switch (WatchdogCommandCodec.read(line)) {
-                case WatchdogCommand.Register(LeasedResource resource) ->
-                        watchdog.register(resource).thenRun(() -> print("held " + resource.id()));
-                case WatchdogCommand.Release(String id) -> watchdog.release(id);
-                case WatchdogCommand.Configure(LeaseWatchdogSettings changed) ->
-                        watchdog.configure(changed);
-                case WatchdogCommand.Shutdown _ -> watchdog.close();
-                default -> throw new IOException(line);
-            }
+            write(new WatchdogMessage.Hello(watchdog.pid(), "", "", Optional.empty()));
+            write(
+                    new WatchdogMessage.Status(
+                            watchdog.status(),
+                            0,
+                            watchdog.isStopping(),
+                            watchdog.guarded(),
+                            watchdog.isDeviceFed()));
         }
     }
 
-    private static synchronized void print(String line) {
-        System.out.println(line);
-        System.out.flush();
+    private static void forward(WatchdogCommand command, LeaseWatchdog watchdog) {
+        switch (command) {
+            case WatchdogCommand.Register(LeasedResource resource) ->
+                    watchdog.register(resource).join();
+            case WatchdogCommand.Starting(Set<String> ids) -> watchdog.setStarting(ids).join();
+            case WatchdogCommand.Configure(LeaseWatchdogSettings settings) ->
+                    watchdog.configure(settings);
+            case WatchdogCommand.ConfigureLease(LeaseConfiguration lease) ->
+                    watchdog.configure(lease);
+            case WatchdogCommand.Shutdown _ -> watchdog.shutDown();
+            case WatchdogCommand.Mark _ -> {}
+            default -> throw new IllegalArgumentException(command.toString());
+        }
+    }
+
+    @Override
+    public void status(LeaseStatus status) {
+        // Only the answers to commands carry a status.
+    }
+
+    @Override
+    public void report(WatchdogReport report) {
+        write(new WatchdogMessage.Report(report));
+    }
+
+    private static synchronized void write(WatchdogMessage message) {
+        try {
+            WatchdogMessageCodec.toProto(message).writeDelimitedTo(System.out);
+            System.out.flush();
+        } catch (IOException closed) {
+            throw new UncheckedIOException(closed);
+        }
     }
 }

@@ -63,6 +63,9 @@ public final class ProcessSignals {
         STOP,
         /** Stop accepting connections and exit after the last one (SIGUSR1). */
         DRAIN,
+        /** Exit without leaving the cluster (SIGUSR1, cluster daemon only). */
+        DETACH,
+
         /** Reload the configuration (SIGHUP, SIGUSR2). */
         RELOAD,
         /** Pause the listeners (SIGTTOU, proxy only). */
@@ -106,9 +109,9 @@ public final class ProcessSignals {
         return install(VRRP_STOP_GRACE_MS, Request.WRITE_DATA, Request.WRITE_STATISTICS);
     }
 
-    /** Installs handlers for the cluster daemon, which only acts on stop requests. */
+    /** Installs handlers for the cluster daemon, which only acts on stop and detach requests. */
     public static ProcessSignals installForCluster() {
-        return install(CLUSTER_STOP_GRACE_MS, Request.RELOAD, Request.RELOAD);
+        return install(CLUSTER_STOP_GRACE_MS, Request.DETACH, Request.RELOAD);
     }
 
     /** Installs handlers for the monitor. Mon(8) handles only HUP, INT and TERM. */

@@ -21,8 +21,10 @@ final class UnitFile {
                 NotifyAccess=main
                 ExecStart=%s daemon
                 Restart=on-failure
-                RestartSec=1
-                # resources belong to the cluster, not to this unit: they survive a daemon restart
+                RestartSec=100ms
+                # "systemctl restart" keeps the node in the cluster, "systemctl stop" makes it leave
+                RestartKillSignal=SIGUSR1
+                # the resources and the lease watchdog outlive the daemon
                 KillMode=process
                 TimeoutStopSec=180
                 TasksMax=infinity

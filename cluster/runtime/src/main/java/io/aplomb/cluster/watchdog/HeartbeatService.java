@@ -1,0 +1,174 @@
+package io.aplomb.cluster.watchdog;
+
+import io.aplomb.cluster.heartbeat.Peer;
+import io.aplomb.cluster.lease.LeaseConfiguration;
+import io.aplomb.cluster.lease.LeaseKeeper;
+import io.aplomb.cluster.lease.LeaseStatus;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.Selector;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+
+/**
+ * Runs the {@link LeaseKeeper} of the watchdog process. A dedicated thread sends and receives the
+ * heartbeats, so that stopping resources never delays them.
+ *
+ * <p>Thread-safe. The clock is read under the lock, so the keeper's time never decreases.
+ */
+final class HeartbeatService implements Closeable {
+
+    /** Pause after a flood of datagrams, so that a real-time thread does not occupy a processor. */
+    private static final long FLOOD_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private static final long NS_PER_MS = 1_000_000;
+
+    private final Selector selector;
+    private final HeartbeatSockets sockets;
+    private final LeaseKeeper keeper;
+    private final Runnable onChange;
+    private HeartbeatNetwork network;
+    private HeartbeatCodec codec;
+    private LeaseConfiguration configuration;
+
+    /** The status with which later ones are compared to detect a change. */
+    private LeaseStatus observed;
+
+    private boolean closed;
+
+    /**
+     * A consistent view of the protocol.
+     *
+     * @param finished see {@link LeaseKeeper#isFinished}
+     */
+    record Snapshot(
+            LeaseStatus status, LeaseConfiguration configuration, boolean finished, long nowNs) {}
+
+    /**
+     * Creates a service that continues the lease of a state.
+     *
+     * @param onChange called on the heartbeat thread when the status changes in more than its times
+     */
+    HeartbeatService(WatchdogState state, int previousLeaseMs, Runnable onChange)
+            throws IOException {
+        this.selector = Selector.open();
+        this.sockets = new HeartbeatSockets(selector);
+        this.onChange = onChange;
+        this.network = state.network();
+        this.codec = new HeartbeatCodec(network);
+        this.configuration = state.configuration();
+        long nowNs = BootClock.nowNs();
+        // The start time is unique on this machine, and the process ID covers a reboot.
+        long incarnation = nowNs ^ (ProcessHandle.current().pid() << 40);
+        this.keeper = new LeaseKeeper(network.self(), incarnation, previousLeaseMs, nowNs);
+        keeper.configure(configuration, nowNs);
+        keeper.restore(state.lease(), nowNs);
+        this.observed = keeper.status(nowNs);
+        applyMembers();
+    }
+
+    void start() {
+        ProcessHardening.realTimeThreads("heartbeats").newThread(this::run).start();
+    }
+
+    synchronized HeartbeatNetwork network() {
+        return network;
+    }
+
+    synchronized void configure(HeartbeatNetwork next) {
+        network = next;
+        codec = new HeartbeatCodec(next);
+        applyMembers();
+        selector.wakeup();
+    }
+
+    private void applyMembers() {
+        sockets.update(network);
+        keeper.setPeers(network.peers().stream().map(Peer::name).collect(Collectors.toSet()));
+    }
+
+    synchronized void configure(LeaseConfiguration next) {
+        configuration = next;
+        keeper.configure(next, BootClock.nowNs());
+        selector.wakeup();
+    }
+
+    synchronized void keepalive(boolean leaderContact) {
+        keeper.keepalive(leaderContact, BootClock.nowNs());
+    }
+
+    synchronized void surrender(String reason) {
+        keeper.surrender(reason, BootClock.nowNs());
+        selector.wakeup();
+    }
+
+    synchronized void stopFinished(boolean complete) {
+        keeper.stopFinished(complete, BootClock.nowNs());
+        selector.wakeup();
+    }
+
+    synchronized Snapshot snapshot() {
+        long nowNs = BootClock.nowNs();
+        observed = keeper.status(nowNs);
+        return new Snapshot(observed, configuration, keeper.isFinished(nowNs), nowNs);
+    }
+
+    private void run() {
+        try {
+            for (long waitNs = exchange(); waitNs != Long.MAX_VALUE; waitNs = exchange()) {
+                if (waitNs < 0) {
+                    LockSupport.parkNanos(FLOOD_PAUSE_NS);
+                } else {
+                    int _ = selector.select(_ -> {}, Math.max(1, Math.ceilDiv(waitNs, NS_PER_MS)));
+                }
+            }
+        } catch (ClosedSelectorException stopped) {
+            // The service was closed.
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /**
+     * Processes the datagrams that have arrived, and sends the heartbeats that are due.
+     *
+     * @return the time until the next call, a negative value after a flood, or {@link
+     *     Long#MAX_VALUE} once the service is closed
+     */
+    synchronized long exchange() {
+        if (closed) {
+            return Long.MAX_VALUE;
+        }
+        sockets.bindMissing(BootClock.nowNs());
+        boolean drained = sockets.receive(this::receive);
+        long nowNs = BootClock.nowNs();
+        for (LeaseKeeper.Outgoing due : keeper.poll(nowNs)) {
+            sockets.send(due.peer(), codec.encode(due.peer(), due.heartbeat()));
+        }
+        LeaseStatus status = keeper.status(nowNs);
+        if (status.differsFrom(observed)) {
+            observed = status;
+            onChange.run();
+        }
+        return drained ? Math.max(0, keeper.dueNs(nowNs) - nowNs) : -1;
+    }
+
+    synchronized void receive(ByteBuffer datagram) {
+        codec.decode(datagram)
+                .ifPresent(
+                        each -> keeper.receive(each.sender(), each.heartbeat(), BootClock.nowNs()));
+    }
+
+    /** Announces the final phase to the peers, and stops the thread. */
+    @Override
+    public synchronized void close() throws IOException {
+        long _ = exchange();
+        closed = true;
+        sockets.close();
+        selector.close();
+    }
+}

@@ -1,0 +1,247 @@
+package io.aplomb.cluster.watchdog;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The daemon's thread that keeps one working watchdog process running. It replaces a process that
+ * has died, hangs or is of another build. The successor continues the lease, so the resources keep
+ * running if it is ready before that expires.
+ *
+ * <p>Checks are counted instead of measuring time, so that a pause of the daemon or of the whole
+ * machine is not blamed on the watchdog.
+ */
+final class WatchdogSupervisor {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WatchdogSupervisor.class);
+
+    /** Interval of the requests for a status. */
+    private static final long CHECK_INTERVAL_MS = 100;
+
+    /** Unanswered checks after which a process counts as hung. */
+    private static final int HUNG_CHECKS = 10;
+
+    /** The same for a process that has not answered yet or is stopping resources. */
+    private static final int BUSY_HUNG_CHECKS = 50;
+
+    /** Unanswered checks after which a successor is started, in case the process is hung. */
+    private static final int SUSPECT_CHECKS = 3;
+
+    private static final long START_POLL_MS = 5;
+
+    /** Limit on the polls for a process that is starting, which amount to at least 30 seconds. */
+    private static final int MAX_START_POLLS = 6_000;
+
+    /** Delay before the next attempt if two processes in a row have failed without answering. */
+    private static final long RESTART_DELAY_MS = 1_000;
+
+    private final WatchdogLauncher launcher;
+    private final WatchdogOutbox outbox;
+    private final IntSupplier previousLeaseMs;
+    private final Consumer<WatchdogReport> reports;
+    private final Semaphore wakeups = new Semaphore(0);
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
+    private volatile @Nullable WatchdogConnection current;
+    private volatile boolean stopped;
+
+    /** A process that is starting or ready, but not initialized. */
+    private @Nullable WatchdogConnection successor;
+
+    private boolean otherBuild;
+    private int failedStarts;
+
+    WatchdogSupervisor(
+            WatchdogLauncher launcher,
+            WatchdogOutbox outbox,
+            IntSupplier previousLeaseMs,
+            Consumer<WatchdogReport> reports) {
+        this.launcher = launcher;
+        this.outbox = outbox;
+        this.previousLeaseMs = previousLeaseMs;
+        this.reports = reports;
+    }
+
+    /** Starts with a new process, without waiting for it. */
+    void start() throws IOException {
+        successor = launcher.spawn();
+        startThread();
+    }
+
+    /** Starts with the process of an earlier daemon. */
+    void start(WatchdogConnection running, WatchdogMessage.Hello hello) {
+        LOG.info("attached to the lease watchdog, process {}", running.pid());
+        otherBuild = !hello.build().equals(launcher.build());
+        use(running);
+        outbox.connect(running);
+        startThread();
+    }
+
+    private void startThread() {
+        Thread _ = Thread.ofPlatform().daemon().name("lease-watchdog").start(this::run);
+    }
+
+    /** Returns the PID of the current process, or 0 if there is none. */
+    int pid() {
+        WatchdogConnection connection = current;
+        return connection == null ? 0 : connection.pid();
+    }
+
+    /** Ends the supervision, and hands the current process over to the caller. */
+    Optional<WatchdogConnection> stop() {
+        stopped = true;
+        wakeups.release();
+        finished.join();
+        WatchdogConnection last = current;
+        current = null;
+        return Optional.ofNullable(last);
+    }
+
+    private void run() {
+        try {
+            while (!stopped) {
+                WatchdogConnection connection = current;
+                if (connection == null) {
+                    activateSuccessor();
+                } else {
+                    watch(connection).ifPresent(cause -> retire(connection, cause));
+                }
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } finally {
+            discardSuccessor();
+            finished.complete(null);
+        }
+    }
+
+    /** Returns why the process must be replaced, or empty if the supervision has ended. */
+    private Optional<String> watch(WatchdogConnection connection) throws InterruptedException {
+        CompletableFuture<Void> ended = connection.ended();
+        var _ = ended.thenRun(wakeups::release);
+        boolean answered = false;
+        int missed = 0;
+        while (!stopped) {
+            long before = outbox.acknowledged();
+            outbox.ping();
+            boolean _ = wakeups.tryAcquire(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+            if (ended.isDone()) {
+                return Optional.of("it has exited");
+            }
+            missed = outbox.acknowledged() == before ? missed + 1 : 0;
+            if (missed == 0) {
+                answered = true;
+                failedStarts = 0;
+            }
+            boolean busy = !answered || outbox.isStopping();
+            if (isHung(missed, busy)) {
+                return Optional.of("it does not answer");
+            }
+            if (!busy && (otherBuild || missed >= SUSPECT_CHECKS)) {
+                if (prepareSuccessor() && otherBuild && missed == 0) {
+                    return Optional.of("it is of another build");
+                }
+            } else {
+                discardSuccessor();
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isHung(int missed, boolean busy) {
+        if (busy) {
+            return missed >= BUSY_HUNG_CHECKS;
+        }
+        return missed >= HUNG_CHECKS
+                || (missed >= SUSPECT_CHECKS && outbox.hasRunOut(BootClock.nowNs()));
+    }
+
+    private void retire(WatchdogConnection connection, String cause) {
+        // The successor needs the ports and the watchdog device of this process.
+        connection.kill();
+        outbox.disconnect();
+        current = null;
+        otherBuild = false;
+        reports.accept(
+                new WatchdogReport.Message("replacing process " + connection.pid() + ": " + cause));
+    }
+
+    private void activateSuccessor() throws InterruptedException {
+        if (failedStarts > 1) {
+            outbox.deviceAbandoned();
+            for (long ms = 0; ms < RESTART_DELAY_MS && !stopped; ms += START_POLL_MS) {
+                awaitPoll();
+            }
+        }
+        failedStarts++;
+        for (int i = 0; i < MAX_START_POLLS && !stopped; i++) {
+            boolean ready = prepareSuccessor();
+            WatchdogConnection next = successor;
+            if (next == null) {
+                return;
+            }
+            if (ready) {
+                successor = null;
+                use(next);
+                outbox.initialize(next, previousLeaseMs.getAsInt());
+                String notes = next.awaitHello(0).map(WatchdogMessage.Hello::notes).orElse("");
+                LOG.info(
+                        "the lease watchdog is process {}{}",
+                        next.pid(),
+                        notes.isEmpty() ? "" : " (" + notes + ")");
+                return;
+            }
+            awaitPoll();
+        }
+        discardSuccessor();
+    }
+
+    private void awaitPoll() throws InterruptedException {
+        outbox.expireIfRunOut(BootClock.nowNs());
+        boolean _ = wakeups.tryAcquire(START_POLL_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Starts a successor unless there is one, and returns whether it is ready. */
+    private boolean prepareSuccessor() {
+        try {
+            if (successor == null) {
+                successor = launcher.spawn();
+            }
+            if (!successor.awaitExit(0)) {
+                return successor.tryConnect();
+            }
+            LOG.error("the lease watchdog has exited during its start");
+            discardSuccessor();
+        } catch (IOException refused) {
+            LOG.error("cannot start the lease watchdog: {}", refused.getMessage());
+        }
+        return false;
+    }
+
+    private void discardSuccessor() {
+        if (successor != null) {
+            successor.kill();
+            successor = null;
+        }
+    }
+
+    private void use(WatchdogConnection connection) {
+        current = connection;
+        connection.onMessage(
+                message -> {
+                    switch (message) {
+                        case WatchdogMessage.Status status -> outbox.receive(connection, status);
+                        case WatchdogMessage.Report(WatchdogReport report) ->
+                                reports.accept(report);
+                        case WatchdogMessage.Hello _ -> {}
+                    }
+                });
+    }
+}
