@@ -205,7 +205,9 @@ final class LeaseCoordinator {
             return;
         }
         boolean grows = !configuration.unguarded().containsAll(terms.unguarded());
-        if (!grows && !status.configurationId().equals(configuration.id())) {
+        // Without a lease under the new terms, the watchdog may only just have begun to stop
+        // things.
+        if (!grows && !(leaseHeld && status.configurationId().equals(configuration.id()))) {
             return;
         }
         LeaseTerms next = grows ? session.terms().withUnguardedAdded(terms.unguarded()) : terms;

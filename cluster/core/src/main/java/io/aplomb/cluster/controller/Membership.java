@@ -30,7 +30,11 @@ public record Membership(String cluster, String id, long generation, List<Member
 
     /** Returns the number of voters. */
     public int voters() {
-        return (int) members.stream().filter(Member::votes).count();
+        int count = 0;
+        for (Member member : members) {
+            count += member.votes() ? 1 : 0;
+        }
+        return count;
     }
 
     /**

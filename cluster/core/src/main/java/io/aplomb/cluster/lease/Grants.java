@@ -2,6 +2,7 @@ package io.aplomb.cluster.lease;
 
 import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -101,12 +102,13 @@ final class Grants {
 
     /** Returns the expiry of this node's lease, or 0 if a majority has never granted one. */
     long leaseUntilNs() {
-        long[] expiries =
-                configuration.voters().stream()
-                        .mapToLong(voter -> received.getOrDefault(voter, 0L))
-                        .sorted()
-                        .toArray();
-        return expiries.length == 0 ? 0 : expiries[expiries.length - configuration.majority()];
+        long[] expiries = new long[configuration.voters().size()];
+        int count = 0;
+        for (String voter : configuration.voters()) {
+            expiries[count++] = received.getOrDefault(voter, 0L);
+        }
+        Arrays.sort(expiries);
+        return count == 0 ? 0 : expiries[count - configuration.majority()];
     }
 
     /**

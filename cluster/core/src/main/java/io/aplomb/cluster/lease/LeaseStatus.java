@@ -71,6 +71,16 @@ public record LeaseStatus(
                 || own.phase() != other.own.phase()
                 || own.held() != other.own.held()
                 || !verdicts.equals(other.verdicts)
-                || !heard().equals(other.heard());
+                || !hearsSame(other);
+    }
+
+    private boolean hearsSame(LeaseStatus other) {
+        for (Map.Entry<String, Peer> each : peers.entrySet()) {
+            Peer same = other.peers.get(each.getKey());
+            if (same == null || same.heard() != each.getValue().heard()) {
+                return false;
+            }
+        }
+        return peers.size() == other.peers.size();
     }
 }

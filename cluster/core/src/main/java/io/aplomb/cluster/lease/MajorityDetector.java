@@ -162,6 +162,9 @@ final class MajorityDetector {
                 ofVoters.add(latest.sender().suspicions());
             }
         }
+        if (ofVoters.stream().allMatch(Map::isEmpty)) {
+            return Map.of();
+        }
         Map<String, Suspicion> verdicts = new HashMap<>();
         configuration
                 .sessions()

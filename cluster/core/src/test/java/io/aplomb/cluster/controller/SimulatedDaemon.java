@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** A simulated daemon process around the real {@link Controller}. */
 final class SimulatedDaemon {
     private static final long POLL_MS = 100;
-    private static final long BUSY_TICK_MS = 20;
+    private static final long BUSY_TICK_MS = 25;
 
     /** The timeout of a link, and of the contact with the leader. */
     private static final long TIMEOUT_NS = 5_000 * EventQueue.MS;

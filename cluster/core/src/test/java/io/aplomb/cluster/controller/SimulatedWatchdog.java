@@ -6,7 +6,9 @@ import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.cluster.lease.LeaseKeeper;
 import io.aplomb.cluster.lease.LeasePhase;
 import io.aplomb.cluster.lease.LeaseStatus;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,8 @@ final class SimulatedWatchdog {
 
     /** The resources that the daemon has registered. It can stop no others. */
     private final Set<String> registered = new TreeSet<>();
+
+    private final Map<String, Heartbeat.Sender> lastSeen = new HashMap<>();
 
     private LeaseConfiguration configuration = LeaseConfiguration.NONE;
     private @Nullable LeaseStatus reported;
@@ -86,8 +90,13 @@ final class SimulatedWatchdog {
 
     private void receive(String from, Heartbeat heartbeat) {
         keeper.receive(from, heartbeat, node.nowNs());
-        // The real process drains its socket before it polls.
-        wakeAt(node.nowNs() + EventQueue.MS);
+        // A routine heartbeat can wait for the next poll, which keeps the simulation fast.
+        boolean news =
+                heartbeat.urgent()
+                        || !heartbeat.sender().equals(lastSeen.put(from, heartbeat.sender()));
+        if (news || reported == null || !reported.own().held()) {
+            wakeAt(node.nowNs() + EventQueue.MS);
+        }
     }
 
     private void wakeAt(long dueNs) {
