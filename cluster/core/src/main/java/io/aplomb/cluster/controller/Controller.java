@@ -75,6 +75,7 @@ public final class Controller {
 
     private boolean leaving;
     private boolean allStopped;
+    private boolean needsProbes;
     private String stopReason = "";
     private @Nullable String leader;
 
@@ -125,6 +126,7 @@ public final class Controller {
             case Input.Received received -> received(received.from(), received.message(), now);
             case Input.Finished finished -> finished(finished.result());
             case Input.AllStopped _ -> allStopped = true;
+            case Input.AdoptionFailed _ -> needsProbes = true;
             case Input.FencingFinished fencing -> fencingFinished(fencing.fencing(), now);
             case Input.Confirmed confirmed -> {
                 quorumLoss.confirmed(confirmed.node(), now);
@@ -246,6 +248,10 @@ public final class Controller {
                 } else if (phase == Phase.IN) {
                     stopEverything("the session has ended: " + down.cause());
                 }
+            }
+            case Command.CleanUp clean when phase == Phase.IN && clean.equals(probeAgain()) -> {
+                needsProbes = false;
+                retryAtNs = Long.MIN_VALUE;
             }
             case Command.BecomeLeader became -> {
                 leader = became.node();
@@ -556,9 +562,16 @@ public final class Controller {
         if (leader != null) {
             operations.submitResults(Objects.requireNonNull(current.session(self)), now, effects);
         }
-        if (leaving && leases.isSettled(status)) {
+        if (needsProbes && mayTry(now)) {
+            submit(probeAgain());
+        } else if (leaving && leases.isSettled(status)) {
             requestShutdown(current, now);
         }
+    }
+
+    /** Returns the command that makes the leader probe all resources on this node. */
+    private Command probeAgain() {
+        return new Command.CleanUp(null, self, null, true);
     }
 
     /** Once all resources are stopped, ends the session if it is still active. */

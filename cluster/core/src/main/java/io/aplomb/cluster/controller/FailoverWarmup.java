@@ -159,6 +159,7 @@ public final class FailoverWarmup {
         return new Input.LeaseChanged(
                 new LeaseStatus(
                         next.id(),
+                        false,
                         new LeaseStatus.OwnLease(
                                 next.ownSession(),
                                 joined ? LeasePhase.ACTIVE : LeasePhase.NONE,

@@ -41,6 +41,9 @@ public sealed interface Input {
     /** All local resources have stopped, as requested. */
     record AllStopped() implements Input {}
 
+    /** The previous daemon left no record of its resources, so none of them is being monitored. */
+    record AdoptionFailed() implements Input {}
+
     /** A fencing attempt finished. */
     record FencingFinished(FencingRecord fencing) implements Input {}
 

@@ -207,7 +207,11 @@ final class LeaseCoordinator {
         boolean grows = !configuration.unguarded().containsAll(terms.unguarded());
         // Without a lease under the new terms, the watchdog may only just have begun to stop
         // things.
-        if (!grows && !(leaseHeld && status.configurationId().equals(configuration.id()))) {
+        boolean applied =
+                leaseHeld
+                        && !status.formerVoters()
+                        && status.configurationId().equals(configuration.id());
+        if (!grows && !applied) {
             return;
         }
         LeaseTerms next = grows ? session.terms().withUnguardedAdded(terms.unguarded()) : terms;

@@ -4,7 +4,9 @@ import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The lease grants that a node has issued and received.
@@ -18,6 +20,10 @@ import java.util.Map;
  * <p><b>Takeover.</b> The revocation of a session is committed first. A voter that applies it stops
  * granting to the session and reports how long its last grant remains valid. Once every majority
  * contains a voter that has reported, the lease expires no later than the longest reported time.
+ *
+ * <p><b>Changing the voters.</b> A majority of the former voters remains sufficient until the
+ * current ones grant a lease that is as long. Adding a voter that has not started yet therefore
+ * does not end a lease. The leader allows for this until the node confirms the change.
  *
  * <p><b>Restarts.</b> A process that has just started does not know which grants its predecessor
  * issued, so it assumes that every node has one of the longest duration ever used. The caller
@@ -42,6 +48,8 @@ final class Grants {
     /** The expiry of each node's grant for this node's current session. */
     private final Map<String, Long> received = new HashMap<>();
 
+    private final Set<Set<String>> formerVoters = new HashSet<>();
+
     private LeaseConfiguration configuration = LeaseConfiguration.NONE;
 
     /**
@@ -59,10 +67,13 @@ final class Grants {
         long untilNs = Math.clamp(leaseUntilNs(), nowNs, nowNs + configuration.timing().leaseNs());
         boolean wasGranted = grantsToSelf();
         boolean sameSession = next.ownSession() == configuration.ownSession();
-        configuration = next;
         if (!sameSession) {
             received.clear();
+            formerVoters.clear();
+        } else if (!next.voters().equals(configuration.voters()) && leaseUntilNs() > nowNs) {
+            formerVoters.add(configuration.voters());
         }
+        configuration = next;
         if (grantsToSelf()) {
             received.put(self, UNLIMITED_NS);
         } else if (wasGranted && sameSession) {
@@ -70,6 +81,7 @@ final class Grants {
             received.put(self, untilNs);
             issued.merge(self, untilNs, Math::max);
         }
+        retireVoters(nowNs);
     }
 
     private boolean grantsToSelf() {
@@ -94,21 +106,47 @@ final class Grants {
      *
      * @param requestedNs when this node sent the request
      */
-    void receive(String peer, Heartbeat.Grant grant, long requestedNs) {
+    void receive(String peer, Heartbeat.Grant grant, long requestedNs, long nowNs) {
         if (grant.session() != 0 && grant.session() == configuration.ownSession()) {
             received.merge(peer, requestedNs + grant.durationMs() * NS_PER_MS, Math::max);
+            retireVoters(nowNs);
         }
+    }
+
+    private void retireVoters(long nowNs) {
+        if (!formerVoters.isEmpty()) {
+            long currentNs = majorityUntilNs(configuration.voters());
+            // The grants of one round of heartbeats expire at slightly different times.
+            long renewedNs =
+                    nowNs
+                            + configuration.timing().leaseNs()
+                            - 2L * configuration.timing().heartbeatMs() * NS_PER_MS;
+            formerVoters.removeIf(
+                    voters -> currentNs >= Math.min(renewedNs, majorityUntilNs(voters)));
+        }
+    }
+
+    boolean usesFormerVoters() {
+        return !formerVoters.isEmpty();
     }
 
     /** Returns the expiry of this node's lease, or 0 if a majority has never granted one. */
     long leaseUntilNs() {
-        long[] expiries = new long[configuration.voters().size()];
+        long untilNs = majorityUntilNs(configuration.voters());
+        for (Set<String> voters : formerVoters) {
+            untilNs = Math.max(untilNs, majorityUntilNs(voters));
+        }
+        return untilNs;
+    }
+
+    private long majorityUntilNs(Set<String> voters) {
+        long[] expiries = new long[voters.size()];
         int count = 0;
-        for (String voter : configuration.voters()) {
+        for (String voter : voters) {
             expiries[count++] = received.getOrDefault(voter, 0L);
         }
         Arrays.sort(expiries);
-        return count == 0 ? 0 : expiries[count - configuration.majority()];
+        return count == 0 ? 0 : expiries[count - (count / 2 + 1)];
     }
 
     /**

@@ -124,7 +124,7 @@ public final class LeaseKeeper {
         boolean echoesThisProcess = heartbeat.echoNs() >= startNs && heartbeat.echoNs() <= nowNs;
         long echoNs = echoesThisProcess ? heartbeat.echoNs() : 0;
         if (peer != null && peer.receive(heartbeat, echoNs, nowNs) && echoesThisProcess) {
-            grants.receive(from, heartbeat.grant(), echoNs);
+            grants.receive(from, heartbeat.grant(), echoNs, nowNs);
             renew(nowNs);
         }
     }
@@ -228,7 +228,12 @@ public final class LeaseKeeper {
         Map<String, LeaseStatus.Peer> views = new HashMap<>();
         peers.forEach((name, peer) -> views.put(name, peer.status(configuration.timing(), nowNs)));
         return new LeaseStatus(
-                configuration.id(), own, detector.verdicts(nowNs), revocations, views);
+                configuration.id(),
+                grants.usesFormerVoters(),
+                own,
+                detector.verdicts(nowNs),
+                revocations,
+                views);
     }
 
     /**

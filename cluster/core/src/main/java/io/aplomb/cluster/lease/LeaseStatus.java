@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
  * snapshot. Immutable.
  *
  * @param configurationId the {@link LeaseConfiguration#id} in effect
+ * @param formerVoters whether the lease may still rest on voters of an earlier configuration
  * @param own the state of this node's lease
  * @param verdicts the nodes that a majority of voters does not hear, or that have announced the end
  *     of their lease
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
  */
 public record LeaseStatus(
         String configurationId,
+        boolean formerVoters,
         OwnLease own,
         Map<String, Suspicion> verdicts,
         Map<String, Revocation> revocations,
@@ -59,14 +61,16 @@ public record LeaseStatus(
 
     /** Returns the names of the peers that are heard. */
     public Set<String> heard() {
-        return peers.keySet().stream()
-                .filter(name -> peers.get(name).heard())
+        return peers.entrySet().stream()
+                .filter(each -> each.getValue().heard())
+                .map(Map.Entry::getKey)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns whether two snapshots differ in more than their times. */
     public boolean differsFrom(LeaseStatus other) {
         return !configurationId.equals(other.configurationId)
+                || formerVoters != other.formerVoters
                 || own.session() != other.own.session()
                 || own.phase() != other.own.phase()
                 || own.held() != other.own.held()

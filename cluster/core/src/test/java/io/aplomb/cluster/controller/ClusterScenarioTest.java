@@ -161,7 +161,7 @@ class ClusterScenarioTest {
     @Test
     void restartedDaemon_monitorsTheAdoptedResources() {
         onEachSeed(
-                SEEDS,
+                3 * SEEDS,
                 Shape.of(3),
                 cluster -> {
                     SimulatedNode node = cluster.owner(VIP);
@@ -257,6 +257,25 @@ class ClusterScenarioTest {
                     cluster.run(15_000);
                     assertThat(cluster.owner(resource)).isSameAs(stale);
                     assertThat(cluster.state().isUp("node2")).as(cluster::tail).isFalse();
+                    cluster.repair();
+                    cluster.awaitRest();
+                });
+    }
+
+    @Test
+    void voter_addedWhileAnotherIsDead_endsNoLeaseBeforeItStarts() {
+        onEachSeed(
+                SEEDS,
+                Shape.of(4).withVoters(3),
+                cluster -> {
+                    cluster.node("node3").powerOff();
+                    cluster.node("node4").powerOff();
+                    cluster.run(6_000);
+                    cluster.disturbances().clear();
+                    cluster.setKind(cluster.node("node4"), Member.Kind.VOTER);
+
+                    cluster.run(10_000);
+                    cluster.assertUndisturbed();
                     cluster.repair();
                     cluster.awaitRest();
                 });

@@ -79,6 +79,7 @@ class ControllerTest {
                 new Input.LeaseChanged(
                         new LeaseStatus(
                                 sent.isEmpty() ? "" : sent.getLast().id(),
+                                false,
                                 own,
                                 verdicts,
                                 Map.of(),

@@ -26,6 +26,7 @@ class GenerationsTest {
         return new Input.LeaseChanged(
                 new LeaseStatus(
                         "",
+                        false,
                         new LeaseStatus.OwnLease(session, phase, false, 0, ""),
                         Map.of(),
                         Map.of(),

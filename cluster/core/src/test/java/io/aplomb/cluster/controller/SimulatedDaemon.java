@@ -150,8 +150,11 @@ final class SimulatedDaemon {
             }
             case Effect.Forget forget -> executor.forget(forget.resource());
             case Effect.AdoptResources _ -> {
-                if (previous != null) {
+                // A full disk can have prevented the record.
+                if (previous != null && cluster.random().nextInt(8) > 0) {
                     executor.adopt(previous);
+                } else {
+                    later(10, new Input.AdoptionFailed());
                 }
             }
             case Effect.StopEverything stop -> stopEverything(stop.except());
@@ -273,6 +276,9 @@ final class SimulatedDaemon {
     void pollStore() {
         SimulatedStore store = node.store();
         String leader = store.leader();
+        if (store.reaches(node) && (leader != null || store.hasJustCommitted())) {
+            catchUp(store);
+        }
         if (leader == null || !store.reaches(node)) {
             boolean timedOut =
                     node.nowNs() - leaderContactNs > SimulatedStore.ELECTION_MS * EventQueue.MS;
@@ -282,16 +288,19 @@ final class SimulatedDaemon {
             return;
         }
         leaderContactNs = node.nowNs();
-        while (appliedTo < store.length() && process.isRunning()) {
-            int index = appliedTo++;
-            StateMachine.Applied applied = store.applied(index);
-            node.persist(applied.state().membership());
-            on(new Input.Applied(store.command(index), applied.reply(), applied.state(), 0));
-        }
         if (leader.equals(node.name()) && controller.leaderTerm() != store.term()) {
             on(new Input.Leads(store.term()));
         } else if (!leader.equals(node.name()) && !leader.equals(controller.leader())) {
             on(new Input.Follows(leader, store.term()));
+        }
+    }
+
+    private void catchUp(SimulatedStore store) {
+        while (appliedTo < store.length()) {
+            int index = appliedTo++;
+            StateMachine.Applied applied = store.applied(index);
+            node.persist(applied.state().membership());
+            on(new Input.Applied(store.command(index), applied.reply(), applied.state(), 0));
         }
     }
 }

@@ -29,6 +29,7 @@ final class SimulatedStore {
     private @Nullable SimulatedDaemon leaderProcess;
     private long term;
     private long electionNs;
+    private long committedNs;
 
     SimulatedStore(SimulatedCluster cluster, Membership founders) {
         this.cluster = cluster;
@@ -212,9 +213,15 @@ final class SimulatedStore {
         Command read = CommandCodec.decode(CommandCodec.encode(command));
         StateMachine.Applied result = StateMachine.apply(state, read);
         state = result.state();
+        committedNs = cluster.events().nowNs();
         log.add(read);
         applied.add(result);
         notifyNodes();
+    }
+
+    /** Returns whether the last commit may still be on its way, although the leader has failed. */
+    boolean hasJustCommitted() {
+        return cluster.events().nowNs() - committedNs < TICK_MS * EventQueue.MS;
     }
 
     private void notifyNodes() {

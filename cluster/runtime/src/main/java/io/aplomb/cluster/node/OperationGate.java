@@ -46,7 +46,13 @@ final class OperationGate {
     /** Takes over the previous daemon's resources on another thread. */
     void adopt() {
         adoption = NodeFutures.onThread(executor::adopt);
-        var _ = adoption.whenComplete((_, _) -> inputs.accept(new Input.Tick()));
+        var _ =
+                adoption.whenComplete(
+                        (adopted, _) -> {
+                            boolean lost =
+                                    !Boolean.TRUE.equals(adopted) && !watchdog.guarded().isEmpty();
+                            inputs.accept(lost ? new Input.AdoptionFailed() : new Input.Tick());
+                        });
     }
 
     /** Waits for an adoption that is in progress. May be called from any thread. */

@@ -118,6 +118,7 @@ final class LeaseCodec {
     static WatchdogProto.LeaseStatus toProto(LeaseStatus status) {
         return WatchdogProto.LeaseStatus.newBuilder()
                 .setConfigurationId(status.configurationId())
+                .setFormerVoters(status.formerVoters())
                 .setOwn(toProto(status.own()))
                 .putAllVerdicts(mapValues(status.verdicts(), LeaseCodec::toProto))
                 .putAllRevocations(mapValues(status.revocations(), LeaseCodec::toProto))
@@ -144,6 +145,7 @@ final class LeaseCodec {
     static LeaseStatus fromProto(WatchdogProto.LeaseStatus status) {
         return new LeaseStatus(
                 status.getConfigurationId(),
+                status.getFormerVoters(),
                 fromProto(status.getOwn()),
                 mapValues(status.getVerdictsMap(), LeaseCodec::fromProto),
                 mapValues(

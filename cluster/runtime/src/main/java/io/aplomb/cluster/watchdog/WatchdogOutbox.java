@@ -53,7 +53,8 @@ final class WatchdogOutbox {
         this.configuration = state.configuration();
         this.network = state.network();
         this.status =
-                new LeaseStatus(configuration.id(), state.lease(), Map.of(), Map.of(), Map.of());
+                new LeaseStatus(
+                        configuration.id(), true, state.lease(), Map.of(), Map.of(), Map.of());
         state.resources().forEach(resource -> resources.put(resource.id(), resource));
     }
 
@@ -186,7 +187,12 @@ final class WatchdogOutbox {
                             "its lease watchdog has failed");
             status =
                     new LeaseStatus(
-                            status.configurationId(), own, Map.of(), Map.of(), status.peers());
+                            status.configurationId(),
+                            status.formerVoters(),
+                            own,
+                            Map.of(),
+                            Map.of(),
+                            status.peers());
             deviceFed = false;
             statusListener.accept(status);
         }

@@ -63,6 +63,7 @@ class WatchdogProtocolTest {
         LeaseStatus lease =
                 new LeaseStatus(
                         "id",
+                        true,
                         new LeaseStatus.OwnLease(3, LeasePhase.RELEASING, true, 77, "why"),
                         Map.of("b", new Suspicion(4, Suspicion.Level.STOPPED)),
                         Map.of("b", new LeaseStatus.Revocation(4, 2, -9)),
