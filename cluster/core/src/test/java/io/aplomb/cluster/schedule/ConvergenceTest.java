@@ -8,9 +8,11 @@ import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.model.Element;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,70 +34,106 @@ class ConvergenceTest {
     /** The number of clusters with failures whose transition may remain incomplete. */
     private static final int STUCK_LIMIT = CLUSTERS / 40;
 
-    /**
-     * The state after several scheduler runs. The last decision is empty only if the state is
-     * stable.
-     */
-    private record End(Element cib, @Nullable Decision last, String steps, boolean complete) {}
+    private static List<Run> healthy = List.of();
+    private static List<Run> withFailures = List.of();
 
-    private static End runToStableState(String xml) {
+    /**
+     * The result of several scheduler runs on one cluster.
+     *
+     * @param firstComplete whether the first transition completed
+     * @param complete whether all transitions completed
+     * @param rounds the number of transitions
+     * @param stable whether the last decision is empty
+     * @param unexcused a step of the last decision that a stable state should not have
+     * @param steps the steps of the last transition
+     * @param cib the final state
+     */
+    private record Run(
+            long seed,
+            String xml,
+            boolean firstComplete,
+            boolean complete,
+            int rounds,
+            boolean stable,
+            @Nullable String unexcused,
+            String steps,
+            Element cib) {}
+
+    @BeforeAll
+    static void runAllClusters() {
+        healthy = runAll(RandomCluster::healthy);
+        withFailures = runAll(RandomCluster::withFailures);
+    }
+
+    @AfterAll
+    static void releaseMemory() {
+        healthy = List.of();
+        withFailures = List.of();
+    }
+
+    private static List<Run> runAll(LongFunction<String> clusters) {
+        return LongStream.range(0, CLUSTERS)
+                .mapToObj(seed -> runToStableState(seed, clusters.apply(seed)))
+                .toList();
+    }
+
+    private static Run runToStableState(long seed, String xml) {
         Element cib = RandomCluster.read(xml);
+        boolean firstComplete = true;
         boolean complete = true;
         Decision decision = Scheduler.decide(cib, RandomCluster.NOW);
         String steps = "";
-        for (int round = 0; round < ROUNDS && !decision.isEmpty(); round++) {
+        int rounds = 0;
+        for (; rounds < ROUNDS && !decision.isEmpty(); rounds++) {
             Decision.Outcome outcome = decision.simulate(List.of());
+            firstComplete &= rounds > 0 || outcome.complete();
             complete &= outcome.complete();
             steps = outcome.text();
             cib = outcome.cib();
             decision = Scheduler.decide(cib, RandomCluster.NOW);
         }
-        return new End(cib, decision.isEmpty() ? null : decision, steps, complete);
+        boolean stable = decision.isEmpty();
+        return new Run(
+                seed,
+                xml,
+                firstComplete,
+                complete,
+                rounds,
+                stable,
+                stable ? null : unexcused(decision),
+                steps,
+                cib);
     }
 
-    private static Set<Long> stuck(LongFunction<String> clusters) {
-        Set<Long> stuck = new TreeSet<>();
-        for (long seed = 0; seed < CLUSTERS; seed++) {
-            Element cib = RandomCluster.read(clusters.apply(seed));
-            Decision decision = Scheduler.decide(cib, RandomCluster.NOW);
-            if (!decision.simulate(List.of()).complete()) {
-                stuck.add(seed);
-            }
-        }
-        return stuck;
+    private static List<Long> stuck(List<Run> runs) {
+        return runs.stream().filter(run -> !run.firstComplete()).map(Run::seed).toList();
     }
 
     @Test
     void graphs_ofHealthyClusters_complete() {
-        assertThat(stuck(RandomCluster::healthy)).isSubsetOf(WITH_CYCLES);
+        assertThat(stuck(healthy)).isSubsetOf(WITH_CYCLES);
     }
 
     @Test
     void graphs_ofClustersWithFailures_almostAllComplete() {
-        assertThat(stuck(RandomCluster::withFailures)).hasSizeLessThanOrEqualTo(STUCK_LIMIT);
+        assertThat(stuck(withFailures)).hasSizeLessThanOrEqualTo(STUCK_LIMIT);
     }
 
     @Test
     void healthyClusters_converge() {
-        for (long seed = 0; seed < CLUSTERS; seed++) {
-            String xml = RandomCluster.healthy(seed);
-            End end = runToStableState(xml);
-            if (end.last() != null && end.complete()) {
-                assertThat(unexcused(end.last()))
-                        .as("seed %d%n%s%n%s", seed, xml, end.steps())
-                        .isNull();
-            }
-        }
+        assertConverged(healthy);
     }
 
     @Test
     void clustersWithFailures_converge() {
-        for (long seed = 0; seed < CLUSTERS; seed++) {
-            String xml = RandomCluster.withFailures(seed);
-            End end = runToStableState(xml);
-            if (end.last() != null && end.complete()) {
-                assertThat(unexcused(end.last()))
-                        .as("seed %d%n%s%n%s", seed, xml, end.steps())
+        assertConverged(withFailures);
+    }
+
+    private static void assertConverged(List<Run> runs) {
+        for (Run run : runs) {
+            if (run.complete()) {
+                assertThat(run.unexcused())
+                        .as("seed %d%n%s%n%s", run.seed(), run.xml(), run.steps())
                         .isNull();
             }
         }
@@ -131,29 +169,21 @@ class ConvergenceTest {
 
     @Test
     void mostClusters_areStableAfterOneDecision() {
-        int stable = 0;
-        for (long seed = 0; seed < CLUSTERS; seed++) {
-            Element cib = RandomCluster.read(RandomCluster.healthy(seed));
-            Element after = Scheduler.decide(cib, RandomCluster.NOW).simulate(List.of()).cib();
-            stable += Scheduler.decide(after, RandomCluster.NOW).isEmpty() ? 1 : 0;
-        }
-        assertThat(stable).isGreaterThan(CLUSTERS * 96 / 100);
+        assertThat(healthy.stream().filter(run -> run.stable() && run.rounds() <= 1).count())
+                .isGreaterThan(CLUSTERS * 96 / 100);
     }
 
     @Test
     void idleClusters_stayIdle_afterRoundTripAndOneDay() {
-        int idle = 0;
-        for (long seed = 0; seed < CLUSTERS; seed++) {
-            String xml = RandomCluster.healthy(seed);
-            End end = runToStableState(xml);
-            if (end.last() == null) {
-                idle++;
-                String written = CibWriter.write(end.cib());
-                Element again = CibReader.read(written, "written", new Diagnostics()).orElseThrow();
-                Decision later = Scheduler.decide(again, RandomCluster.NOW.plusDays(1));
-                assertThat(later.simulate(List.of()).text()).as("seed %d%n%s", seed, xml).isEmpty();
-            }
+        List<Run> idle = healthy.stream().filter(Run::stable).toList();
+        for (Run run : idle) {
+            String written = CibWriter.write(run.cib());
+            Element again = CibReader.read(written, "written", new Diagnostics()).orElseThrow();
+            Decision later = Scheduler.decide(again, RandomCluster.NOW.plusDays(1));
+            assertThat(later.simulate(List.of()).text())
+                    .as("seed %d%n%s", run.seed(), run.xml())
+                    .isEmpty();
         }
-        assertThat(idle).isGreaterThan(CLUSTERS * 9 / 10);
+        assertThat(idle.size()).isGreaterThan(CLUSTERS * 9 / 10);
     }
 }
