@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +34,7 @@ class CodecTest {
                     0,
                     20_000,
                     0,
-                    Map.of("ip", "10.0.0.1", "CRM_meta_timeout", "20000"),
+                    new TreeMap<>(Map.of("ip", "10.0.0.1", "CRM_meta_timeout", "20000")),
                     0,
                     "digest");
     private static final OperationResult RESULT =
@@ -85,6 +87,7 @@ class CodecTest {
                 new Command.SetAttribute("n1", "name", null),
                 new Command.SetAttribute("n1", "name", "value"),
                 new Command.CleanUp(null, "n1", null, true),
+                new Command.CleanUp("r", null, "start", false),
                 new Command.ClearFailures("r", "n1"),
                 new Command.ForgetResource("n1", "r"),
                 new Command.RecordFencing(FENCING, 7),
@@ -135,11 +138,34 @@ class CodecTest {
 
     @Test
     void alertLog_roundTrips() {
+        AlertLog log = alertLog();
+        ClusterState state = ClusterState.initial(MEMBERSHIP).with(log);
+
+        assertThat(log.open()).hasSize(2);
+        assertThat(StateCodec.decode(StateCodec.encode(state))).isEqualTo(state);
+    }
+
+    /** Returns a state in which every component has content. */
+    static ClusterState fullState() {
+        ClusterState state = ClusterState.initial(MEMBERSHIP);
+        for (Command command : commands().toList()) {
+            state = StateMachine.apply(state, command).state();
+        }
+        Membership reduced = new Membership("name", "id", 2, MEMBERSHIP.members().subList(0, 1));
+        return state.with(reduced)
+                .with(new ClusterVersion(1, Map.of("n1", new VersionRange(1, 1))))
+                .with(alertLog())
+                .withBeingFenced("n1", true)
+                .withPending(List.of(new PendingRequest("n1", 4, REQUEST, 8)));
+    }
+
+    private static AlertLog alertLog() {
         Set<ActiveResource> ran =
                 Set.of(new ActiveResource("db", true), new ActiveResource("vip", false));
         CorrelationContext none =
                 new ReplicatedCorrelationContext(ClusterState.initial(MEMBERSHIP));
-        AlertLog log = AlertLog.EMPTY.forRecipients(Set.of("alert", "alert/recipient"));
+        AlertLog log =
+                AlertLog.EMPTY.forRecipients(new TreeSet<>(Set.of("alert", "alert/recipient")));
         for (AlertEvent what :
                 List.of(
                         new AlertEvent.NodeChanged("n1", 1, false, false, "why", ran),
@@ -152,11 +178,7 @@ class CodecTest {
                         new AlertEvent.NodeChanged("w", 2, true, false, "", Set.of()))) {
             log = AlertCorrelator.record(log, what, 12, none);
         }
-        log = log.withDelivered(Map.of("alert", 2L));
-        ClusterState state = ClusterState.initial(MEMBERSHIP).with(log);
-
-        assertThat(log.open()).hasSize(2);
-        assertThat(StateCodec.decode(StateCodec.encode(state))).isEqualTo(state);
+        return log.withDelivered(Map.of("alert", 2L));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,17 @@ class CommandEnvelopeTest {
                         .isEqualTo(envelope);
             }
         }
+    }
+
+    @Test
+    void envelopeAndSnapshot_keepTheBytesOfVersion1() {
+        HexFormat hex = HexFormat.of();
+        CommandEnvelope envelope = new CommandEnvelope(7, 2, 1, new byte[] {9});
+        Snapshot snapshot = new Snapshot(new byte[] {1}, new byte[] {2});
+
+        assertThat(hex.formatHex(envelope.encode())).isEqualTo("080e1002180122030a0109");
+        assertThat(hex.formatHex(snapshot.encode()))
+                .isEqualTo("41504c32601d9c480a030a010112030a0102");
     }
 
     @Test
