@@ -291,6 +291,9 @@ public final class Controller {
     }
 
     private void restored(ClusterState restored, Now now) {
+        if (phase == Phase.IN && state != null && ownSession(restored) != 0) {
+            operations.outbox().recorded(lastResult(restored) - lastResult(state));
+        }
         state = restored;
         generations.seen(restored);
         operations.outbox().retry();

@@ -7,7 +7,6 @@ import io.aplomb.cluster.agent.Executor;
 import io.aplomb.cluster.controller.ClusterEvent;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
-import io.aplomb.cluster.controller.CommandCodec;
 import io.aplomb.cluster.controller.Controller;
 import io.aplomb.cluster.controller.Effect;
 import io.aplomb.cluster.controller.FailoverWarmup;
@@ -24,9 +23,6 @@ import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.notify.AlertService;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.NodeSubject;
-import io.aplomb.cluster.store.MemberId;
-import io.aplomb.cluster.store.Store;
-import io.aplomb.cluster.store.StoreListener;
 import io.aplomb.cluster.store.StoreStatus;
 import io.aplomb.cluster.watchdog.LeaseWatchdog;
 import java.io.IOException;
@@ -61,7 +57,6 @@ final class LiveNode implements ClusterNode {
     /** Exit code for an internal error: EX_SOFTWARE of sysexits(3). */
     private static final int EX_SOFTWARE = 70;
 
-    private static final int BOOTSTRAP_TIMEOUT_S = 5;
     private static final long POLL_INTERVAL_NS = 100_000_000;
     private static final long CERTIFICATE_CHECK_NS = 3_600_000_000_000L;
 
@@ -90,29 +85,16 @@ final class LiveNode implements ClusterNode {
     private final VersionAnnouncer versions;
     private final NodeRejoins rejoins = new NodeRejoins(this);
     private final AlertService alerts;
-    private final LocalStore localStore;
     private final Consumer<Long> superseded;
+    private final StoreSupervisor store;
 
-    /** Replaced when this node continues alone. */
-    private volatile Store store;
-
-    /** Held while the store is replaced or closed, so that a stopped node cannot open a new one. */
-    private final Object replacing = new Object();
-
-    /**
-     * The membership according to this machine's disk. If its generation is newer than the
-     * committed one, it is committed next.
-     */
-    private volatile Membership localMembership;
-
-    /** The membership last written to disk. Confined to the store's thread. */
-    private @Nullable Membership savedMembership;
+    /** The membership last written to disk. */
+    private volatile Membership savedMembership;
 
     private final CountDownLatch left = new CountDownLatch(1);
 
     private long lastPollNs = System.nanoTime();
     private long lastCertificateNs = System.nanoTime();
-    private volatile boolean caughtUp;
     private volatile String failureReason = "";
     private volatile boolean closed;
 
@@ -127,7 +109,7 @@ final class LiveNode implements ClusterNode {
         this.renewal = new NodeCertificateRenewal(state, known, InstantSource.system());
         boolean _ = membership.find(self).map(renewal::renewIfDue).orElse(false);
         ClusterIdentity identity = renewal.identity();
-        this.localMembership = membership;
+        this.savedMembership = membership;
         this.superseded = superseded;
         this.settings = settings;
         this.emitter = new ClusterEventEmitter(settings.eventSink());
@@ -140,7 +122,7 @@ final class LiveNode implements ClusterNode {
         this.stateMachine =
                 new ReplicatedClusterState(membership, settings.versions(), this::changed);
         this.versions = new VersionAnnouncer(this, settings.versions());
-        this.localStore = createLocalStore(membership);
+        LocalStore localStore = createLocalStore(membership);
         try (StartupComponents parts = new StartupComponents()) {
             this.watchdog = new NodeWatchdog(state, self, loop::submit, emitter);
             AutoCloseable _ = parts.add(watchdog::abandon);
@@ -166,10 +148,7 @@ final class LiveNode implements ClusterNode {
                             gate,
                             () -> loop.submit(new Input.AllStopped()));
             loop.submit(new Input.Restored(stateMachine.state()));
-            if (files.takeRecovered()) {
-                // The operator who started this generation has confirmed that the others are down.
-                membership.members().forEach(each -> loop.submit(new Input.Confirmed(each.name())));
-            }
+            confirmOthersIfRecovered(membership);
             this.messages =
                     new LinkEventHandler(
                             identity,
@@ -183,14 +162,24 @@ final class LiveNode implements ClusterNode {
             AutoCloseable _ = parts.add(() -> links.close(false));
             setMembers(membership);
             this.store =
-                    parts.add(localStore.open(membership, stateMachine, new StoreEventHandler()));
+                    parts.add(
+                            new StoreSupervisor(
+                                    localStore, membership, stateMachine, new StoreOwner()));
             this.alerts = parts.add(new AlertService(self, this::submit));
             this.spool = AgentSpool.open(paths, new AgentRequestHandler(this), settings.program());
             parts.complete();
         }
         var _ = links.ended().whenComplete((_, error) -> linksEnded(error));
         loop.start();
+        store.start();
         Thread _ = Thread.ofPlatform().name("warmup").daemon().start(LiveNode::warmUp);
+    }
+
+    /** The operator who started a generation has confirmed that the other nodes are down. */
+    private void confirmOthersIfRecovered(Membership membership) throws IOException {
+        if (files.takeRecovered()) {
+            membership.members().forEach(each -> loop.submit(new Input.Confirmed(each.name())));
+        }
     }
 
     private void linksEnded(@Nullable Throwable error) {
@@ -265,40 +254,6 @@ final class LiveNode implements ClusterNode {
         Thread.ofVirtual().start(() -> superseded.accept(generation));
     }
 
-    /**
-     * Makes this node the only voter, because the other node of a two-node cluster is certainly
-     * down.
-     */
-    private void continueAlone(String reason) {
-        synchronized (replacing) {
-            if (!closed) {
-                LOG.warn("{} continues alone: {}", self, reason);
-                replaceStore();
-            }
-        }
-    }
-
-    private void replaceStore() {
-        store.close();
-        try {
-            localMembership = localStore.continueAlone(stateMachine.state().membership());
-            store = localStore.open(localMembership, stateMachine, new StoreEventHandler());
-        } catch (IOException refused) {
-            failureReason = "cannot continue alone: " + refused.getMessage();
-            LOG.error("{}", failureReason);
-        }
-    }
-
-    /**
-     * Commits the new generation on becoming leader. The other nodes have no vote until they
-     * return.
-     */
-    private void commitGeneration() {
-        if (stateMachine.state().membership().generation() < localMembership.generation()) {
-            submitLater(new Command.ChangeMembership(null, localMembership));
-        }
-    }
-
     @Override
     public String self() {
         return self;
@@ -311,7 +266,7 @@ final class LiveNode implements ClusterNode {
 
     @Override
     public CompletableFuture<ClusterState> currentState() {
-        return NodeFutures.mapFailure(store.barrier().thenApply(_ -> stateMachine.state()));
+        return NodeFutures.mapFailure(store.currentState());
     }
 
     @Override
@@ -327,25 +282,13 @@ final class LiveNode implements ClusterNode {
                         new Reply.Accepted(stateMachine.state().version()));
             }
         }
-        return NodeFutures.mapFailure(
-                stateMachine
-                        .bootstrapped()
-                        // on timeout, let the store report why it has no leader
-                        .completeOnTimeout(null, BOOTSTRAP_TIMEOUT_S, TimeUnit.SECONDS)
-                        .thenCompose(
-                                _ ->
-                                        store.submit(
-                                                CommandCodec.encode(
-                                                        command, System.currentTimeMillis())))
-                        .thenCompose(
-                                reply ->
-                                        store.barrier()
-                                                .thenApply(_ -> CommandCodec.decodeReply(reply))));
+        return NodeFutures.mapFailure(store.submit(command));
     }
 
     @Override
     public CompletableFuture<Reply> changeMembership(Membership known, Membership wanted) {
-        return NodeFutures.onThread(() -> new MembershipSteps(this, store).changeTo(known, wanted));
+        return NodeFutures.onThread(
+                () -> new MembershipSteps(this, store.store()).changeTo(known, wanted));
     }
 
     @Override
@@ -356,13 +299,14 @@ final class LiveNode implements ClusterNode {
                 stateMachine,
                 watchdog.handle(),
                 links,
-                store,
+                store.store(),
                 events,
                 unavailableReason());
     }
 
     private String unavailableReason() {
-        return failureReason.isEmpty() ? controller.waitReason() : failureReason;
+        String reason = failureReason.isEmpty() ? store.problem() : failureReason;
+        return reason.isEmpty() ? controller.waitReason() : reason;
     }
 
     @Override
@@ -457,11 +401,8 @@ final class LiveNode implements ClusterNode {
         alerts.close();
         executor.close();
         boolean stopped = leaving && watchdog.handle().shutDown();
-        store.handOverLeadership();
+        store.close();
         links.close(stopped);
-        synchronized (replacing) {
-            store.close();
-        }
         spool.close();
         agents.close();
         fencing.close();
@@ -513,9 +454,9 @@ final class LiveNode implements ClusterNode {
 
     /** Lets the store elect another leader without waiting for its timeout. */
     private void suspect(String node) {
-        Store known = store;
+        StoreSupervisor known = store;
         if (known != null) { // the links start before the store
-            Thread.ofVirtual().start(() -> known.onPeerDead(node));
+            known.onPeerDead(node);
         }
     }
 
@@ -532,14 +473,14 @@ final class LiveNode implements ClusterNode {
     }
 
     /**
-     * Returns whether a membership concerns this incarnation of the node. The log is replayed from
-     * its start, and entries from before the node joined or rejoined are obsolete.
+     * Returns whether a membership concerns this incarnation of the node. One from before the node
+     * rejoined or recovered is obsolete.
      */
     private boolean isOfThisNode(Membership now) {
-        return now.generation() >= localMembership.generation()
+        return now.generation() >= savedMembership.generation()
                 && now.find(self)
                         .map(Member::identity)
-                        .equals(localMembership.find(self).map(Member::identity));
+                        .equals(savedMembership.find(self).map(Member::identity));
     }
 
     private List<Input> poll() {
@@ -552,13 +493,9 @@ final class LiveNode implements ClusterNode {
             versions.poll();
             hardwareWatchdog.poll(watchdog.handle().isDeviceFed());
             StoreStatus status = store.status();
-            watchdog.poll(status.leader().isPresent(), links::isUp);
+            watchdog.poll(store.hasLeaderContact(), links::isUp);
             LeadershipReconciler.correction(status, controller.leader(), controller.leaderTerm())
-                    .ifPresent(
-                            input -> {
-                                caughtUp = caughtUp || input instanceof Input.Leads;
-                                inputs.add(input);
-                            });
+                    .ifPresent(inputs::add);
             if (controller.isEstablishedLeader()) {
                 rejoins.poll(stateMachine.state(), controller::isOfThisGeneration);
             }
@@ -586,7 +523,7 @@ final class LiveNode implements ClusterNode {
 
     private void applyEffect(Effect effect) {
         switch (effect) {
-            case Effect.Submit submit -> submitLater(submit.command());
+            case Effect.Submit submit -> store.submitLater(submit.command());
             case Effect.Send send -> messages.send(send.to(), send.message());
             case Effect.Execute execute -> gate.submit(execute.request());
             case Effect.Forget forget -> gate.forget(forget.resource());
@@ -595,8 +532,7 @@ final class LiveNode implements ClusterNode {
             case Effect.Fence fence -> fence(fence);
             case Effect.ConfigureLease lease -> watchdog.configure(lease.configuration());
             case Effect.LeaderSuspected leader -> suspect(leader.node());
-            case Effect.ContinueAlone alone ->
-                    Thread.ofVirtual().start(() -> continueAlone(alone.reason()));
+            case Effect.ContinueAlone alone -> store.continueAlone(alone.reason());
             case Effect.RejoinGeneration restart -> rejoin(restart.generation());
             case Effect.Left _ -> left.countDown();
             case Effect.Report report -> report(report.event());
@@ -604,28 +540,8 @@ final class LiveNode implements ClusterNode {
     }
 
     private void report(ClusterEvent event) {
-        // Do not report events from the replay of old log entries.
-        if (caughtUp) {
-            events.add(event);
-            emitter.event(event, System.currentTimeMillis());
-        }
-    }
-
-    private void submitLater(Command command) {
-        var _ =
-                store.submit(CommandCodec.encode(command, System.currentTimeMillis()))
-                        .whenComplete(
-                                (_, failure) -> {
-                                    if (failure != null) {
-                                        LOG.debug(
-                                                "{} was not committed: {}",
-                                                command,
-                                                failure.toString());
-                                        loop.submit(
-                                                new Input.NotCommitted(
-                                                        command, failure.toString()));
-                                    }
-                                });
+        events.add(event);
+        emitter.event(event, System.currentTimeMillis());
     }
 
     private void fence(Effect.Fence fence) {
@@ -647,30 +563,33 @@ final class LiveNode implements ClusterNode {
                                                                         String.valueOf(failure)))));
     }
 
-    /** Handles store events. */
-    private final class StoreEventHandler implements StoreListener {
+    /** Connects the store to the rest of this node. */
+    private final class StoreOwner implements StoreSupervisor.Owner {
         @Override
-        public void applied(long term, long index, byte[] command, byte[] reply) {
-            // The state machine reports these itself, in the same order.
+        public void submit(Input input) {
+            loop.submit(input);
         }
 
         @Override
-        public void becameLeader(long term) {
-            caughtUp = true;
-            loop.submit(new Input.Leads(term));
-            commitGeneration();
+        public boolean isReachable(String node) {
+            return links.isUp(node);
         }
 
         @Override
-        public void becameFollower(Optional<MemberId> leader, long term) {
-            caughtUp = caughtUp || leader.isPresent();
-            loop.submit(new Input.Follows(leader.map(MemberId::name).orElse(null), term));
+        public void storeChanged(boolean working, String description) {
+            degraded(description);
         }
 
         @Override
-        public void removed() {
-            failureReason = "this node was removed from the cluster";
-            LOG.warn("{}", failureReason);
+        public void quorumChanged(boolean present, String description) {
+            degraded((present ? "quorum regained: " : "quorum lost: ") + description);
+        }
+
+        private void degraded(String text) {
+            long nowMs = System.currentTimeMillis();
+            report(
+                    new ClusterEvent(
+                            ClusterEvent.Kind.DEGRADED, nowMs, System.nanoTime(), self, "", text));
         }
 
         @Override
@@ -679,9 +598,8 @@ final class LiveNode implements ClusterNode {
         }
 
         @Override
-        public void failed(String reason) {
-            failureReason = reason;
-            LOG.error("the store has failed: {}", reason);
+        public void halt(Throwable reason) {
+            haltOnError(reason);
         }
     }
 }

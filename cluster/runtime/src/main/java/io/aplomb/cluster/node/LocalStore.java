@@ -6,13 +6,18 @@ import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.NodeSubject;
+import io.aplomb.cluster.store.ReplicatedStateMachine;
 import io.aplomb.cluster.store.Store;
 import io.aplomb.cluster.store.StoreIdentity;
 import io.aplomb.cluster.store.StoreListener;
 import io.aplomb.cluster.store.StoreSettings;
+import io.aplomb.cluster.store.StoreTimings;
 import io.aplomb.cluster.store.StoreTls;
+import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
@@ -24,6 +29,9 @@ import java.util.function.Predicate;
  * when the node continues alone. Not thread-safe.
  */
 final class LocalStore {
+    /** Free space needed to reopen the store: more than the log allocates at a time. */
+    private static final int REQUIRED_BYTES = 512 << 10;
+
     private final NodeFiles files;
     private final StoreSettings settings;
     private final String identity;
@@ -87,7 +95,7 @@ final class LocalStore {
      * Opens the store, initializing it on first use. Fails if a store that was initialized is
      * missing, because a node that has lost its log could undo committed entries with its vote.
      */
-    Store open(Membership membership, ReplicatedClusterState stateMachine, StoreListener listener)
+    Store open(Membership membership, ReplicatedStateMachine stateMachine, StoreListener listener)
             throws IOException {
         Store store;
         if (Store.identity(files.store()).isPresent()) {
@@ -114,14 +122,42 @@ final class LocalStore {
         return store;
     }
 
+    StoreTimings timings() {
+        return settings.timings();
+    }
+
+    /**
+     * Verifies that the store's disk accepts writes. A store that is opened on a full disk could
+     * win an election and then fail again.
+     */
+    void checkWritable() throws IOException {
+        Path probe = files.store().resolve("write-test");
+        try {
+            AtomicFile.writeSecret(probe, new byte[REQUIRED_BYTES]);
+            Files.delete(probe);
+        } catch (IOException failed) {
+            throw new IOException(
+                    "%s is not writable (%s). Free some disk space or replace the disk."
+                            .formatted(files.store(), reason(failed)),
+                    failed);
+        }
+    }
+
+    /** Returns the cause of a failure without file names, which differ between attempts. */
+    private static String reason(IOException failed) {
+        String reason =
+                failed instanceof FileSystemException file ? file.getReason() : failed.getMessage();
+        return reason == null ? failed.getClass().getSimpleName() : reason;
+    }
+
     /**
      * Makes this node the only voter, keeping all its data. The store must be closed.
      *
      * @param known the membership to use if nothing has been committed yet
      */
     Membership continueAlone(Membership known) throws IOException {
-        ReplicatedClusterState all =
-                new ReplicatedClusterState(known, VersionRange.SUPPORTED, _ -> {});
+        ReplicatedClusterState.Replica all =
+                new ReplicatedClusterState(known, VersionRange.SUPPORTED, _ -> {}).newReplica();
         long generation = Store.rebuild(settings, all).generation();
         // The rebuilt state may include entries that this node had not applied yet.
         Membership alone =

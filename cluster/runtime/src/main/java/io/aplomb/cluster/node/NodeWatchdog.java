@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
  * Connects a node to its lease watchdog: passes it the members, keys, settings and lease
  * configuration, and turns its messages into controller inputs and log entries.
  *
- * <p>A starting daemon replays old log entries, while the watchdog may hold newer values from the
- * previous daemon. Until the controller has configured the lease, the settings therefore stay as
- * they are, and a watchdog with a session only learns of additional members.
+ * <p>A starting daemon knows only its last snapshot, while the watchdog may hold newer values from
+ * the previous daemon. Until the controller has configured the lease, the settings therefore stay
+ * as they are, and a watchdog with a session only learns of additional members.
  *
  * <p>Thread-safe.
  */

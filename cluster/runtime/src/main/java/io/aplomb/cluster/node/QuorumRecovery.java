@@ -60,7 +60,8 @@ final class QuorumRecovery {
                                                 state, identity, InstantSource.system()),
                                         settings,
                                         _ -> true),
-                                new ReplicatedClusterState(known, VersionRange.SUPPORTED, _ -> {}))
+                                new ReplicatedClusterState(known, VersionRange.SUPPORTED, _ -> {})
+                                        .newReplica())
                         .generation();
         files.write(reduced(survivors, me, generation));
         files.markRecovered();

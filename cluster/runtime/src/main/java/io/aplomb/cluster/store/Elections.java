@@ -1,9 +1,11 @@
 package io.aplomb.cluster.store;
 
 import io.aplomb.cluster.store.ratis.EarlyElection;
+import io.aplomb.cluster.store.ratis.LeaderChecks;
 import io.aplomb.cluster.store.ratis.VoteRequests;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,14 +26,17 @@ import org.slf4j.LoggerFactory;
  * behind or if the others do not suspect the leader yet. They end when there is a leader, or after
  * {@link StoreTimings#electionMin}, when Raft's timers take over.
  *
+ * <p>It also runs the {@link LeaderChecks}.
+ *
  * <p>Thread-safe. Methods do not block.
  */
 final class Elections implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Elections.class);
 
-    /** Interval between attempts to connect to the other voters. */
-    private static final Duration CONNECT_INTERVAL = Duration.ofSeconds(1);
+    /** Interval between connection attempts, and between the leader's checks. */
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
+    private final RatisServer server;
     private final RaftServer.Division division;
     private final VoteRequests votes;
     private final StoreTimings timings;
@@ -41,8 +46,9 @@ final class Elections implements AutoCloseable {
     /** The number of the latest campaign. A new campaign ends the previous one. */
     private final AtomicLong campaigns = new AtomicLong();
 
-    Elections(RaftServer.Division division, StoreTimings timings) {
-        this.division = division;
+    Elections(RatisServer server, StoreTimings timings) {
+        this.server = server;
+        this.division = server.division();
         this.votes = VoteRequests.of(division.getRaftServer());
         this.timings = timings;
         this.self = RatisConversions.memberId(division.getId());
@@ -50,7 +56,7 @@ final class Elections implements AutoCloseable {
 
     /** Starts the first election, and keeps connections to the other voters open from now on. */
     void start() {
-        Thread.ofVirtual().name("store-connect").start(this::keepConnected);
+        Thread.ofVirtual().name("store-peers").start(this::checkPeers);
         startCampaign(Optional.empty());
     }
 
@@ -62,9 +68,28 @@ final class Elections implements AutoCloseable {
                 votes.suspect(peer, timings.electionMin());
                 if (lacksLeader(Optional.of(peer))) {
                     startCampaign(Optional.of(peer));
+                } else if (division.getInfo().isLeaderReady()) {
+                    Thread.ofVirtual().start(() -> stepDownIfNeededForMajority(voter));
                 }
             }
         }
+    }
+
+    /** Returns the names of the voters to which the last connection attempt failed. */
+    List<String> refusingVoters() {
+        List<String> names = new ArrayList<>();
+        for (MemberId voter : voters()) {
+            try {
+                RaftPeerId peer = RatisConversions.peerId(voter);
+                if (!voter.equals(self) && votes.cannotConnect(peer)) {
+                    names.add(voter.name());
+                    votes.connect(peer);
+                }
+            } catch (IOException closing) {
+                LOG.debug("cannot connect to {}", voter, closing);
+            }
+        }
+        return names;
     }
 
     private void startCampaign(Optional<RaftPeerId> suspect) {
@@ -130,9 +155,28 @@ final class Elections implements AutoCloseable {
                 .toList();
     }
 
-    private void keepConnected() {
-        while (isOpenAfter(CONNECT_INTERVAL)) {
+    private void checkPeers() {
+        while (isOpenAfter(CHECK_INTERVAL)) {
             connect();
+            try {
+                LeaderChecks.run(division);
+            } catch (IllegalStateException failed) {
+                LOG.warn("the leader's periodic checks failed", failed);
+            }
+        }
+    }
+
+    private void stepDownIfNeededForMajority(MemberId suspect) {
+        long limitMs = timings.electionMax().toMillis();
+        List<MemberId> voters = voters();
+        long responsive =
+                division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+                        .filter(follower -> follower.getLastRpcElapsedTimeMs() <= limitMs)
+                        .map(follower -> MemberId.parse(follower.getId().getId().toStringUtf8()))
+                        .filter(id -> voters.contains(id) && !id.equals(suspect))
+                        .count();
+        if (1 + responsive <= voters.size() / 2) {
+            server.stepDown(limitMs);
         }
     }
 

@@ -26,10 +26,13 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The Ratis server of one Raft group, together with the client that forwards requests to other
@@ -38,6 +41,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * <p>Thread-safe.
  */
 final class RatisServer implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(RatisServer.class);
+
     /**
      * Minimum time between reconnects, so that a second request that failed at the same time does
      * not close the new connection.
@@ -233,6 +238,18 @@ final class RatisServer implements Closeable {
         return peerClient.sendRequest(request);
     }
 
+    /** Makes this node give up its leadership, if it has it. Blocks. */
+    void stepDown(long timeoutMs) {
+        try {
+            RaftClientReply _ =
+                    server.transferLeadership(
+                            new TransferLeadershipRequest(
+                                    client, self, group, calls.incrementAndGet(), null, timeoutMs));
+        } catch (IOException | RuntimeException failed) {
+            LOG.debug("cannot step down", failed);
+        }
+    }
+
     /** Returns the groups that another member serves. Blocks. */
     List<RaftGroupId> groupsOf(RaftPeerId peer) throws IOException {
         registerPeer(peer);
@@ -241,6 +258,18 @@ final class RatisServer implements Closeable {
         return peerClient.sendRequest(request) instanceof GroupListReply reply
                 ? reply.getGroupIds()
                 : List.of();
+    }
+
+    /** Takes a snapshot unless nothing was applied since the last one. Blocks. */
+    void takeSnapshot(long timeoutMs) {
+        try {
+            RaftClientReply _ =
+                    server.snapshotManagement(
+                            SnapshotManagementRequest.newCreate(
+                                    client, self, group, calls.incrementAndGet(), timeoutMs, 1));
+        } catch (IOException | RuntimeException failed) {
+            LOG.debug("cannot take a snapshot", failed);
+        }
     }
 
     /**

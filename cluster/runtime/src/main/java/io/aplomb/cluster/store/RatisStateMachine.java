@@ -219,7 +219,7 @@ final class RatisStateMachine extends SnapshotStateMachine {
         events.broken(
                 "the log could not be written: "
                         + cause
-                        + ". Free some disk space or replace the disk, then start this node again.");
+                        + ". Free some disk space or replace the disk.");
         watcher.stopped();
     }
 

@@ -94,7 +94,7 @@ public final class Store implements AutoCloseable {
             events.close();
             throw failed;
         }
-        this.elections = new Elections(server.division(), settings.timings());
+        this.elections = new Elections(server, settings.timings());
         started = true;
         elections.start();
         events.membersChanged(members());
@@ -333,7 +333,8 @@ public final class Store implements AutoCloseable {
     /**
      * Reports that a node has died or stopped responding. If it is the leader and a majority of the
      * voters call this within {@link StoreTimings#electionMin}, they elect another one immediately.
-     * Calls on a minority leave the leader in place.
+     * Calls on a minority leave the leader in place. A leader that has no majority without the node
+     * steps down.
      *
      * @param name the name of the failed node
      */
@@ -374,6 +375,26 @@ public final class Store implements AutoCloseable {
         }
     }
 
+    /** Returns the names of the other voters whose stores do not accept connections. */
+    public List<String> refusingVoters() {
+        return stopped ? List.of() : elections.refusingVoters();
+    }
+
+    /**
+     * Takes a snapshot, which the next start restores before it has found a leader. Blocks for at
+     * most {@link StoreTimings#deadline}. A failure is only logged, because the log has all
+     * entries.
+     */
+    public void takeSnapshot() {
+        if (!stopped) {
+            long timeoutMs = settings.timings().deadline().toMillis();
+            CompletableFuture.runAsync(
+                            () -> server.takeSnapshot(timeoutMs), Thread::startVirtualThread)
+                    .completeOnTimeout(null, timeoutMs, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+    }
+
     private CompletableFuture<?> propagateCommitIndex() {
         return stopped ? CompletableFuture.completedFuture(null) : server.read();
     }
@@ -400,7 +421,7 @@ public final class Store implements AutoCloseable {
         return new StoreStatus(
                 role,
                 info.getCurrentTerm(),
-                leader(),
+                role == Role.STOPPED ? Optional.empty() : leader(),
                 division.getRaftLog().getLastCommittedIndex(),
                 info.getLastAppliedIndex(),
                 members(),

@@ -311,6 +311,7 @@ class LiveNodeTest {
     void node_thatCrashedWhileContinuingAlone_continuesAlone() throws Exception {
         List<ClusterNode> nodes = started(2);
         ClusterNode survivor = nodes.getFirst();
+        await(survivor, now -> now.isUp("node1") && now.isUp("node2"));
         Membership both = currentState(survivor).membership();
         boolean _ = nodes.getLast().stop(Duration.ofSeconds(2));
         await(survivor, now -> now.membership().generation() > 1 && now.isUp("node1"));

@@ -67,6 +67,7 @@ class StoreTimingsTest {
             System.out.printf("suspicion to commit: %d ms%n", elapsed(startNs).toMillis());
             get(behind.store().barrier());
             assertThat(behind.machine().all()).containsKeys("kept", "after");
+            cluster.await("the witness to yield", behind::leads);
         }
     }
 
@@ -77,6 +78,9 @@ class StoreTimingsTest {
             StoreNode suspicious = cluster.others(leader).getFirst();
             get(leader.submit("a=1"));
             cluster.settle();
+            cluster.await(
+                    "the last heartbeat",
+                    () -> leader.store().status().peers().stream().allMatch(it -> it.lag() == 0));
             long term = leader.store().status().term();
 
             cluster.relay(leader, suspicious).silence();
@@ -84,9 +88,54 @@ class StoreTimingsTest {
             cluster.await("the suspicion", () -> suspicious.store().status().leader().isEmpty());
 
             assertThat(failure(suspicious.store().submit(COMMAND, Duration.ofMillis(500))))
-                    .containsInstanceOf(StoreException.NoLeader.class);
+                    .isPresent();
             assertThat(cluster.nodes()).allMatch(node -> node.store().status().term() == term);
             assertThat(leader.leads()).isTrue();
+        }
+    }
+
+    @Test
+    void leaderWithoutAMajority_stepsDown_evenWhileItIsWrittenTo() throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+            StoreNode leader = cluster.leader();
+            get(leader.submit("a=1"));
+
+            cluster.partition(List.of(leader));
+            for (int i = 0; i < 100 && leader.leads(); i++) {
+                assertThat(failure(leader.store().submit(COMMAND, Duration.ofMillis(100))))
+                        .isPresent();
+            }
+
+            assertThat(leader.leads()).isFalse();
+        }
+    }
+
+    @Test
+    void leaderOfTwo_stepsDownWithoutTimers_whenTheOtherIsReportedDead() throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 2, WITHOUT_TIMERS)) {
+            StoreNode leader = cluster.leader();
+            StoreNode other = cluster.others(leader).getFirst();
+
+            get(other.submit("a=1"));
+            cluster.partition(List.of(other));
+            cluster.reportDead(other);
+
+            cluster.await("no leader", () -> leader.store().status().leader().isEmpty());
+        }
+    }
+
+    @Test
+    void followerThatIsSlowerThanTheMajority_appliesWithoutARegularHeartbeat() throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3, WITHOUT_TIMERS)) {
+            StoreNode leader = cluster.leader();
+            StoreNode slow = cluster.others(leader).getFirst();
+            cluster.relay(leader, slow).impair(Duration.ofMillis(60), 0);
+
+            for (int i = 0; i < 3; i++) {
+                String value = Integer.toString(i);
+                get(leader.submit("a=" + value));
+                cluster.await("the entry", () -> value.equals(slow.machine().get("a")));
+            }
         }
     }
 

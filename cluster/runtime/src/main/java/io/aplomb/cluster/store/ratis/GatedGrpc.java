@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -61,12 +60,7 @@ public final class GatedGrpc implements RpcType {
             @Override
             public LogAppender newLogAppender(
                     RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-                return new GrpcLogAppender(division, leader, follower) {
-                    @Override
-                    public GrpcServicesImpl getServerRpc() {
-                        return VoteRequests.of(getServer().getRaftServer()).transport();
-                    }
-                };
+                return new PromptAppender(division, leader, follower);
             }
         };
     }

@@ -20,6 +20,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.jspecify.annotations.Nullable;
 
@@ -83,10 +84,24 @@ public final class VoteRequests {
      * @throws IOException if the peer is unknown or the server is closed
      */
     public void connect(RaftPeerId peer) throws IOException {
-        Object client = transport.getProxies().getProxy(peer);
-        ManagedChannel channel = (ManagedChannel) PrivateMembers.read(CHANNEL, client);
+        ManagedChannel channel = channel(peer);
         channel.resetConnectBackoff();
         var _ = channel.getState(true);
+    }
+
+    /**
+     * Returns whether the last attempt to connect to a peer failed. Starts an attempt if there was
+     * none.
+     *
+     * @throws IOException if the peer is unknown or the server is closed
+     */
+    public boolean cannotConnect(RaftPeerId peer) throws IOException {
+        return channel(peer).getState(true) == ConnectivityState.TRANSIENT_FAILURE;
+    }
+
+    private ManagedChannel channel(RaftPeerId peer) throws IOException {
+        Object client = transport.getProxies().getProxy(peer);
+        return (ManagedChannel) PrivateMembers.read(CHANNEL, client);
     }
 
     private boolean isSuspected(RaftPeerId peer) {

@@ -17,6 +17,10 @@
  *       states that Ratis expects around a snapshot installation.
  *   <li>{@code EarlyElection}: the private methods that it calls, that the division is the server's
  *       monitor, and that a follower without a leader grants pre-votes.
+ *   <li>{@code LeaderChecks}: the private methods that it calls, which may run on any thread that
+ *       holds the monitor.
+ *   <li>{@code PromptAppender}: the appender asks for the time to its next heartbeat after every
+ *       reply.
  *   <li>{@code VoteRequests}: the channel field of the gRPC client, and that only the log appender
  *       needs the transport's own class.
  *   <li>{@code ListenerTimer}: the class of the timer thread, and that a listener does not need it.

@@ -1,0 +1,361 @@
+package io.aplomb.cluster.node;
+
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.controller.CommandCodec;
+import io.aplomb.cluster.controller.Input;
+import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.controller.Reply;
+import io.aplomb.cluster.node.ReplicatedClusterState.Replica;
+import io.aplomb.cluster.store.MemberId;
+import io.aplomb.cluster.store.Store;
+import io.aplomb.cluster.store.StoreListener;
+import io.aplomb.cluster.store.StoreStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Owns this node's {@link Store}: opens it, reopens it after a failure, and rebuilds it when the
+ * node continues alone. {@link StoreMonitor} decides when it is stuck.
+ *
+ * <p>Thread-safe. Only the constructor and {@link #close} block.
+ */
+final class StoreSupervisor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreSupervisor.class);
+
+    private static final Duration FIRST_REOPEN_DELAY = Duration.ofMillis(250);
+
+    /** Short enough that a repaired node is back before its watchdog stops the resources. */
+    private static final Duration MAX_REOPEN_DELAY = Duration.ofSeconds(8);
+
+    /** The node that uses the store. Methods are called on any thread, and must not block. */
+    interface Owner {
+        /** Passes an input to the controller. */
+        void submit(Input input);
+
+        /** Returns whether the daemon of another node responds. */
+        boolean isReachable(String node);
+
+        /** Reports that the store has failed, or that it works again. */
+        void storeChanged(boolean working, String description);
+
+        /** Reports that this node has lost or regained the quorum. */
+        void quorumChanged(boolean present, String description);
+
+        /** Reports that the other nodes have continued without this one. */
+        void superseded(long generation);
+
+        /** Ends the process, so that its service manager starts a new one. */
+        void halt(Throwable reason);
+    }
+
+    private final LocalStore localStore;
+    private final ReplicatedClusterState state;
+    private final Owner owner;
+    private final Duration timeout;
+    private final StoreMonitor monitor;
+    private final CountDownLatch closed = new CountDownLatch(1);
+
+    /** Held while the store is replaced or closed, so that a stopped node cannot open a new one. */
+    private final ReentrantLock replacing = new ReentrantLock();
+
+    private volatile Opened opened;
+
+    /** The membership at startup, or that of the generation that this node has started since. */
+    private volatile Membership localMembership;
+
+    /** Why the store is out of service, or empty. */
+    private volatile String failure = "";
+
+    private volatile boolean removed;
+    private boolean mustContinueAlone; // guarded by replacing
+
+    private record Opened(Store store, Replica replica) {}
+
+    /**
+     * Opens the store. Call {@link #start} afterwards.
+     *
+     * @param membership the membership according to this machine's disk
+     * @throws IOException if the store is damaged or its port is in use
+     */
+    StoreSupervisor(
+            LocalStore localStore, Membership membership, ReplicatedClusterState state, Owner owner)
+            throws IOException {
+        this.localStore = localStore;
+        this.localMembership = membership;
+        this.state = state;
+        this.owner = owner;
+        this.timeout = localStore.timings().deadline();
+        this.monitor = new StoreMonitor(timeout, owner);
+        replacing.lock();
+        try {
+            this.opened = open();
+        } finally {
+            replacing.unlock();
+        }
+    }
+
+    private Opened open() throws IOException {
+        Replica replica = state.newReplica();
+        return new Opened(localStore.open(localMembership, replica, new Events(replica)), replica);
+    }
+
+    /** Starts the supervising thread. */
+    void start() {
+        Thread _ = Thread.ofPlatform().daemon().name("store-supervisor").start(this::supervise);
+    }
+
+    /**
+     * Returns whether a leader has committed an entry for this node, and this node has applied it,
+     * within the store's deadline (5 s). This is tried every 2 s, on voters and listeners alike.
+     */
+    boolean hasLeaderContact() {
+        return monitor.hasLeaderContact();
+    }
+
+    /** Returns a description of a failed store on this or another node, or the empty string. */
+    String problem() {
+        if (removed) {
+            return "this node was removed from the cluster";
+        }
+        String local = failure;
+        return local.isEmpty() ? monitor.remoteProblem() : local;
+    }
+
+    /** Returns the current store, which may be closed at any time. */
+    Store store() {
+        return opened.store();
+    }
+
+    StoreStatus status() {
+        return store().status();
+    }
+
+    /** See {@link Store#onPeerDead}. */
+    void onPeerDead(String node) {
+        store().onPeerDead(node);
+    }
+
+    /** Returns a state that contains everything committed before this call. */
+    CompletableFuture<ClusterState> currentState() {
+        Opened now = opened;
+        return now.store()
+                .barrier()
+                .thenApply(
+                        _ -> {
+                            now.replica().caughtUp();
+                            return state.state();
+                        });
+    }
+
+    /** Commits a command. The future completes after this node has applied it. */
+    CompletableFuture<Reply> submit(Command command) {
+        return state.bootstrapped()
+                // on timeout, let the store report why it has no leader
+                .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .thenComposeAsync(_ -> commit(command), Thread::startVirtualThread)
+                .thenCompose(
+                        reply -> currentState().thenApply(_ -> CommandCodec.decodeReply(reply)));
+    }
+
+    /** Commits a command, and reports a failure as {@link Input.NotCommitted}. */
+    void submitLater(Command command) {
+        var _ =
+                commit(command)
+                        .whenComplete(
+                                (_, failed) -> {
+                                    if (failed != null) {
+                                        String reason = failed.toString();
+                                        LOG.debug("{} was not committed: {}", command, reason);
+                                        owner.submit(new Input.NotCommitted(command, reason));
+                                    }
+                                });
+    }
+
+    private CompletableFuture<byte[]> commit(Command command) {
+        return store().submit(CommandCodec.encode(command, System.currentTimeMillis()));
+    }
+
+    /**
+     * Makes this node the only voter, because the other node of a two-node cluster is certainly
+     * down. A failure is retried like any other failure to open the store.
+     */
+    void continueAlone(String reason) {
+        Thread.ofVirtual()
+                .start(
+                        () -> {
+                            LOG.warn("this node continues alone: {}", reason);
+                            reopen(true);
+                        });
+    }
+
+    private void supervise() {
+        Duration reopenDelay = FIRST_REOPEN_DELAY;
+        Duration pause = Duration.ZERO;
+        while (isOpenAfter(pause) && !removed) {
+            if (!failure.isEmpty()) {
+                reopen(false);
+            }
+            if (failure.isEmpty()) {
+                monitor.probe(currentState(), store()).ifPresent(this::fail);
+            } else {
+                monitor.outOfService(failure);
+            }
+            if (!failure.isEmpty()) {
+                pause = reopenDelay;
+                reopenDelay = min(reopenDelay.multipliedBy(2), MAX_REOPEN_DELAY);
+            } else {
+                pause = monitor.pause();
+                reopenDelay = hasLeaderContact() ? FIRST_REOPEN_DELAY : reopenDelay;
+                saveConfiguration();
+            }
+        }
+    }
+
+    private static Duration min(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+
+    private boolean isOpenAfter(Duration pause) {
+        try {
+            return !closed.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Takes a snapshot after a change, so that the next start knows it without a quorum. */
+    private void saveConfiguration() {
+        if (state.takeReconfigured()) {
+            store().takeSnapshot();
+        }
+    }
+
+    private void fail(String reason) {
+        failure = "the store on this node has failed: " + reason;
+        monitor.reportFailure(failure);
+    }
+
+    private void reopen(boolean alone) {
+        replacing.lock();
+        try {
+            mustContinueAlone |= alone;
+            if (closed.getCount() == 0 || (!mustContinueAlone && failure.isEmpty())) {
+                return;
+            }
+            if (!closeStore(store()::close)) {
+                owner.halt(new IllegalStateException("the store is stuck and cannot be closed"));
+                return;
+            }
+            localStore.checkWritable();
+            if (mustContinueAlone) {
+                localMembership = localStore.continueAlone(state.state().membership());
+                mustContinueAlone = false;
+            }
+            failure = "";
+            opened = open();
+        } catch (IOException | RuntimeException failed) {
+            fail("it cannot be opened: " + failed.getMessage());
+        } finally {
+            replacing.unlock();
+        }
+    }
+
+    /** Runs an action that closes the store, and returns whether it ended in time. */
+    private boolean closeStore(Runnable closing) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        Runnable task =
+                () -> {
+                    closing.run();
+                    done.complete(true);
+                };
+        Thread _ = Thread.ofPlatform().daemon().name("store-close").start(task);
+        return done.completeOnTimeout(false, 2 * timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+    }
+
+    /** Transfers leadership if this node has it, and closes the store. */
+    @Override
+    public void close() {
+        closed.countDown();
+        replacing.lock();
+        try {
+            Store store = store();
+            Runnable closing =
+                    () -> {
+                        store.handOverLeadership();
+                        saveConfiguration();
+                        store.close();
+                    };
+            if (!closeStore(closing)) {
+                LOG.error("the store is stuck and cannot be closed");
+            }
+        } finally {
+            replacing.unlock();
+        }
+    }
+
+    /**
+     * Commits a generation that this node has started. The others have no vote until they return.
+     */
+    private void commitGeneration() {
+        // The new store may become the leader before it has been assigned.
+        replacing.lock();
+        try {
+            if (state.state().membership().generation() < localMembership.generation()) {
+                submitLater(new Command.ChangeMembership(null, localMembership));
+            }
+        } finally {
+            replacing.unlock();
+        }
+    }
+
+    /** Handles the events of one opening of the store. */
+    private final class Events implements StoreListener {
+        private final Replica replica;
+
+        Events(Replica replica) {
+            this.replica = replica;
+        }
+
+        @Override
+        public void applied(long term, long index, byte[] command, byte[] reply) {
+            // The replica reports these itself, in the same order.
+        }
+
+        @Override
+        public void becameLeader(long term) {
+            replica.caughtUp();
+            owner.submit(new Input.Leads(term));
+            Thread.ofVirtual().start(StoreSupervisor.this::commitGeneration);
+        }
+
+        @Override
+        public void becameFollower(Optional<MemberId> leader, long term) {
+            owner.submit(new Input.Follows(leader.map(MemberId::name).orElse(null), term));
+        }
+
+        @Override
+        public void removed() {
+            removed = true;
+            LOG.warn("{}", problem());
+        }
+
+        @Override
+        public void superseded(long generation) {
+            owner.superseded(generation);
+        }
+
+        @Override
+        public void failed(String reason) {
+            fail(reason);
+        }
+    }
+}
