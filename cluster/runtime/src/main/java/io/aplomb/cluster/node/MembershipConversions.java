@@ -1,7 +1,7 @@
 package io.aplomb.cluster.node;
 
 import io.aplomb.cluster.controller.Membership;
-import io.aplomb.cluster.heartbeat.Peer;
+import io.aplomb.cluster.link.Peer;
 import io.aplomb.cluster.store.Member;
 import io.aplomb.cluster.store.MemberId;
 import io.aplomb.cluster.store.Members;

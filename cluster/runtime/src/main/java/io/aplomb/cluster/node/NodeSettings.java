@@ -3,7 +3,7 @@ package io.aplomb.cluster.node;
 import io.aplomb.api.event.EventSink;
 import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.fenceagent.FenceAgents;
-import io.aplomb.cluster.heartbeat.LinkSettings;
+import io.aplomb.cluster.link.LinkSettings;
 import io.aplomb.cluster.store.StoreTimings;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.aplomb.cluster.node;
 
 import com.google.protobuf.ByteString;
 import io.aplomb.cluster.controller.Input;
-import io.aplomb.cluster.heartbeat.Peer;
 import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeaseStatus;
 import io.aplomb.cluster.lease.LeaseTiming;
+import io.aplomb.cluster.link.Peer;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.watchdog.LeaseWatchdog;
 import io.aplomb.cluster.watchdog.LeaseWatchdogLog;

@@ -1,7 +1,7 @@
 package io.aplomb.cluster.watchdog;
 
 import com.google.protobuf.ByteString;
-import io.aplomb.cluster.heartbeat.Peer;
+import io.aplomb.cluster.link.Peer;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -1,9 +1,9 @@
 package io.aplomb.cluster.watchdog;
 
-import io.aplomb.cluster.heartbeat.Peer;
 import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeaseKeeper;
 import io.aplomb.cluster.lease.LeaseStatus;
+import io.aplomb.cluster.link.Peer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.watchdog;
 
-import io.aplomb.cluster.heartbeat.Peer;
+import io.aplomb.cluster.link.Peer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Inet4Address;

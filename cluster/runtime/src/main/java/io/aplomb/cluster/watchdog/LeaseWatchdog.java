@@ -1,10 +1,10 @@
 package io.aplomb.cluster.watchdog;
 
 import com.google.protobuf.ByteString;
-import io.aplomb.cluster.heartbeat.Peer;
 import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeasePhase;
 import io.aplomb.cluster.lease.LeaseStatus;
+import io.aplomb.cluster.link.Peer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

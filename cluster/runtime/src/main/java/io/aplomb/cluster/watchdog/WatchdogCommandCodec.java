@@ -1,8 +1,8 @@
 package io.aplomb.cluster.watchdog;
 
 import com.google.protobuf.ByteString;
-import io.aplomb.cluster.heartbeat.Peer;
 import io.aplomb.cluster.lease.LeaseConfiguration;
+import io.aplomb.cluster.link.Peer;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.HardwareWatchdogSettings;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.cluster.watchdog.proto.WatchdogProto;

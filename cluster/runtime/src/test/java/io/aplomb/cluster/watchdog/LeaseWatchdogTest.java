@@ -2,9 +2,9 @@ package io.aplomb.cluster.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.cluster.heartbeat.Peer;
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.cluster.lease.LeasePhase;
+import io.aplomb.cluster.link.Peer;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Polling;

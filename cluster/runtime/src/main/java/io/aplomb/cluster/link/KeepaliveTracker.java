@@ -1,0 +1,104 @@
+package io.aplomb.cluster.link;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Tracks the heartbeats of one connection: their sequence numbers and round-trip time. Does no I/O.
+ * Not thread-safe.
+ */
+final class KeepaliveTracker {
+
+    /**
+     * Number of send times kept. A link is declared lost long before the peer could echo an older
+     * heartbeat.
+     */
+    private static final int HISTORY_SIZE = 256;
+
+    /** A new round-trip sample has a weight of 1 divided by this number (RFC 6298, 2). */
+    private static final int SMOOTHING = 8;
+
+    private static final long UNKNOWN = -1;
+
+    private long intervalNs;
+    private final long[] sentNs = new long[HISTORY_SIZE];
+    private long sequence;
+    private long receivedSequence;
+    private long receivedNs;
+    private long roundTripNs = UNKNOWN;
+    private long late;
+
+    KeepaliveTracker(long intervalNs, long nowNs) {
+        this.intervalNs = intervalNs;
+        this.receivedNs = nowNs;
+    }
+
+    /** Changes the expected heartbeat interval. */
+    void setInterval(long nextIntervalNs) {
+        intervalNs = nextIntervalNs;
+    }
+
+    /** Returns the next heartbeat to send. */
+    LinkFrame.Heartbeat next(boolean ready, long tick, long expected, byte[] payload, long nowNs) {
+        sequence++;
+        sentNs[slot(sequence)] = nowNs;
+        long ageUs = Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMicros(nowNs - receivedNs));
+        return new LinkFrame.Heartbeat(
+                ready, sequence, receivedSequence, (int) ageUs, tick, expected, payload);
+    }
+
+    /**
+     * Processes a received heartbeat.
+     *
+     * @return the send time of our latest heartbeat that the peer has received, or {@link
+     *     Long#MIN_VALUE} if unknown
+     * @throws LinkProtocolException if it is out of sequence or echoes a heartbeat that was never
+     *     sent
+     */
+    long received(LinkFrame.Heartbeat heartbeat, long nowNs) throws LinkProtocolException {
+        if (heartbeat.sequence() != receivedSequence + 1) {
+            throw new LinkProtocolException(
+                    "heartbeat " + heartbeat.sequence() + " after " + receivedSequence);
+        }
+        if (heartbeat.echo() < 0 || heartbeat.echo() > sequence || heartbeat.echoAgeUs() < 0) {
+            throw new LinkProtocolException(
+                    "echo of heartbeat "
+                            + heartbeat.echo()
+                            + ", but the last one sent is "
+                            + sequence);
+        }
+        if (nowNs - receivedNs > 2 * intervalNs) {
+            late++;
+        }
+        receivedSequence = heartbeat.sequence();
+        receivedNs = nowNs;
+        if (heartbeat.echo() == 0 || sequence - heartbeat.echo() >= HISTORY_SIZE) {
+            return Long.MIN_VALUE;
+        }
+        long echoed = sentNs[slot(heartbeat.echo())];
+        addSample(nowNs - echoed - TimeUnit.MICROSECONDS.toNanos(heartbeat.echoAgeUs()));
+        return echoed;
+    }
+
+    private static int slot(long sequence) {
+        return (int) (sequence % HISTORY_SIZE);
+    }
+
+    private void addSample(long sampleNs) {
+        long sample = Math.max(0, sampleNs);
+        roundTripNs =
+                roundTripNs == UNKNOWN ? sample : roundTripNs + (sample - roundTripNs) / SMOOTHING;
+    }
+
+    /** Returns the smoothed round-trip time, or -1 before the first sample. */
+    long roundTripNs() {
+        return roundTripNs;
+    }
+
+    /**
+     * Returns the number of heartbeats that arrived more than one interval late, because of
+     * retransmission or delay.
+     */
+    long late() {
+        return late;
+    }
+}

@@ -1,0 +1,16 @@
+package io.aplomb.cluster.link;
+
+import io.aplomb.base.Clock;
+import java.util.concurrent.Executor;
+import javax.net.ssl.SSLContext;
+
+/** The dependencies of a {@link LinkLoop}. */
+record LinkLoopDependencies(
+        String self,
+        long incarnation,
+        LinkSettings settings,
+        LinkListener listener,
+        HeartbeatPayload payload,
+        Clock clock,
+        Executor handshakes,
+        SSLContext tls) {}

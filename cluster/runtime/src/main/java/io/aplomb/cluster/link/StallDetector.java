@@ -1,0 +1,45 @@
+package io.aplomb.cluster.link;
+
+/**
+ * Detects when a thread runs later than scheduled, so that time in which this node was not
+ * listening is not counted as silence of its peers. Not thread-safe.
+ */
+final class StallDetector {
+
+    private long toleranceNs;
+    private long stalls;
+    private long longestNs;
+
+    StallDetector(long toleranceNs) {
+        this.toleranceNs = toleranceNs;
+    }
+
+    /** Sets the delay above which a wakeup counts as a stall. */
+    void setTolerance(long nextToleranceNs) {
+        toleranceNs = nextToleranceNs;
+    }
+
+    /**
+     * Records that the thread is running.
+     *
+     * @param expectedNs the time at which it should have run
+     * @return the length of the stall in nanoseconds, or 0 if the delay is within the tolerance
+     */
+    long measure(long expectedNs, long nowNs) {
+        long lateNs = nowNs - expectedNs;
+        if (lateNs <= toleranceNs) {
+            return 0;
+        }
+        stalls++;
+        longestNs = Math.max(longestNs, lateNs);
+        return lateNs;
+    }
+
+    long stalls() {
+        return stalls;
+    }
+
+    long longestNs() {
+        return longestNs;
+    }
+}
