@@ -3,14 +3,14 @@ package io.aplomb.cluster.link;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks the heartbeats of one connection: their sequence numbers and round-trip time. Does no I/O.
+ * Tracks the keepalives of one connection: their sequence numbers and round-trip time. Does no I/O.
  * Not thread-safe.
  */
 final class KeepaliveTracker {
 
     /**
      * Number of send times kept. A link is declared lost long before the peer could echo an older
-     * heartbeat.
+     * keepalive.
      */
     private static final int HISTORY_SIZE = 256;
 
@@ -19,7 +19,7 @@ final class KeepaliveTracker {
 
     private static final long UNKNOWN = -1;
 
-    private long intervalNs;
+    private final long intervalNs;
     private final long[] sentNs = new long[HISTORY_SIZE];
     private long sequence;
     private long receivedSequence;
@@ -32,50 +32,44 @@ final class KeepaliveTracker {
         this.receivedNs = nowNs;
     }
 
-    /** Changes the expected heartbeat interval. */
-    void setInterval(long nextIntervalNs) {
-        intervalNs = nextIntervalNs;
-    }
-
-    /** Returns the next heartbeat to send. */
-    LinkFrame.Heartbeat next(boolean ready, long tick, long expected, byte[] payload, long nowNs) {
+    /** Returns the next keepalive to send. */
+    LinkFrame.Keepalive next(boolean ready, long expected, long nowNs) {
         sequence++;
         sentNs[slot(sequence)] = nowNs;
         long ageUs = Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMicros(nowNs - receivedNs));
-        return new LinkFrame.Heartbeat(
-                ready, sequence, receivedSequence, (int) ageUs, tick, expected, payload);
+        return new LinkFrame.Keepalive(ready, sequence, receivedSequence, (int) ageUs, expected);
     }
 
     /**
-     * Processes a received heartbeat.
+     * Processes a received keepalive.
      *
-     * @return the send time of our latest heartbeat that the peer has received, or {@link
+     * @return the send time of our latest keepalive that the peer has received, or {@link
      *     Long#MIN_VALUE} if unknown
-     * @throws LinkProtocolException if it is out of sequence or echoes a heartbeat that was never
+     * @throws LinkProtocolException if it is out of sequence or echoes a keepalive that was never
      *     sent
      */
-    long received(LinkFrame.Heartbeat heartbeat, long nowNs) throws LinkProtocolException {
-        if (heartbeat.sequence() != receivedSequence + 1) {
+    long received(LinkFrame.Keepalive keepalive, long nowNs) throws LinkProtocolException {
+        if (keepalive.sequence() != receivedSequence + 1) {
             throw new LinkProtocolException(
-                    "heartbeat " + heartbeat.sequence() + " after " + receivedSequence);
+                    "keepalive " + keepalive.sequence() + " after " + receivedSequence);
         }
-        if (heartbeat.echo() < 0 || heartbeat.echo() > sequence || heartbeat.echoAgeUs() < 0) {
+        if (keepalive.echo() < 0 || keepalive.echo() > sequence || keepalive.echoAgeUs() < 0) {
             throw new LinkProtocolException(
-                    "echo of heartbeat "
-                            + heartbeat.echo()
+                    "echo of keepalive "
+                            + keepalive.echo()
                             + ", but the last one sent is "
                             + sequence);
         }
         if (nowNs - receivedNs > 2 * intervalNs) {
             late++;
         }
-        receivedSequence = heartbeat.sequence();
+        receivedSequence = keepalive.sequence();
         receivedNs = nowNs;
-        if (heartbeat.echo() == 0 || sequence - heartbeat.echo() >= HISTORY_SIZE) {
+        if (keepalive.echo() == 0 || sequence - keepalive.echo() >= HISTORY_SIZE) {
             return Long.MIN_VALUE;
         }
-        long echoed = sentNs[slot(heartbeat.echo())];
-        addSample(nowNs - echoed - TimeUnit.MICROSECONDS.toNanos(heartbeat.echoAgeUs()));
+        long echoed = sentNs[slot(keepalive.echo())];
+        addSample(nowNs - echoed - TimeUnit.MICROSECONDS.toNanos(keepalive.echoAgeUs()));
         return echoed;
     }
 
@@ -95,7 +89,7 @@ final class KeepaliveTracker {
     }
 
     /**
-     * Returns the number of heartbeats that arrived more than one interval late, because of
+     * Returns the number of keepalives that arrived more than one interval late, because of
      * retransmission or delay.
      */
     long late() {

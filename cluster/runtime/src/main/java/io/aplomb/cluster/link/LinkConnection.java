@@ -13,8 +13,8 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to another node, or to a peer that has not authenticated yet. Confined to the
- * detector thread.
+ * A connection to another node, or to a peer that has not authenticated yet. Confined to the links'
+ * thread.
  *
  * <pre>
  *  outgoing:  CONNECTING -> HANDSHAKING -> GREETING -> OPEN -> CLOSED
@@ -32,7 +32,7 @@ final class LinkConnection {
         HANDSHAKING,
         /** The peer is authenticated, and its hello frame is awaited. */
         GREETING,
-        /** Heartbeats and messages are exchanged. */
+        /** Keepalives and messages are exchanged. */
         OPEN,
         /** The connection is closed. */
         CLOSED
@@ -80,7 +80,7 @@ final class LinkConnection {
     private @Nullable TlsChannel tls;
     private @Nullable PeerState peer;
     private int link;
-    private @Nullable KeepaliveTracker heartbeats;
+    private @Nullable KeepaliveTracker keepalives;
     private long deadlineNs;
 
     /**
@@ -105,7 +105,7 @@ final class LinkConnection {
 
     /** Returns whether the connection has ever reached the open state. */
     boolean isOpened() {
-        return heartbeats != null;
+        return keepalives != null;
     }
 
     Stage stage() {
@@ -147,8 +147,8 @@ final class LinkConnection {
         link = number;
     }
 
-    KeepaliveTracker heartbeats() {
-        return Check.present(heartbeats, "heartbeat before the hello frame");
+    KeepaliveTracker keepalives() {
+        return Check.present(keepalives, "keepalive before the hello frame");
     }
 
     /** Starts TLS on an accepted connection. */
@@ -164,7 +164,7 @@ final class LinkConnection {
     /** Opens the connection after the peer's hello has been accepted. */
     void open(KeepaliveTracker clock) {
         Check.state(stage == Stage.GREETING, "cannot open in stage " + stage);
-        heartbeats = clock;
+        keepalives = clock;
         stage = Stage.OPEN;
     }
 

@@ -13,32 +13,17 @@ sealed interface LinkFrame {
     }
 
     /**
-     * A heartbeat.
+     * A keepalive.
      *
      * @param ready whether the sender is willing to consider the receiver up
-     * @param sequence the heartbeat number on this connection, starting at 1
-     * @param echo the sequence number of the latest heartbeat received on this connection, or 0 for
+     * @param sequence the keepalive number on this connection, starting at 1
+     * @param echo the sequence number of the latest keepalive received on this connection, or 0 for
      *     none
-     * @param echoAgeUs the time since that heartbeat was received
-     * @param tick the number of the heartbeat round to this node across all links, starting at 1;
-     *     it orders payloads
+     * @param echoAgeUs the time since that keepalive was received
      * @param expected the number of the next chunk expected, which acknowledges all earlier ones
-     * @param payload up to {@link HeartbeatPayload#MAX_BYTES} bytes
      */
-    record Heartbeat(
-            boolean ready,
-            long sequence,
-            long echo,
-            int echoAgeUs,
-            long tick,
-            long expected,
-            byte[] payload)
-            implements LinkFrame {
-        public Heartbeat {
-            Check.argument(
-                    payload.length <= HeartbeatPayload.MAX_BYTES, "heartbeat payload too long");
-        }
-    }
+    record Keepalive(boolean ready, long sequence, long echo, int echoAgeUs, long expected)
+            implements LinkFrame {}
 
     /**
      * A fragment of a message.
@@ -52,7 +37,7 @@ sealed interface LinkFrame {
             implements LinkFrame {
 
         /**
-         * Maximum chunk size. A chunk fits in one TLS record, and a heartbeat waits behind at most
+         * Maximum chunk size. A chunk fits in one TLS record, and a keepalive waits behind at most
          * one chunk.
          */
         static final int MAX_BYTES = 8 << 10;

@@ -16,13 +16,13 @@ final class LinkFrameCodec {
     private static final int VERSION = 1;
 
     private static final int HELLO = 1;
-    private static final int HEARTBEAT = 2;
+    private static final int KEEPALIVE = 2;
     private static final int CHUNK = 3;
     private static final int UNHEARD = 4;
     private static final int GOODBYE = 5;
 
     private static final int HELLO_BYTES = 18;
-    private static final int HEARTBEAT_BYTES = 37;
+    private static final int KEEPALIVE_BYTES = 29;
     private static final int CHUNK_BYTES = 9;
     private static final int TYPE_SHIFT = 24;
     private static final int LENGTH_MASK = 0xff_ffff;
@@ -38,15 +38,13 @@ final class LinkFrameCodec {
                             .put((byte) hello.link())
                             .putLong(hello.incarnation())
                             .putLong(hello.session());
-            case LinkFrame.Heartbeat heartbeat ->
-                    head(to, HEARTBEAT, HEARTBEAT_BYTES + heartbeat.payload().length)
-                            .put((byte) (heartbeat.ready() ? 1 : 0))
-                            .putLong(heartbeat.sequence())
-                            .putLong(heartbeat.echo())
-                            .putInt(heartbeat.echoAgeUs())
-                            .putLong(heartbeat.tick())
-                            .putLong(heartbeat.expected())
-                            .put(heartbeat.payload());
+            case LinkFrame.Keepalive keepalive ->
+                    head(to, KEEPALIVE, KEEPALIVE_BYTES)
+                            .put((byte) (keepalive.ready() ? 1 : 0))
+                            .putLong(keepalive.sequence())
+                            .putLong(keepalive.echo())
+                            .putInt(keepalive.echoAgeUs())
+                            .putLong(keepalive.expected());
             case LinkFrame.Chunk chunk ->
                     head(to, CHUNK, CHUNK_BYTES + chunk.length())
                             .putLong(chunk.number())
@@ -87,9 +85,7 @@ final class LinkFrameCodec {
         boolean fits =
                 switch (type) {
                     case HELLO -> length == HELLO_BYTES;
-                    case HEARTBEAT ->
-                            length >= HEARTBEAT_BYTES
-                                    && length <= HEARTBEAT_BYTES + HeartbeatPayload.MAX_BYTES;
+                    case KEEPALIVE -> length == KEEPALIVE_BYTES;
                     case CHUNK ->
                             length >= CHUNK_BYTES
                                     && length <= CHUNK_BYTES + LinkFrame.Chunk.MAX_BYTES;
@@ -105,15 +101,13 @@ final class LinkFrameCodec {
     private static LinkFrame body(int type, ByteBuffer body) throws LinkProtocolException {
         return switch (type) {
             case HELLO -> hello(body);
-            case HEARTBEAT ->
-                    new LinkFrame.Heartbeat(
+            case KEEPALIVE ->
+                    new LinkFrame.Keepalive(
                             body.get() != 0,
                             body.getLong(),
                             body.getLong(),
                             body.getInt(),
-                            body.getLong(),
-                            body.getLong(),
-                            rest(body));
+                            body.getLong());
             case CHUNK -> {
                 long number = body.getLong();
                 boolean last = body.get() != 0;

@@ -1,9 +1,9 @@
 package io.aplomb.cluster.link;
 
 /**
- * Listener for link events. All calls are made on the detector thread, in event order. They must
- * return quickly: no heartbeat is sent during a call, and after a few hundred milliseconds the
- * other nodes consider this one dead. An exception shuts down the links.
+ * Listener for link events. All calls are made on the links' thread, in event order. They must
+ * return quickly, because nothing is sent or received during a call. An exception shuts down the
+ * links.
  */
 public interface LinkListener {
 
@@ -20,12 +20,6 @@ public interface LinkListener {
      * @param silentNs the time since anything was last received from it
      */
     void peerDown(String peer, DownCause cause, long silentNs);
-
-    /** Called when a node that is up has been silent for half the timeout. */
-    default void peerSuspect(String peer) {}
-
-    /** Called when a suspect node responds again. */
-    default void peerCleared(String peer) {}
 
     /** Called when a link to a node starts working. */
     default void linkUp(String peer, int link) {}

@@ -36,7 +36,7 @@ final class LinkLoop implements LinkConnection.Owner {
      */
     private static final int MAX_UNAUTHENTICATED = 128;
 
-    /** Send buffer size, which bounds the data that a heartbeat may queue behind. */
+    /** Send buffer size, which bounds the data that a keepalive may queue behind. */
     private static final int SEND_BUFFER_BYTES = 64 << 10;
 
     private static final int RECEIVE_BUFFER_BYTES = 256 << 10;
@@ -51,9 +51,8 @@ final class LinkLoop implements LinkConnection.Owner {
 
     private final String self;
     private final long incarnation;
-    private LinkSettings settings;
+    private final LinkSettings settings;
     private final LinkListener listener;
-    private final HeartbeatPayload payload;
     private final Clock clock;
     private final Executor handshakes;
     private final Selector selector;
@@ -68,7 +67,7 @@ final class LinkLoop implements LinkConnection.Owner {
 
     private SSLContext tls;
     private List<InetSocketAddress> own = List.of();
-    private long nextHeartbeatNs;
+    private long nextKeepaliveNs;
     private long nowNs;
     private long refused;
     private String lastRefusal = "";
@@ -80,16 +79,15 @@ final class LinkLoop implements LinkConnection.Owner {
         this.incarnation = parts.incarnation();
         this.settings = parts.settings();
         this.listener = parts.listener();
-        this.payload = parts.payload();
         this.clock = parts.clock();
         this.handshakes = parts.handshakes();
         this.tls = parts.tls();
         this.selector = selector;
         this.listeners = new LinkListenSockets(selector);
-        this.stallDetector = new StallDetector(settings.heartbeatNs() / 2);
+        this.stallDetector = new StallDetector(settings.keepaliveNs() / 2);
     }
 
-    /** Queues a task for the detector thread. May be called from any thread. */
+    /** Queues a task for the links' thread. May be called from any thread. */
     void execute(Runnable task) {
         tasks.add(task);
         selector.wakeup();
@@ -98,7 +96,7 @@ final class LinkLoop implements LinkConnection.Owner {
     /** Runs the loop until {@link #end} is called. */
     void run() throws IOException {
         nowNs = clock.monotonicNs();
-        nextHeartbeatNs = nowNs;
+        nextKeepaliveNs = nowNs;
         boolean more = false;
         while (!ending) {
             long planned = more ? nowNs : Math.max(nowNs, deadlineNs());
@@ -107,7 +105,7 @@ final class LinkLoop implements LinkConnection.Owner {
             read();
             runTasks();
             updateClock(nowNs);
-            sendHeartbeats();
+            sendKeepalives();
             checkTimeouts();
             connectDueLinks();
             more = pump();
@@ -131,7 +129,7 @@ final class LinkLoop implements LinkConnection.Owner {
     }
 
     private long deadlineNs() {
-        long next = Math.min(nextHeartbeatNs, unauthenticated.deadlineNs());
+        long next = Math.min(nextKeepaliveNs, unauthenticated.deadlineNs());
         next = Math.min(next, listeners.deadlineNs());
         for (PeerState peer : peers.values()) {
             next = Math.min(next, peer.watch().deadlineNs());
@@ -238,21 +236,6 @@ final class LinkLoop implements LinkConnection.Owner {
         tls = next;
     }
 
-    /** Applies new timing settings and sends the next heartbeats immediately. */
-    void update(LinkSettings next) {
-        settings = next;
-        stallDetector.setTolerance(next.heartbeatNs() / 2);
-        for (PeerState peer : all()) {
-            peer.watch().update(next);
-            for (LinkConnection connection : peer.connections()) {
-                if (connection.stage() == LinkConnection.Stage.OPEN) {
-                    connection.heartbeats().setInterval(next.heartbeatNs());
-                }
-            }
-        }
-        heartbeatNow();
-    }
-
     private List<PeerState> all() {
         return List.copyOf(peers.values());
     }
@@ -286,13 +269,11 @@ final class LinkLoop implements LinkConnection.Owner {
                 closeUnopened(peer);
                 listener.peerDown(name, cause, silentNs);
             }
-            case PeerEffect.Suspect() -> listener.peerSuspect(name);
-            case PeerEffect.Cleared() -> listener.peerCleared(name);
             case PeerEffect.LinkUp(int link) -> listener.linkUp(name, link);
             case PeerEffect.LinkDown(int link, LinkLoss reason) ->
                     listener.linkDown(name, link, reason);
             case PeerEffect.Drop(int link) -> drop(peer, link);
-            case PeerEffect.Ready() -> sendHeartbeats(peer);
+            case PeerEffect.Ready() -> sendKeepalives(peer);
         }
     }
 
@@ -319,36 +300,27 @@ final class LinkLoop implements LinkConnection.Owner {
         }
     }
 
-    private void sendHeartbeats() {
-        if (nowNs - nextHeartbeatNs < 0) {
+    private void sendKeepalives() {
+        if (nowNs - nextKeepaliveNs < 0) {
             return;
         }
-        nextHeartbeatNs += settings.heartbeatNs();
-        if (nowNs - nextHeartbeatNs >= 0) {
-            nextHeartbeatNs = nowNs + settings.heartbeatNs();
+        nextKeepaliveNs += settings.keepaliveNs();
+        if (nowNs - nextKeepaliveNs >= 0) {
+            nextKeepaliveNs = nowNs + settings.keepaliveNs();
         }
-        all().forEach(this::sendHeartbeats);
+        all().forEach(this::sendKeepalives);
     }
 
-    /** Schedules the next heartbeats for the current loop iteration. */
-    void heartbeatNow() {
-        nextHeartbeatNs = nowNs;
-    }
-
-    private void sendHeartbeats(PeerState peer) {
-        long tick = peer.nextTick();
-        byte[] payloadBytes = peer.isUp() ? payload.outgoing(peer.name()) : new byte[0];
+    private void sendKeepalives(PeerState peer) {
         for (LinkConnection connection : peer.connections()) {
             if (connection.stage() == LinkConnection.Stage.OPEN) {
                 boolean _ =
                         connection.send(
                                 connection
-                                        .heartbeats()
+                                        .keepalives()
                                         .next(
                                                 peer.watch().isReady() || peer.isUp(),
-                                                tick,
                                                 peer.inbound().expected(),
-                                                payloadBytes,
                                                 nowNs));
             }
         }
@@ -539,7 +511,7 @@ final class LinkLoop implements LinkConnection.Owner {
         int link = connection.link();
         switch (frame) {
             case LinkFrame.Hello _ -> throw new LinkProtocolException("duplicate hello frame");
-            case LinkFrame.Heartbeat heartbeat -> onHeartbeat(peer, connection, heartbeat);
+            case LinkFrame.Keepalive keepalive -> onKeepalive(peer, connection, keepalive);
             case LinkFrame.Chunk chunk -> {
                 apply(peer, new PeerInput.DataReceived(link));
                 receive(peer, chunk);
@@ -560,26 +532,23 @@ final class LinkLoop implements LinkConnection.Owner {
         }
         unauthenticated.remove(connection);
         connection.assign(peer, link);
-        connection.open(new KeepaliveTracker(settings.heartbeatNs(), nowNs));
+        connection.open(new KeepaliveTracker(settings.keepaliveNs(), nowNs));
         LinkConnection before = peer.opened(link, connection);
         if (before != null) {
             before.close();
         }
         apply(peer, new PeerInput.Connected(link, hello.incarnation(), hello.session()));
-        sendHeartbeats(peer);
+        sendKeepalives(peer);
     }
 
-    private void onHeartbeat(
-            PeerState peer, LinkConnection connection, LinkFrame.Heartbeat heartbeat)
+    private void onKeepalive(
+            PeerState peer, LinkConnection connection, LinkFrame.Keepalive keepalive)
             throws LinkProtocolException {
-        long confirmedNs = connection.heartbeats().received(heartbeat, nowNs);
-        peer.confirmed(heartbeat.expected());
+        long confirmedNs = connection.keepalives().received(keepalive, nowNs);
+        peer.confirmed(keepalive.expected());
         apply(
                 peer,
-                new PeerInput.HeartbeatReceived(connection.link(), heartbeat.ready(), confirmedNs));
-        if (peer.isNewTick(heartbeat.tick()) && peer.isUp() && heartbeat.payload().length > 0) {
-            payload.incoming(peer.name(), heartbeat.payload());
-        }
+                new PeerInput.KeepaliveReceived(connection.link(), keepalive.ready(), confirmedNs));
     }
 
     private void receive(PeerState peer, LinkFrame.Chunk chunk) throws LinkProtocolException {
@@ -649,7 +618,7 @@ final class LinkLoop implements LinkConnection.Owner {
         }
     }
 
-    /** Closes all sockets. Called by the detector thread after the loop has ended. */
+    /** Closes all sockets. Called by the links' thread after the loop has ended. */
     void close() throws IOException {
         all().forEach(peer -> peer.connections().forEach(LinkConnection::close));
         unauthenticated.closeAll();

@@ -10,7 +10,6 @@ record LinkLoopDependencies(
         long incarnation,
         LinkSettings settings,
         LinkListener listener,
-        HeartbeatPayload payload,
         Clock clock,
         Executor handshakes,
         SSLContext tls) {}

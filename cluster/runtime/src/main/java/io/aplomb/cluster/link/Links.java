@@ -4,8 +4,6 @@ import io.aplomb.base.Check;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.NodeSubject;
-import io.aplomb.linux.Scheduling;
-import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
 import java.nio.channels.Selector;
 import java.security.GeneralSecurityException;
@@ -24,13 +22,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 
 /**
- * The links from this node to all others, which provide failure detection and messaging. There is
- * one connection per node and network, secured by TLS 1.3 with cluster certificates on both sides.
- * The node whose name sorts first initiates it. Heartbeats flow in both directions, and {@link
- * PeerFailureDetector} interprets their absence.
+ * The links from this node to all others, which carry the daemons' messages. There is one
+ * connection per node and network, secured by TLS 1.3 with cluster certificates on both sides. The
+ * node whose name sorts first initiates it. Keepalives flow in both directions, and {@link
+ * PeerFailureDetector} interprets their absence. A link that is down says nothing about the node's
+ * resources.
  *
- * <p>One platform thread does all the work, with real-time priority where permitted, and calls the
- * listener and the payload.
+ * <p>One platform thread does all the work and calls the listener.
  *
  * <p>Thread-safe. Only {@link #start} and {@link #close} block.
  */
@@ -39,8 +37,8 @@ public final class Links implements AutoCloseable {
     private static final int HANDSHAKE_THREADS = 2;
 
     private final String self;
-    private volatile LinkSettings settings;
-    private final LinkLoop detector;
+    private final LinkSettings settings;
+    private final LinkLoop loop;
     private final ExecutorService handshakes;
     private final Thread thread;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -52,11 +50,7 @@ public final class Links implements AutoCloseable {
     /** Read by the handshake threads. */
     private volatile Map<String, UUID> members = Map.of();
 
-    private Links(
-            ClusterIdentity identity,
-            LinkSettings settings,
-            LinkListener listener,
-            HeartbeatPayload payload)
+    private Links(ClusterIdentity identity, LinkSettings settings, LinkListener listener)
             throws IOException, GeneralSecurityException {
         this.self = identity.name();
         this.settings = settings;
@@ -64,14 +58,13 @@ public final class Links implements AutoCloseable {
                 Executors.newFixedThreadPool(
                         HANDSHAKE_THREADS,
                         Thread.ofPlatform().daemon().name("link-handshake-", 0).factory());
-        this.detector =
+        this.loop =
                 new LinkLoop(
                         new LinkLoopDependencies(
                                 self,
                                 new SecureRandom().nextLong(),
                                 settings,
                                 listener,
-                                payload,
                                 new MonotonicClock(),
                                 handshakes,
                                 tls(identity)),
@@ -86,13 +79,10 @@ public final class Links implements AutoCloseable {
      * @throws GeneralSecurityException if the identity is unusable
      */
     public static Links start(
-            ClusterIdentity identity,
-            LinkSettings settings,
-            LinkListener listener,
-            HeartbeatPayload payload)
+            ClusterIdentity identity, LinkSettings settings, LinkListener listener)
             throws IOException, GeneralSecurityException {
         TlsWarmup.run(identity);
-        Links links = new Links(identity, settings, listener, payload);
+        Links links = new Links(identity, settings, listener);
         links.thread.start();
         return links;
     }
@@ -110,38 +100,22 @@ public final class Links implements AutoCloseable {
         synchronized (peers) {
             members = Map.copyOf(identities);
             peers.values().removeIf(old -> !old.peer().id().equals(identities.get(old.name())));
-            detector.execute(() -> detector.update(next));
+            loop.execute(() -> loop.update(next));
             for (Peer peer : next) {
                 if (!peer.name().equals(self) && !peers.containsKey(peer.name())) {
                     PeerState added =
                             new PeerState(peer, settings, self.compareTo(peer.name()) < 0);
                     peers.put(peer.name(), added);
-                    detector.execute(() -> detector.add(added));
+                    loop.execute(() -> loop.add(added));
                 }
             }
-        }
-    }
-
-    /**
-     * Applies new timing settings, also to existing connections. The size limits must not change.
-     * To change a whole cluster safely, raise the silence timeout before the heartbeat interval,
-     * and lower the interval before the timeout.
-     */
-    public void update(LinkSettings next) {
-        Check.argument(
-                next.messageBytes() == settings.messageBytes()
-                        && next.queueBytes() == settings.queueBytes(),
-                "the size limits cannot be changed");
-        synchronized (peers) {
-            settings = next;
-            detector.execute(() -> detector.update(next));
         }
     }
 
     /** Replaces this node's certificate. Existing connections are not affected. */
     public void setIdentity(ClusterIdentity renewed) throws GeneralSecurityException {
         SSLContext next = tls(renewed);
-        detector.execute(() -> detector.update(next));
+        loop.execute(() -> loop.update(next));
     }
 
     /**
@@ -159,7 +133,7 @@ public final class Links implements AutoCloseable {
         if (to == null || !to.reserve(bytes, settings.queueBytes())) {
             return false;
         }
-        detector.execute(() -> to.queue(bytes));
+        loop.execute(() -> to.queue(bytes));
         return true;
     }
 
@@ -169,23 +143,18 @@ public final class Links implements AutoCloseable {
         return of != null && of.isUp();
     }
 
-    /** Sends the next heartbeats immediately. Call this when the payload has changed. */
-    public void heartbeatNow() {
-        detector.execute(detector::heartbeatNow);
-    }
-
     /**
-     * Returns the status of the links. The future completes on the detector thread, or
-     * exceptionally if the links have shut down.
+     * Returns the status of the links. The future completes on the links' thread, or exceptionally
+     * if the links have shut down.
      */
     public CompletableFuture<LinksReport> report() {
         CompletableFuture<LinksReport> result = new CompletableFuture<>();
         long number = requestIds.incrementAndGet();
         pendingReports.put(number, result);
-        detector.execute(
+        loop.execute(
                 () -> {
                     pendingReports.remove(number);
-                    result.complete(detector.report());
+                    result.complete(loop.report());
                 });
         if (ended.isDone()) {
             failPendingReports();
@@ -195,8 +164,8 @@ public final class Links implements AutoCloseable {
 
     /**
      * Returns a future that completes when the links have shut down. It completes exceptionally
-     * after an error, for example in the listener. This node should then exit too, because the
-     * others consider it dead.
+     * after an error, for example in the listener. The daemon should then exit too, because it
+     * cannot reach the others.
      */
     public CompletableFuture<Void> ended() {
         return ended.copy();
@@ -215,7 +184,7 @@ public final class Links implements AutoCloseable {
      *     the equivalent of a crash
      */
     public void close(boolean goodbye) {
-        detector.execute(() -> detector.end(goodbye));
+        loop.execute(() -> loop.end(goodbye));
         if (!Thread.currentThread().equals(thread)) {
             var _ = ended.handle((_, _) -> true).join();
         }
@@ -240,13 +209,10 @@ public final class Links implements AutoCloseable {
 
     private void run() {
         try {
-            if (settings.realTimePriority() > 0) {
-                prioritize();
-            }
             try {
-                detector.run();
+                loop.run();
             } finally {
-                detector.close();
+                loop.close();
                 handshakes.shutdownNow();
             }
             ended.complete(null);
@@ -254,14 +220,5 @@ public final class Links implements AutoCloseable {
             ended.completeExceptionally(failure);
         }
         failPendingReports();
-    }
-
-    private void prioritize() {
-        try {
-            Scheduling.realTime(settings.realTimePriority());
-        } catch (SystemCallException notPermitted) {
-            // Continue at normal priority. Stalls are measured and appear in the report.
-            return;
-        }
     }
 }

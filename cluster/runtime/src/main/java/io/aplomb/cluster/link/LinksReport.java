@@ -10,7 +10,7 @@ import java.util.List;
  * @param missing the addresses that could not be bound yet, because they are absent from this
  *     machine or in use
  * @param peers all other nodes
- * @param stalls how often the detector thread was delayed by more than half a heartbeat interval
+ * @param stalls how often the links' thread was delayed by more than half a keepalive interval
  * @param longestStallNs the longest such delay
  * @param refused the number of connections rejected for lacking a cluster certificate, not being a
  *     member or violating the protocol
@@ -36,7 +36,6 @@ public record LinksReport(
      * Status of one other node.
      *
      * @param up whether it is considered up
-     * @param suspect whether it has been silent for half the timeout
      * @param links its links, in the order of its addresses
      * @param queuedBytes the size of the messages that it has not acknowledged
      * @param messagesSent the count since this process started
@@ -47,7 +46,6 @@ public record LinksReport(
     public record PeerReport(
             String name,
             boolean up,
-            boolean suspect,
             List<LinkReport> links,
             long queuedBytes,
             long messagesSent,
@@ -69,7 +67,8 @@ public record LinksReport(
      * @param up whether the link works
      * @param roundTripNs the smoothed round-trip time, or -1 if unknown
      * @param silentNs the time since anything was last received, or -1 while the link is down
-     * @param lateBeats the heartbeats on this connection that arrived more than one interval late
+     * @param lateKeepalives the keepalives on this connection that arrived more than one interval
+     *     late
      * @param connects how often the link was established
      * @param losses how often it was lost
      */
@@ -79,7 +78,7 @@ public record LinksReport(
             boolean up,
             long roundTripNs,
             long silentNs,
-            long lateBeats,
+            long lateKeepalives,
             long connects,
             long losses) {}
 }

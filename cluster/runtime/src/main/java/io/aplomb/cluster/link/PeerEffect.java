@@ -9,12 +9,6 @@ sealed interface PeerEffect {
     /** The node is down. Messages queued for it and partly received messages are discarded. */
     record Down(DownCause cause, long silentNs) implements PeerEffect {}
 
-    /** The node has been silent for half the timeout. */
-    record Suspect() implements PeerEffect {}
-
-    /** The suspect node has responded again. */
-    record Cleared() implements PeerEffect {}
-
     /** A link has started working. */
     record LinkUp(int link) implements PeerEffect {}
 
@@ -24,6 +18,6 @@ sealed interface PeerEffect {
     /** Notifies the peer that nothing is being received from it, and closes the connection. */
     record Drop(int link) implements PeerEffect {}
 
-    /** Sends a heartbeat immediately to announce that this node is ready. */
+    /** Sends a keepalive immediately to announce that this node is ready. */
     record Ready() implements PeerEffect {}
 }

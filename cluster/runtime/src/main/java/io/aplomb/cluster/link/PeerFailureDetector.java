@@ -6,20 +6,20 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Failure detector for one other node: a pure state machine that maps (state, input, time) to
- * effects. Not thread-safe.
+ * Failure detector for the daemon of one other node: a pure state machine that maps (state, input,
+ * time) to effects. Not thread-safe.
  *
  * <h2>Links</h2>
  *
  * A link is up from the exchange of hello frames until one of three things happens: nothing is
- * received for the silence timeout; the peer acknowledges none of our heartbeats for the timeout
+ * received for the silence timeout; the peer acknowledges none of our keepalives for the timeout
  * plus two intervals (a one-way network failure); or the connection is closed. Both ends reach the
  * same verdict, because an end that times out a link notifies the other before closing it.
  *
  * <h2>Nodes</h2>
  *
  * <pre>
- *              connected, damping elapsed, peer ready
+ *                      connected, peer ready
  *   down  ------------------------------------------------->  up
  *    ^                                                         |
  *    |  GOODBYE        the peer announces that it is leaving   |
@@ -39,11 +39,8 @@ import java.util.List;
  * that the peer has reset its stream, so this end must do the same. A hello with a lower number
  * than the known one is stale ({@link #isStale}).
  *
- * <h2>Damping</h2>
- *
- * A flapping node counts as up only after it has been responsive for a while, and the delay grows
- * with each loss. Both ends must be ready, so that neither sends messages that the other would
- * reject.
+ * <p>A node is up only when both ends have announced that they are ready, so that neither sends
+ * messages that the other would reject.
  */
 final class PeerFailureDetector {
 
@@ -64,22 +61,17 @@ final class PeerFailureDetector {
         private long confirmedNs;
     }
 
-    /** Number of losses remembered. More would not lengthen the damping. */
-    private static final int MAX_LOSSES = 16;
-
     /**
      * Number of previous peer incarnations remembered, because their hellos may still be in
      * transit.
      */
     private static final int MAX_REPLACED = 16;
 
-    private LinkSettings settings;
+    private final LinkSettings settings;
     private final List<Link> links = new ArrayList<>();
     private final Deque<Long> replaced = new ArrayDeque<>();
-    private final Deque<Long> losses = new ArrayDeque<>();
 
     private boolean up;
-    private boolean suspect;
     private boolean ready;
     private boolean otherReady;
     private long session;
@@ -88,9 +80,6 @@ final class PeerFailureDetector {
     private long otherIncarnation;
     private long otherSession;
 
-    private boolean steady;
-    private long steadySinceNs;
-    private long dampingNs;
     private long receivedNs;
 
     PeerFailureDetector(LinkSettings settings) {
@@ -100,21 +89,12 @@ final class PeerFailureDetector {
         }
     }
 
-    /** Applies new timing settings. */
-    void update(LinkSettings next) {
-        settings = next;
-    }
-
     boolean isUp() {
         return up;
     }
 
-    boolean isSuspect() {
-        return suspect;
-    }
-
     /**
-     * Returns whether heartbeats should announce that this end is ready to consider the peer up.
+     * Returns whether keepalives should announce that this end is ready to consider the peer up.
      */
     boolean isReady() {
         return ready;
@@ -148,7 +128,7 @@ final class PeerFailureDetector {
         List<PeerEffect> effects = new ArrayList<>();
         switch (input) {
             case PeerInput.Connected connected -> connected(connected, nowNs, effects);
-            case PeerInput.HeartbeatReceived heartbeat -> onHeartbeat(heartbeat, nowNs);
+            case PeerInput.KeepaliveReceived keepalive -> onKeepalive(keepalive, nowNs);
             case PeerInput.DataReceived data -> onData(data, nowNs);
             case PeerInput.Closed closed -> closed(closed.link(), effects);
             case PeerInput.Refused refused -> refused(refused.link());
@@ -216,7 +196,7 @@ final class PeerFailureDetector {
         }
     }
 
-    private void onHeartbeat(PeerInput.HeartbeatReceived input, long nowNs) {
+    private void onKeepalive(PeerInput.KeepaliveReceived input, long nowNs) {
         Link link = links.get(input.link());
         if (link.state == LinkState.UP) {
             link.receivedNs = nowNs;
@@ -266,7 +246,6 @@ final class PeerFailureDetector {
             link.confirmedNs = Math.min(nowNs, link.confirmedNs + byNs);
         }
         receivedNs = Math.min(nowNs, receivedNs + byNs);
-        steadySinceNs = Math.min(nowNs, steadySinceNs + byNs);
     }
 
     private void evaluate(long nowNs, List<PeerEffect> effects) {
@@ -276,7 +255,7 @@ final class PeerFailureDetector {
         if (up) {
             evaluateWhileUp(nowNs, effects);
         } else {
-            evaluateWhileDown(nowNs, effects);
+            evaluateWhileDown(effects);
         }
     }
 
@@ -307,27 +286,15 @@ final class PeerFailureDetector {
                 giveUp(DownCause.SILENCE, nowNs, effects);
             }
         }
-        boolean overdue = up && nowNs - receivedNs >= settings.silenceNs() / 2;
-        if (overdue && !suspect) {
-            effects.add(new PeerEffect.Suspect());
-        } else if (up && !overdue && suspect) {
-            effects.add(new PeerEffect.Cleared());
-        }
-        suspect = overdue;
     }
 
-    private void evaluateWhileDown(long nowNs, List<PeerEffect> effects) {
+    private void evaluateWhileDown(List<PeerEffect> effects) {
         if (!any(LinkState.UP)) {
-            steady = false;
             ready = false;
             otherReady = false;
             return;
         }
-        if (!steady) {
-            steady = true;
-            steadySinceNs = nowNs;
-        }
-        if (!ready && nowNs - steadySinceNs >= dampingNs) {
+        if (!ready) {
             ready = true;
             effects.add(new PeerEffect.Ready());
         }
@@ -348,34 +315,14 @@ final class PeerFailureDetector {
 
     private void down(DownCause cause, long nowNs, List<PeerEffect> effects) {
         up = false;
-        suspect = false;
         ready = false;
         otherReady = false;
-        steady = false;
         sessionKnown = false;
-        if (cause != DownCause.GOODBYE) {
-            countLoss(nowNs);
-        }
         effects.add(new PeerEffect.Down(cause, nowNs - receivedNs));
         for (int link = 0; link < links.size(); link++) {
             lose(link, LinkLoss.CLOSED, effects);
             links.get(link).state = LinkState.NONE;
         }
-    }
-
-    private void countLoss(long nowNs) {
-        losses.add(nowNs);
-        while (losses.size() > MAX_LOSSES
-                || nowNs - losses.element() > LinkSettings.DAMPING_WINDOW.toNanos()) {
-            long _ = losses.remove();
-        }
-        int repeats = losses.size() - 1;
-        dampingNs =
-                repeats == 0
-                        ? 0
-                        : Math.min(
-                                settings.damping().toNanos() << (repeats - 1),
-                                LinkSettings.MAX_DAMPING.toNanos());
     }
 
     /**
@@ -398,21 +345,15 @@ final class PeerFailureDetector {
                                 Math.min(next, link.receivedNs + settings.silenceNs());
                     };
         }
-        if (up && !suspect) {
-            next = Math.min(next, receivedNs + settings.silenceNs() / 2);
-        }
-        if (!up && steady && !ready) {
-            next = Math.min(next, steadySinceNs + dampingNs);
-        }
         return next;
     }
 
     /**
-     * Returns the acknowledgement timeout. It is two intervals longer, because a heartbeat is
-     * acknowledged by a heartbeat.
+     * Returns the acknowledgement timeout. It is two intervals longer, because a keepalive is
+     * acknowledged by a keepalive.
      */
     private long acknowledgementTimeoutNs() {
-        return settings.silenceNs() + 2 * settings.heartbeatNs();
+        return settings.silenceNs() + 2 * settings.keepaliveNs();
     }
 
     private boolean any(LinkState state) {

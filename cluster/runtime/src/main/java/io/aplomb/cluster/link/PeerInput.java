@@ -12,12 +12,12 @@ sealed interface PeerInput {
     record Connected(int link, long incarnation, long session) implements PeerInput {}
 
     /**
-     * A heartbeat was received.
+     * A keepalive was received.
      *
      * @param ready whether the peer is willing to consider this node up
-     * @param confirmedNs the send time of our latest heartbeat that the peer has received
+     * @param confirmedNs the send time of our latest keepalive that the peer has received
      */
-    record HeartbeatReceived(int link, boolean ready, long confirmedNs) implements PeerInput {}
+    record KeepaliveReceived(int link, boolean ready, long confirmedNs) implements PeerInput {}
 
     /** A message chunk was received, which implies that the peer considers this node up. */
     record DataReceived(int link) implements PeerInput {}

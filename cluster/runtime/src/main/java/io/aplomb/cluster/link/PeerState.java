@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runtime state for one other node: its failure detector, its message streams and one connection
- * per network. Confined to the detector thread, except where noted.
+ * per network. Confined to the links' thread, except where noted.
  */
 final class PeerState {
 
@@ -48,8 +48,6 @@ final class PeerState {
 
     private volatile Peer peer;
     private @Nullable LinkConnection carrier;
-    private long tick;
-    private long receivedTick;
     private long received;
     private long downs;
 
@@ -199,25 +197,6 @@ final class PeerState {
         slot.losses++;
     }
 
-    // Heartbeats
-
-    /** Returns the number of the next heartbeat round. */
-    long nextTick() {
-        return ++tick;
-    }
-
-    /**
-     * Returns whether a heartbeat belongs to a newer round than all earlier ones, and records it if
-     * so.
-     */
-    boolean isNewTick(long number) {
-        if (number <= receivedTick) {
-            return false;
-        }
-        receivedTick = number;
-        return true;
-    }
-
     // Messages
 
     OutboundStream outbound() {
@@ -241,7 +220,6 @@ final class PeerState {
     void wentDown() {
         up = false;
         downs++;
-        receivedTick = 0;
         carrier = null;
         inbound.clear();
         queuedBytes.addAndGet(-outbound.heldBytes());
@@ -342,7 +320,6 @@ final class PeerState {
         return new LinksReport.PeerReport(
                 name(),
                 watch.isUp(),
-                watch.isSuspect(),
                 links,
                 queuedBytes.get(),
                 sent.get(),
@@ -355,14 +332,14 @@ final class PeerState {
         Slot slot = slots.get(link);
         LinkConnection connection = slot.connection;
         boolean open = connection != null && connection.stage() == LinkConnection.Stage.OPEN;
-        KeepaliveTracker heartbeats = connection != null && open ? connection.heartbeats() : null;
+        KeepaliveTracker keepalives = connection != null && open ? connection.keepalives() : null;
         return new LinksReport.LinkReport(
                 link,
                 address,
                 watch.isUp(link),
-                heartbeats == null ? -1 : heartbeats.roundTripNs(),
+                keepalives == null ? -1 : keepalives.roundTripNs(),
                 watch.isUp(link) ? watch.silentNs(link, nowNs) : -1,
-                heartbeats == null ? 0 : heartbeats.late(),
+                keepalives == null ? 0 : keepalives.late(),
                 slot.connects,
                 slot.losses);
     }

@@ -6,17 +6,12 @@ package io.aplomb.cluster.link;
  */
 final class StallDetector {
 
-    private long toleranceNs;
+    private final long toleranceNs;
     private long stalls;
     private long longestNs;
 
     StallDetector(long toleranceNs) {
         this.toleranceNs = toleranceNs;
-    }
-
-    /** Sets the delay above which a wakeup counts as a stall. */
-    void setTolerance(long nextToleranceNs) {
-        toleranceNs = nextToleranceNs;
     }
 
     /**

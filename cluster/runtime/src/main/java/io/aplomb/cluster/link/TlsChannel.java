@@ -19,7 +19,7 @@ import javax.net.ssl.SSLSession;
 final class TlsChannel {
 
     /**
-     * Size of the output buffer in TLS records, which leaves room for several heartbeats behind one
+     * Size of the output buffer in TLS records, which leaves room for several keepalives behind one
      * chunk.
      */
     private static final int RECORDS_OUT = 4;

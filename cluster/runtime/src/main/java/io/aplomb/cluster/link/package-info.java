@@ -1,6 +1,5 @@
 /**
- * Links between cluster nodes, which provide failure detection and messaging. {@link
- * io.aplomb.cluster.link.PeerWatch} makes the decisions, and the other classes feed it events. See
+ * TLS links between the daemons of a cluster, which carry their messages. See
  * docs/internals/cluster-links.md.
  */
 @NullMarked

@@ -5,7 +5,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.aplomb.cluster.controller.Input;
 import io.aplomb.cluster.controller.NodeMessage;
 import io.aplomb.cluster.link.DownCause;
-import io.aplomb.cluster.link.HeartbeatPayload;
 import io.aplomb.cluster.link.LinkListener;
 import io.aplomb.cluster.link.LinkLoss;
 import io.aplomb.cluster.link.LinkSettings;
@@ -54,7 +53,7 @@ final class LinkEventHandler implements LinkListener {
         this.emitter = emitter;
         this.watchdog = watchdog;
         this.daemonEnded = daemonEnded;
-        this.links = Links.start(identity, settings, this, HeartbeatPayload.NONE);
+        this.links = Links.start(identity, settings, this);
     }
 
     Links links() {

@@ -6,7 +6,6 @@ import io.aplomb.cluster.fenceagent.FenceAgents;
 import io.aplomb.cluster.link.LinkSettings;
 import io.aplomb.cluster.store.StoreTimings;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.function.Function;
 
 /**
@@ -28,8 +27,7 @@ public record NodeSettings(
     /** Returns the defaults, which include fencing with the configured devices. */
     public static NodeSettings defaults(Path program) {
         return new NodeSettings(
-                LinkSettings.defaults()
-                        .withHeartbeat(Duration.ofMillis(500), Duration.ofSeconds(5)),
+                LinkSettings.defaults(),
                 StoreTimings.STANDARD,
                 self -> new DeviceFencing(self, FenceAgents.ofThisMachine()),
                 program,

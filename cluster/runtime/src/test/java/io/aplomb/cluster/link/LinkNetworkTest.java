@@ -34,17 +34,7 @@ class LinkNetworkTest {
     private static final int PORT = 5405;
     private static final String HERE = "192.0.2.1,2001:db8::1";
     private static final String THERE = "192.0.2.2,2001:db8::2";
-    private static final LinkSettings SETTINGS =
-            new LinkSettings(
-                    Duration.ofMillis(50),
-                    Duration.ofSeconds(5),
-                    Duration.ofSeconds(2),
-                    Duration.ofSeconds(20),
-                    Duration.ZERO,
-                    1 << 20,
-                    8 << 20,
-                    0,
-                    0);
+    private static final LinkSettings SETTINGS = LinkSettings.defaults();
 
     @TempDir Path state;
 
@@ -166,7 +156,7 @@ class LinkNetworkTest {
                         LinkProcess.class.getName(),
                         state.toString(),
                         Integer.toString(PORT),
-                        Long.toString(SETTINGS.heartbeatInterval().toMillis()),
+                        Long.toString(SETTINGS.keepaliveInterval().toMillis()),
                         Long.toString(SETTINGS.silenceTimeout().toMillis()),
                         "a",
                         hereId,
@@ -181,8 +171,7 @@ class LinkNetworkTest {
             throws Exception {
         var identity = authority.identity(subject(name, id), List.of(), Instant.now());
         RecordingLinkListener events = new RecordingLinkListener();
-        Links links =
-                machine.run(() -> Links.start(identity, SETTINGS, events, HeartbeatPayload.NONE));
+        Links links = machine.run(() -> Links.start(identity, SETTINGS, events));
         open.add(links);
         links.setPeers(
                 List.of(

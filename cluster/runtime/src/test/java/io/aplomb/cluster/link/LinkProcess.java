@@ -11,7 +11,7 @@ import java.util.UUID;
 
 /**
  * Runs the links of a node in a separate process that can be killed. The arguments are the state
- * directory, the port, the heartbeat interval and silence timeout in milliseconds, and then each
+ * directory, the port, the keepalive interval and silence timeout in milliseconds, and then each
  * node's name, ID and addresses. It prints the events and exits at the end of its input.
  */
 final class LinkProcess {
@@ -22,7 +22,7 @@ final class LinkProcess {
         int port = Integer.parseInt(args[1]);
         LinkSettings settings =
                 LinkSettings.defaults()
-                        .withHeartbeat(
+                        .withKeepalive(
                                 Duration.ofMillis(Long.parseLong(args[2])),
                                 Duration.ofMillis(Long.parseLong(args[3])));
         List<Peer> peers = new ArrayList<>();
@@ -44,7 +44,7 @@ final class LinkProcess {
                     @Override
                     public void message(String peer, byte[] bytes) {}
                 };
-        try (Links links = Links.start(identity, settings, listener, HeartbeatPayload.NONE)) {
+        try (Links links = Links.start(identity, settings, listener)) {
             links.setPeers(peers);
             while (System.in.read() >= 0) {
                 // until the input ends

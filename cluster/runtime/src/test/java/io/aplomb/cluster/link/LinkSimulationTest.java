@@ -25,9 +25,10 @@ class LinkSimulationTest {
     private static final int SEEDS = 150;
     private static final int LINKS = 2;
     private static final int FAULT_PHASE_MS = 20_000;
-    private static final int RECOVERY_PHASE_MS = 25_000;
-    private static final int HEARTBEAT_MS = 50;
-    private static final LinkSettings SETTINGS = LinkSettings.defaults();
+    private static final int RECOVERY_PHASE_MS = 5_000;
+    private static final int KEEPALIVE_MS = 50;
+    private static final LinkSettings SETTINGS =
+            LinkSettings.defaults().withKeepalive(Duration.ofMillis(50), Duration.ofMillis(200));
 
     @Test
     void streamsSurviveRandomFaults_andBothSidesAgreeAfterwards() throws Exception {
@@ -49,7 +50,7 @@ class LinkSimulationTest {
         private final List<Deque<Sent>> toEnd = List.of(new ArrayDeque<>(), new ArrayDeque<>());
         private final boolean[] open = {true, true};
         private final boolean[] greeted = new boolean[2];
-        private final KeepaliveTracker[] heartbeats = new KeepaliveTracker[2];
+        private final KeepaliveTracker[] keepalives = new KeepaliveTracker[2];
 
         Wire(int link) {
             this.link = link;
@@ -182,8 +183,8 @@ class LinkSimulationTest {
             for (Wire wire : List.copyOf(wires)) {
                 deliver(side, wire);
             }
-            if (nowMs % HEARTBEAT_MS == side.end * 20) {
-                heartbeat(side);
+            if (nowMs % KEEPALIVE_MS == side.end * 20) {
+                keepalive(side);
             }
             if (ns(nowMs) >= side.watch.deadlineNs()) {
                 apply(side, new PeerInput.Tick());
@@ -225,15 +226,18 @@ class LinkSimulationTest {
             int link = wire.link;
             switch (frame) {
                 case LinkFrame.Hello hello -> greeted(side, wire, hello);
-                case LinkFrame.Heartbeat heartbeat -> {
-                    long confirmed = wire.heartbeats[side.end].received(heartbeat, ns(nowMs));
-                    side.out.confirmed(heartbeat.expected());
+                case LinkFrame.Keepalive keepalive -> {
+                    long confirmed = wire.keepalives[side.end].received(keepalive, ns(nowMs));
+                    side.out.confirmed(keepalive.expected());
                     apply(
                             side,
-                            new PeerInput.HeartbeatReceived(link, heartbeat.ready(), confirmed));
+                            new PeerInput.KeepaliveReceived(link, keepalive.ready(), confirmed));
                 }
                 case LinkFrame.Chunk chunk -> {
                     apply(side, new PeerInput.DataReceived(link));
+                    if (!side.up && !wire.open[side.end]) {
+                        return; // the link timed out in the same instant, and was closed
+                    }
                     assertThat(side.up).as("a message to one who is not ready").isTrue();
                     var message = side.in.accept(chunk);
                     if (message.isPresent()) {
@@ -261,9 +265,9 @@ class LinkSimulationTest {
             }
             side.wires[link] = wire;
             wire.greeted[side.end] = true;
-            wire.heartbeats[side.end] = new KeepaliveTracker(SETTINGS.heartbeatNs(), ns(nowMs));
+            wire.keepalives[side.end] = new KeepaliveTracker(SETTINGS.keepaliveNs(), ns(nowMs));
             apply(side, new PeerInput.Connected(link, hello.incarnation(), hello.session()));
-            heartbeat(side);
+            keepalive(side);
         }
 
         private static void check(Side side, byte[] message) {
@@ -282,17 +286,15 @@ class LinkSimulationTest {
             return (int) (16 + number * 7919 % 30_000);
         }
 
-        private void heartbeat(Side side) {
+        private void keepalive(Side side) {
             for (Wire wire : side.wires) {
                 if (wire != null && wire.greeted[side.end]) {
                     send(
                             side,
                             wire,
-                            wire.heartbeats[side.end].next(
+                            wire.keepalives[side.end].next(
                                     side.watch.isReady() || side.up,
-                                    1,
                                     side.in.expected(),
-                                    new byte[0],
                                     ns(nowMs)));
                 }
             }
@@ -351,11 +353,8 @@ class LinkSimulationTest {
                             close(side, wire);
                         }
                     }
-                    case PeerEffect.Ready() -> heartbeat(side);
-                    case PeerEffect.Suspect _,
-                            PeerEffect.Cleared _,
-                            PeerEffect.LinkUp _,
-                            PeerEffect.LinkDown _ -> {}
+                    case PeerEffect.Ready() -> keepalive(side);
+                    case PeerEffect.LinkUp _, PeerEffect.LinkDown _ -> {}
                 }
             }
         }

@@ -10,6 +10,7 @@ import io.aplomb.cluster.pki.NodeSubject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,8 +18,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 class LinksTest {
     private static final LinkSettings LENIENT_SETTINGS =
-            LinkSettings.defaults().withHeartbeat(Duration.ofMillis(50), Duration.ofSeconds(20));
+            LinkSettings.defaults().withKeepalive(Duration.ofMillis(50), Duration.ofSeconds(20));
 
     private final ClusterAuthority authority = authority();
     private final List<Node> nodes = new ArrayList<>();
@@ -200,43 +199,22 @@ class LinksTest {
     }
 
     @Test
-    void payload_isCarriedByHeartbeats() throws Exception {
-        BlockingQueue<String> arrived = new LinkedBlockingQueue<>();
-        HeartbeatPayload sender =
-                new HeartbeatPayload() {
-                    private int count;
+    void peerRemovedDuringTheHandshake_doesNotEndTheLinks() throws Exception {
+        Node a = start("a", 1, LENIENT_SETTINGS);
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var address = new InetSocketAddress(silent.getInetAddress(), silent.getLocalPort());
+            a.links()
+                    .setPeers(
+                            List.of(a.self(), new Peer("b", UUID.randomUUID(), List.of(address))));
+            try (Socket accepted = silent.accept()) {
+                assertThat(accepted.getInputStream().read())
+                        .as("a TLS handshake record")
+                        .isEqualTo(22);
 
-                    @Override
-                    public byte[] outgoing(String peer) {
-                        count++;
-                        return (peer + count).getBytes(UTF_8);
-                    }
+                a.links().setPeers(List.of(a.self()));
 
-                    @Override
-                    public void incoming(String peer, byte[] bytes) {}
-                };
-        HeartbeatPayload receiver =
-                new HeartbeatPayload() {
-                    @Override
-                    public byte[] outgoing(String peer) {
-                        return new byte[0];
-                    }
-
-                    @Override
-                    public void incoming(String peer, byte[] bytes) {
-                        arrived.add(new String(bytes, UTF_8));
-                    }
-                };
-        Node a = start(identity("a", UUID.randomUUID()), 2, LENIENT_SETTINGS, sender);
-        Node b = start(identity("b", UUID.randomUUID()), 2, LENIENT_SETTINGS, receiver);
-        connectAll(a, b);
-        int before = 0;
-        for (int i = 0; i < 10; i++) {
-            String next = arrived.poll(60, SECONDS);
-            assertThat(next).startsWith("b");
-            int number = Integer.parseInt(next.substring(1));
-            assertThat(number).isGreaterThan(before);
-            before = number;
+                assertThat(a.links().report().get(60, SECONDS).peers()).isEmpty();
+            }
         }
     }
 
@@ -276,7 +254,7 @@ class LinksTest {
                     public void message(String peer, byte[] bytes) {}
                 };
         ClusterIdentity c = identity("c", UUID.randomUUID());
-        try (Links links = Links.start(c, LENIENT_SETTINGS, broken, HeartbeatPayload.NONE)) {
+        try (Links links = Links.start(c, LENIENT_SETTINGS, broken)) {
             var self = new Peer("c", c.subject().id(), loopback(1));
             links.setPeers(List.of(self));
             var seen = new Peer("c", self.id(), links.report().get(60, SECONDS).listening());
@@ -330,15 +308,9 @@ class LinksTest {
 
     private Node start(ClusterIdentity identity, int networks, LinkSettings settings)
             throws Exception {
-        return start(identity, networks, settings, HeartbeatPayload.NONE);
-    }
-
-    private Node start(
-            ClusterIdentity identity, int networks, LinkSettings settings, HeartbeatPayload payload)
-            throws Exception {
         RecordingLinkListener events = new RecordingLinkListener();
         var self = new Peer(identity.name(), identity.subject().id(), loopback(networks));
-        Node node = new Node(self, events, Links.start(identity, settings, events, payload));
+        Node node = new Node(self, events, Links.start(identity, settings, events));
         nodes.add(node);
         node.links().setPeers(List.of(self));
         return node;

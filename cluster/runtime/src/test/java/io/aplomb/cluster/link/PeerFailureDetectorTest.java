@@ -3,18 +3,20 @@ package io.aplomb.cluster.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the failure detector with a heartbeat interval of 50 and a silence timeout of 200. Times
+ * Tests the failure detector with a keepalive interval of 50 and a silence timeout of 200. Times
  * are in milliseconds.
  */
 class PeerFailureDetectorTest {
     private static final long INCARNATION = 7;
 
-    private final PeerFailureDetector watch = new PeerFailureDetector(LinkSettings.defaults());
+    private final PeerFailureDetector watch =
+            new PeerFailureDetector(
+                    LinkSettings.defaults()
+                            .withKeepalive(Duration.ofMillis(50), Duration.ofMillis(200)));
     private long nowMs = 1000;
 
     @Test
@@ -22,22 +24,20 @@ class PeerFailureDetectorTest {
         assertThat(on(connected(0)))
                 .containsExactly(new PeerEffect.LinkUp(0), new PeerEffect.Ready());
         assertThat(watch.isUp()).isFalse();
-        assertThat(on(heartbeat(0, false))).isEmpty();
-        assertThat(on(heartbeat(0, true))).containsExactly(new PeerEffect.Up());
+        assertThat(on(keepalive(0, false))).isEmpty();
+        assertThat(on(keepalive(0, true))).containsExactly(new PeerEffect.Up());
     }
 
     @Test
-    void messageBeforeTheReadyHeartbeat_impliesReady() {
+    void messageBeforeTheReadyKeepalive_impliesReady() {
         on(connected(0));
         assertThat(on(new PeerInput.DataReceived(0))).containsExactly(new PeerEffect.Up());
     }
 
     @Test
-    void silence_isSuspectFirst_thenDown() {
+    void silence_isDownAfterTheTimeout() {
         up(0);
-        assertThat(after(99)).isEmpty();
-        assertThat(after(1)).containsExactly(new PeerEffect.Suspect());
-        assertThat(after(99)).isEmpty();
+        assertThat(after(199)).isEmpty();
         assertThat(after(1))
                 .containsExactly(
                         new PeerEffect.LinkDown(0, LinkLoss.SILENT),
@@ -46,29 +46,9 @@ class PeerFailureDetectorTest {
     }
 
     @Test
-    void longerTimeout_alsoAppliesToEarlierHeartbeats() {
+    void deadline_isTheEndOfTheSilenceTimeout() {
         up(0);
-        after(150);
-        watch.update(
-                LinkSettings.defaults()
-                        .withHeartbeat(Duration.ofMillis(50), Duration.ofMillis(600)));
-        assertThat(after(100)).containsExactly(new PeerEffect.Cleared());
-        assertThat(watch.deadlineNs()).isEqualTo(ns(nowMs + 50));
-        assertThat(after(349)).containsExactly(new PeerEffect.Suspect());
-        assertThat(after(1)).contains(down(DownCause.SILENCE, 600));
-    }
-
-    @Test
-    void suspectThatResponds_isCleared() {
-        up(0);
-        after(150);
-        assertThat(on(heartbeat(0, true))).containsExactly(new PeerEffect.Cleared());
-    }
-
-    @Test
-    void deadlines_areThoseOfSuspicionAndSilence() {
-        up(0);
-        assertThat(watch.deadlineNs()).isEqualTo(ns(nowMs + 100));
+        assertThat(watch.deadlineNs()).isEqualTo(ns(nowMs + 200));
         after(100);
         assertThat(watch.deadlineNs()).isEqualTo(ns(nowMs + 100));
         after(100);
@@ -80,7 +60,7 @@ class PeerFailureDetectorTest {
         up(0);
         on(connected(1));
         nowMs += 150;
-        on(heartbeat(1, true));
+        on(keepalive(1, true));
         assertThat(after(50))
                 .containsExactly(
                         new PeerEffect.LinkDown(0, LinkLoss.SILENT), new PeerEffect.Drop(0));
@@ -95,10 +75,10 @@ class PeerFailureDetectorTest {
         long lastAcknowledged = ns(nowMs);
         for (int i = 0; i < 5; i++) {
             nowMs += 50;
-            assertThat(on(new PeerInput.HeartbeatReceived(0, true, lastAcknowledged))).isEmpty();
+            assertThat(on(new PeerInput.KeepaliveReceived(0, true, lastAcknowledged))).isEmpty();
         }
         nowMs += 49;
-        assertThat(on(new PeerInput.HeartbeatReceived(0, true, lastAcknowledged))).isEmpty();
+        assertThat(on(new PeerInput.KeepaliveReceived(0, true, lastAcknowledged))).isEmpty();
         assertThat(after(1))
                 .containsExactly(
                         new PeerEffect.LinkDown(0, LinkLoss.UNHEARD),
@@ -151,7 +131,7 @@ class PeerFailureDetectorTest {
         on(new PeerInput.Refused(0));
         for (int i = 0; i < 6; i++) {
             nowMs += 50;
-            on(heartbeat(1, true));
+            on(keepalive(1, true));
         }
         assertThat(on(new PeerInput.Refused(0))).isEmpty();
         assertThat(on(new PeerInput.Closed(1)))
@@ -199,7 +179,7 @@ class PeerFailureDetectorTest {
         assertThat(on(new PeerInput.Connected(0, INCARNATION, 1)))
                 .contains(down(DownCause.GIVEN_UP, 0), new PeerEffect.LinkUp(0));
         assertThat(watch.session()).isEqualTo(session);
-        assertThat(on(heartbeat(0, true))).containsExactly(new PeerEffect.Up());
+        assertThat(on(keepalive(0, true))).containsExactly(new PeerEffect.Up());
     }
 
     @Test
@@ -233,41 +213,13 @@ class PeerFailureDetectorTest {
         nowMs += 1000;
         assertThat(on(new PeerInput.Stalled(ns(970)))).isEmpty();
         assertThat(watch.isUp()).isTrue();
-        assertThat(after(169)).containsExactly(new PeerEffect.Suspect());
+        assertThat(after(169)).isEmpty();
         assertThat(after(1)).contains(down(DownCause.SILENCE, 200));
-    }
-
-    @Test
-    void flapping_increasesTheDamping_whichLaterDecays() {
-        List<Long> waits = new ArrayList<>();
-        for (int i = 0; i < 9; i++) {
-            waits.add(comeUp());
-            after(200);
-            assertThat(watch.isUp()).isFalse();
-        }
-        assertThat(waits).containsExactly(0L, 0L, 200L, 400L, 800L, 1600L, 3200L, 6400L, 10000L);
-        nowMs += 61_000;
-        assertThat(comeUp()).isEqualTo(10000L);
-        after(200);
-        assertThat(comeUp()).isZero();
-    }
-
-    /** Returns how long the node takes to come up with a heartbeat every 10 ms. */
-    private long comeUp() {
-        long startMs = nowMs;
-        on(new PeerInput.Connected(0, INCARNATION, 0));
-        while (!watch.isUp()) {
-            on(heartbeat(0, true));
-            if (!watch.isUp()) {
-                nowMs += 10;
-            }
-        }
-        return nowMs - startMs;
     }
 
     private void up(int link) {
         on(connected(link));
-        on(heartbeat(link, true));
+        on(keepalive(link, true));
         assertThat(watch.isUp()).isTrue();
     }
 
@@ -284,8 +236,8 @@ class PeerFailureDetectorTest {
         return new PeerInput.Connected(link, INCARNATION, 0);
     }
 
-    private PeerInput heartbeat(int link, boolean ready) {
-        return new PeerInput.HeartbeatReceived(link, ready, ns(nowMs));
+    private PeerInput keepalive(int link, boolean ready) {
+        return new PeerInput.KeepaliveReceived(link, ready, ns(nowMs));
     }
 
     private static PeerEffect down(DownCause cause, long silentMs) {

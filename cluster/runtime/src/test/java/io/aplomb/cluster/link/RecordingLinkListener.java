@@ -76,16 +76,6 @@ final class RecordingLinkListener implements LinkListener {
     }
 
     @Override
-    public void peerSuspect(String peer) {
-        add("suspect " + peer);
-    }
-
-    @Override
-    public void peerCleared(String peer) {
-        add("cleared " + peer);
-    }
-
-    @Override
     public void linkUp(String peer, int link) {
         add("link " + peer + " " + link + " up");
     }

@@ -27,12 +27,11 @@ class StreamsTest {
             assertThat(LinkFrameCodec.read(buffer)).isEqualTo(frame);
         }
         assertThat(LinkFrameCodec.read(buffer)).isNull();
-        var heartbeat =
-                new LinkFrame.Heartbeat(true, 1L << 40, 2L << 40, 3, 4, 5, new byte[] {6, 7});
-        LinkFrameCodec.write(heartbeat, buffer.clear());
+        var keepalive = new LinkFrame.Keepalive(true, 1L << 40, 2L << 40, 3, 5);
+        LinkFrameCodec.write(keepalive, buffer.clear());
         assertThat(LinkFrameCodec.read(buffer.flip()))
                 .usingRecursiveComparison()
-                .isEqualTo(heartbeat);
+                .isEqualTo(keepalive);
     }
 
     @Test
@@ -162,26 +161,18 @@ class StreamsTest {
     }
 
     @Test
-    void heartbeats_measureRoundTripAndLateness() throws Exception {
+    void keepalives_measureRoundTripAndLateness() throws Exception {
         KeepaliveTracker here = new KeepaliveTracker(50, 0);
         KeepaliveTracker there = new KeepaliveTracker(50, 0);
         assertThat(here.roundTripNs()).isEqualTo(-1);
-        there.received(here.next(true, 1, 0, new byte[0], 1_000_000), 1_200_000);
-        long confirmed = here.received(there.next(true, 1, 0, new byte[0], 1_205_000), 1_500_000);
+        there.received(here.next(true, 0, 1_000_000), 1_200_000);
+        long confirmed = here.received(there.next(true, 0, 1_205_000), 1_500_000);
         assertThat(confirmed).isEqualTo(1_000_000);
         assertThat(here.roundTripNs()).isEqualTo(495_000);
         assertThat(here.late()).isEqualTo(1);
-        assertThatThrownBy(
-                        () ->
-                                here.received(
-                                        new LinkFrame.Heartbeat(true, 2, 2, 0, 2, 0, new byte[0]),
-                                        0))
+        assertThatThrownBy(() -> here.received(new LinkFrame.Keepalive(true, 2, 2, 0, 0), 0))
                 .isInstanceOf(LinkProtocolException.class);
-        assertThatThrownBy(
-                        () ->
-                                here.received(
-                                        new LinkFrame.Heartbeat(true, 4, 1, 0, 2, 0, new byte[0]),
-                                        0))
+        assertThatThrownBy(() -> here.received(new LinkFrame.Keepalive(true, 4, 1, 0, 0), 0))
                 .isInstanceOf(LinkProtocolException.class);
     }
 

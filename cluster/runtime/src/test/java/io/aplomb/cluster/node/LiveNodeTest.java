@@ -351,6 +351,40 @@ class LiveNodeTest {
     @Test
     void stop_whoseCallerIsInterrupted_leavesNothingRunning() throws Exception {
         ClusterNode node = started(1).getFirst();
+        Path process = startSleeper(node);
+
+        Thread.currentThread().interrupt();
+        boolean graceful = node.stop(Duration.ofSeconds(60));
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(graceful).isTrue();
+        assertThat(process).doesNotExist();
+    }
+
+    @Test
+    void detach_leavesTheResourceRunning_andTheNextNodeResumesTheSession() throws Exception {
+        ClusterNode first = started(1).getFirst();
+        Path process = startSleeper(first);
+        String before = Files.readString(process);
+        long session = first.state().sessionNumber("node1");
+        String incarnation = first.state().session("node1").incarnation();
+        LiveNodeFactory machines = new LiveNodeFactory(NodeSettings.defaults(Path.of("aplomb")));
+
+        first.detach();
+
+        assertThat(machines.isDetached(directory.resolve("node1"))).isTrue();
+        ClusterNode second = start("node1");
+        await(second, now -> !now.session("node1").incarnation().equals(incarnation));
+        assertThat(second.awaitIdle(Duration.ofSeconds(60)).get(70, TimeUnit.SECONDS)).isTrue();
+        assertThat(second.state().sessionNumber("node1")).isEqualTo(session);
+        assertThat(process).hasContent(before);
+        assertThat(second.stop(Duration.ofSeconds(60))).isTrue();
+        assertThat(process).doesNotExist();
+        assertThat(machines.isDetached(directory.resolve("node1"))).isFalse();
+    }
+
+    /** Starts a resource on node1, and returns its PID file. */
+    private Path startSleeper(ClusterNode node) throws Exception {
         ClusterState state = currentState(node);
         Element sleeper =
                 element(
@@ -380,13 +414,7 @@ class LiveNodeTest {
         assertThat(node.awaitIdle(Duration.ofSeconds(60)).get(70, TimeUnit.SECONDS)).isTrue();
         Path process = directory.resolve("node1/run/aplomb-process/sleeper.pid");
         assertThat(process).exists();
-
-        Thread.currentThread().interrupt();
-        boolean graceful = node.stop(Duration.ofSeconds(60));
-
-        assertThat(Thread.interrupted()).isTrue();
-        assertThat(graceful).isTrue();
-        assertThat(process).doesNotExist();
+        return process;
     }
 
     private static Membership with(Membership of, List<Member> members) {

@@ -2,12 +2,15 @@ package io.aplomb.cluster.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.cluster.lease.LeasePhase;
+import io.aplomb.cluster.lease.LeaseTiming;
 import io.aplomb.cluster.link.Peer;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.Ports;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
@@ -211,6 +214,57 @@ class LeaseWatchdogTest {
 
         assertThat(listener.next(WatchdogReport.Stopped.class).id()).isEqualTo("db");
         awaitPhase(watchdog, LeasePhase.STOPPED);
+    }
+
+    @Test
+    void deadWatchdog_isReplaced_andItsSuccessorRenewsTheLeaseWithTheSameKeys() throws Exception {
+        Peer one = member(SoleVoter.NAME);
+        Peer two = member("node2");
+        LeaseWatchdog watchdog = open("first");
+        LeaseWatchdog other =
+                LeaseWatchdog.open(
+                        Files.createDirectory(directory.resolve("2")),
+                        two.name(),
+                        () -> 0,
+                        new RecordingWatchdogListener());
+        opened.add(other);
+        watchdog.setKey(two, other.keyFor(one));
+        other.setKey(one, watchdog.keyFor(two));
+        LeaseConfiguration.Session session = new LeaseConfiguration.Session(1, 0);
+        for (LeaseWatchdog each : opened) {
+            each.setMembers(List.of(one, two));
+            // The lease is long, because a JVM without real-time priority may start slowly.
+            each.configure(
+                    new LeaseConfiguration(
+                            "both",
+                            1,
+                            Set.of(one.name(), two.name()),
+                            Map.of(one.name(), session, two.name(), session),
+                            new LeaseTiming(100, 59_000, 60_000, 120_000),
+                            LeaseExpiryPolicy.STOP,
+                            Set.of()));
+        }
+        Polling.await(
+                "the lease", () -> watchdog.remainingNs() > 0, () -> watchdog.status().toString());
+        listener.statuses.clear();
+
+        assertThat(Processes.signal(watchdog.pid(), SIGKILL)).isTrue();
+
+        assertThat(listener.next(WatchdogReport.Message.class).text()).contains("has exited");
+        long untilNs = watchdog.status().own().untilNs();
+        watchdog.acknowledgement().get(LIMIT_S, TimeUnit.SECONDS);
+        Polling.await(
+                "a renewal",
+                () ->
+                        watchdog.status().heard().contains(two.name())
+                                && watchdog.status().own().untilNs() > untilNs,
+                () -> watchdog.status().toString());
+        assertThat(listener.statuses).allMatch(status -> status.own().held());
+    }
+
+    private static Peer member(String name) throws IOException {
+        return new Peer(
+                name, UUID.randomUUID(), List.of(new InetSocketAddress("127.0.0.1", Ports.free())));
     }
 
     @Test
