@@ -1,137 +1,126 @@
 package io.aplomb.cluster.link;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.aplomb.cluster.link.proto.FrameProto;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binary codec for link frames: one type byte, a three-byte body length and the body. All numbers
- * are big-endian.
+ * Codec for link frames: a big-endian length of four bytes, then a message of {@code frame.proto}.
  */
 final class LinkFrameCodec {
+    /** Size limit of a frame: a full chunk, and room for its other fields and for future ones. */
+    static final int MAX_BYTES = LinkFrame.Chunk.MAX_BYTES + 256;
 
-    /** Size of the largest frame, which is a full chunk. */
-    static final int MAX_BYTES = 4 + 9 + LinkFrame.Chunk.MAX_BYTES;
-
-    private static final int HEAD_BYTES = 4;
-    private static final int VERSION = 1;
-
-    private static final int HELLO = 1;
-    private static final int KEEPALIVE = 2;
-    private static final int CHUNK = 3;
-    private static final int UNHEARD = 4;
-    private static final int GOODBYE = 5;
-
-    private static final int HELLO_BYTES = 18;
-    private static final int KEEPALIVE_BYTES = 29;
-    private static final int CHUNK_BYTES = 9;
-    private static final int TYPE_SHIFT = 24;
-    private static final int LENGTH_MASK = 0xff_ffff;
+    private static final int HEAD_BYTES = Integer.BYTES;
+    private static final int PROTOCOL = 1;
+    private static final FrameProto.Empty EMPTY = FrameProto.Empty.getDefaultInstance();
 
     private LinkFrameCodec() {}
 
     /** Appends a frame. The buffer must have room for {@link #MAX_BYTES}. */
     static void write(LinkFrame frame, ByteBuffer to) {
+        FrameProto.Frame.Builder out = FrameProto.Frame.newBuilder();
         switch (frame) {
-            case LinkFrame.Hello hello ->
-                    head(to, HELLO, HELLO_BYTES)
-                            .put((byte) VERSION)
-                            .put((byte) hello.link())
-                            .putLong(hello.incarnation())
-                            .putLong(hello.session());
-            case LinkFrame.Keepalive keepalive ->
-                    head(to, KEEPALIVE, KEEPALIVE_BYTES)
-                            .put((byte) (keepalive.ready() ? 1 : 0))
-                            .putLong(keepalive.sequence())
-                            .putLong(keepalive.echo())
-                            .putInt(keepalive.echoAgeUs())
-                            .putLong(keepalive.expected());
-            case LinkFrame.Chunk chunk ->
-                    head(to, CHUNK, CHUNK_BYTES + chunk.length())
-                            .putLong(chunk.number())
-                            .put((byte) (chunk.last() ? 1 : 0))
-                            .put(chunk.bytes(), chunk.from(), chunk.length());
-            case LinkFrame.Unheard() -> head(to, UNHEARD, 0);
-            case LinkFrame.Goodbye() -> head(to, GOODBYE, 0);
+            case LinkFrame.Hello it -> out.setHello(hello(it));
+            case LinkFrame.Keepalive it -> out.setKeepalive(keepalive(it));
+            case LinkFrame.Chunk it -> out.setChunk(chunk(it));
+            case LinkFrame.Unheard _ -> out.setUnheard(EMPTY);
+            case LinkFrame.Goodbye _ -> out.setGoodbye(EMPTY);
         }
-    }
-
-    private static ByteBuffer head(ByteBuffer to, int type, int length) {
-        return to.putInt(type << TYPE_SHIFT | length);
+        byte[] body = out.build().toByteArray();
+        to.putInt(body.length).put(body);
     }
 
     /**
-     * Consumes the next frame from the buffer. Returns null and consumes nothing if the frame is
-     * incomplete.
+     * Consumes the next frame from the buffer, skipping frames of unknown kinds. Returns null, and
+     * leaves the rest in the buffer, if that frame is incomplete.
      *
      * @throws LinkProtocolException if the data is not a valid frame
      */
     static @Nullable LinkFrame read(ByteBuffer from) throws LinkProtocolException {
-        if (from.remaining() < HEAD_BYTES) {
-            return null;
-        }
-        int head = from.getInt(from.position());
-        int type = head >>> TYPE_SHIFT;
-        int length = head & LENGTH_MASK;
-        check(type, length);
-        if (from.remaining() < HEAD_BYTES + length) {
-            return null;
-        }
-        ByteBuffer body = from.slice(from.position() + HEAD_BYTES, length);
-        from.position(from.position() + HEAD_BYTES + length);
-        return body(type, body);
-    }
-
-    private static void check(int type, int length) throws LinkProtocolException {
-        boolean fits =
-                switch (type) {
-                    case HELLO -> length == HELLO_BYTES;
-                    case KEEPALIVE -> length == KEEPALIVE_BYTES;
-                    case CHUNK ->
-                            length >= CHUNK_BYTES
-                                    && length <= CHUNK_BYTES + LinkFrame.Chunk.MAX_BYTES;
-                    case UNHEARD, GOODBYE -> length == 0;
-                    default -> false;
-                };
-        if (!fits) {
-            throw new LinkProtocolException(
-                    "invalid frame of type " + type + " with " + length + " bytes");
-        }
-    }
-
-    private static LinkFrame body(int type, ByteBuffer body) throws LinkProtocolException {
-        return switch (type) {
-            case HELLO -> hello(body);
-            case KEEPALIVE ->
-                    new LinkFrame.Keepalive(
-                            body.get() != 0,
-                            body.getLong(),
-                            body.getLong(),
-                            body.getInt(),
-                            body.getLong());
-            case CHUNK -> {
-                long number = body.getLong();
-                boolean last = body.get() != 0;
-                byte[] bytes = rest(body);
-                yield new LinkFrame.Chunk(number, last, bytes, 0, bytes.length);
+        while (from.remaining() >= HEAD_BYTES) {
+            int length = from.getInt(from.position());
+            if (length <= 0 || length > MAX_BYTES - HEAD_BYTES) {
+                throw new LinkProtocolException("invalid frame of " + length + " bytes");
             }
+            if (from.remaining() < HEAD_BYTES + length) {
+                return null;
+            }
+            byte[] body = new byte[length];
+            from.position(from.position() + HEAD_BYTES).get(body);
+            LinkFrame frame = decode(body);
+            if (frame != null) {
+                return frame;
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable LinkFrame decode(byte[] body) throws LinkProtocolException {
+        FrameProto.Frame it;
+        try {
+            it = FrameProto.Frame.parseFrom(body);
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new LinkProtocolException("invalid frame of " + body.length + " bytes");
+        }
+        return switch (it.getBodyCase()) {
+            case HELLO -> hello(it.getHello());
+            case KEEPALIVE -> keepalive(it.getKeepalive());
+            case CHUNK -> chunk(it.getChunk());
             case UNHEARD -> new LinkFrame.Unheard();
-            default -> new LinkFrame.Goodbye();
+            case GOODBYE -> new LinkFrame.Goodbye();
+            case BODY_NOT_SET -> null;
         };
     }
 
-    private static LinkFrame hello(ByteBuffer body) throws LinkProtocolException {
-        int version = body.get();
-        int link = body.get();
-        if (version != VERSION || link < 0 || link >= Peer.MAX_LINKS) {
-            throw new LinkProtocolException(
-                    "invalid hello: protocol version " + version + ", link " + link);
-        }
-        return new LinkFrame.Hello(link, body.getLong(), body.getLong());
+    private static FrameProto.Hello hello(LinkFrame.Hello it) {
+        return FrameProto.Hello.newBuilder()
+                .setProtocol(PROTOCOL)
+                .setLink(it.link())
+                .setIncarnation(it.incarnation())
+                .setSession(it.session())
+                .build();
     }
 
-    private static byte[] rest(ByteBuffer body) {
-        byte[] bytes = new byte[body.remaining()];
-        body.get(bytes);
-        return bytes;
+    private static LinkFrame hello(FrameProto.Hello it) throws LinkProtocolException {
+        int link = it.getLink();
+        if (it.getProtocol() != PROTOCOL || link < 0 || link >= Peer.MAX_LINKS) {
+            throw new LinkProtocolException(
+                    "invalid hello: protocol version " + it.getProtocol() + ", link " + link);
+        }
+        return new LinkFrame.Hello(link, it.getIncarnation(), it.getSession());
+    }
+
+    private static FrameProto.Keepalive keepalive(LinkFrame.Keepalive it) {
+        return FrameProto.Keepalive.newBuilder()
+                .setReady(it.ready())
+                .setSequence(it.sequence())
+                .setEcho(it.echo())
+                .setEchoAgeUs(it.echoAgeUs())
+                .setExpected(it.expected())
+                .build();
+    }
+
+    private static LinkFrame keepalive(FrameProto.Keepalive it) {
+        return new LinkFrame.Keepalive(
+                it.getReady(), it.getSequence(), it.getEcho(), it.getEchoAgeUs(), it.getExpected());
+    }
+
+    private static FrameProto.Chunk chunk(LinkFrame.Chunk it) {
+        return FrameProto.Chunk.newBuilder()
+                .setNumber(it.number())
+                .setLast(it.last())
+                .setData(ByteString.copyFrom(it.bytes(), it.from(), it.length()))
+                .build();
+    }
+
+    private static LinkFrame chunk(FrameProto.Chunk it) throws LinkProtocolException {
+        byte[] data = it.getData().toByteArray();
+        if (data.length > LinkFrame.Chunk.MAX_BYTES) {
+            throw new LinkProtocolException("invalid frame of " + data.length + " data bytes");
+        }
+        return new LinkFrame.Chunk(it.getNumber(), it.getLast(), data, 0, data.length);
     }
 }

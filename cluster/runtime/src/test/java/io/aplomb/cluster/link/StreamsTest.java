@@ -3,8 +3,11 @@ package io.aplomb.cluster.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import io.aplomb.cluster.link.proto.FrameProto;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -52,9 +55,36 @@ class StreamsTest {
             assertThatThrownBy(() -> LinkFrameCodec.read(garbage))
                     .isInstanceOf(LinkProtocolException.class);
         }
-        ByteBuffer otherVersion = ByteBuffer.allocate(22).putInt(0, 0x01000012).put(4, (byte) 2);
-        assertThatThrownBy(() -> LinkFrameCodec.read(otherVersion))
+    }
+
+    @Test
+    void helloOfAnotherProtocol_andOversizedChunk_areRefused() {
+        FrameProto.Frame.Builder frame = FrameProto.Frame.newBuilder();
+        ByteBuffer hello = framed(frame.setHello(FrameProto.Hello.newBuilder().setProtocol(2)));
+        ByteString data = ByteString.copyFrom(new byte[LinkFrame.Chunk.MAX_BYTES + 1]);
+        ByteBuffer chunk = framed(frame.setChunk(FrameProto.Chunk.newBuilder().setData(data)));
+
+        assertThatThrownBy(() -> LinkFrameCodec.read(hello))
+                .isInstanceOf(LinkProtocolException.class)
+                .hasMessageContaining("protocol version 2");
+        assertThatThrownBy(() -> LinkFrameCodec.read(chunk))
                 .isInstanceOf(LinkProtocolException.class);
+    }
+
+    private static ByteBuffer framed(FrameProto.Frame.Builder frame) {
+        byte[] body = frame.build().toByteArray();
+        return ByteBuffer.allocate(4 + body.length).putInt(body.length).put(body).flip();
+    }
+
+    @Test
+    void unknownFrame_isSkipped_andUnknownField_isIgnored() throws Exception {
+        String unknownFrame = "00000002" + "7a00"; // field 15
+        String goodbyeWithUnknownField = "00000004" + "2a02" + "0801";
+        ByteBuffer buffer =
+                ByteBuffer.wrap(HexFormat.of().parseHex(unknownFrame + goodbyeWithUnknownField));
+
+        assertThat(LinkFrameCodec.read(buffer)).isEqualTo(new LinkFrame.Goodbye());
+        assertThat(buffer.remaining()).isZero();
     }
 
     @Test
@@ -64,9 +94,9 @@ class StreamsTest {
             byte[] encoded = new byte[random.nextInt(60)];
             random.nextBytes(encoded);
             if (encoded.length > 4) {
-                encoded[0] = (byte) random.nextInt(7);
-                encoded[1] = 0;
-                encoded[2] = 0;
+                ByteBuffer.wrap(encoded).putInt(random.nextInt(encoded.length - 3));
+                encoded[4] =
+                        (byte) (random.nextInt(7) << 3 | 2); // the tag of a member of Frame.body
             }
             ByteBuffer buffer = ByteBuffer.wrap(encoded);
             try {
@@ -76,7 +106,7 @@ class StreamsTest {
             } catch (LinkProtocolException refused) {
                 assertThat(refused)
                         .hasMessageMatching(
-                                "(invalid frame of type|invalid hello: protocol version) .*");
+                                "(invalid frame of|invalid hello: protocol version) .*");
             }
         }
     }
