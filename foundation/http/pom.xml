@@ -10,7 +10,7 @@
     </parent>
 
     <artifactId>aplomb-http</artifactId>
-    <description>HTTP/1.1 parsing, header fields, URIs and caching rules (RFC 9110, 9111, 9112).</description>
+    <description>HTTP/1.1 parsing, header fields and URIs (RFC 9110, 9112).</description>
 
     <dependencies>
         <dependency>

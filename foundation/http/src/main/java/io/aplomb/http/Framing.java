@@ -12,6 +12,9 @@ public final class Framing {
     private static final int NO_CONTENT = 204;
     private static final int NOT_MODIFIED = 304;
 
+    private static final int CODING_FLAGS =
+            HttpHead.CHUNKED | HttpHead.TRANSFER_ENCODING | HttpHead.OTHER_CODING;
+
     private Framing() {}
 
     /** Returns the framing of a request body. */
@@ -79,15 +82,26 @@ public final class Framing {
     }
 
     /**
-     * Sets the framing fields and flags of a locally built head.
+     * Sets the framing fields and flags of a head whose body is framed locally.
      *
      * @param lengthBytes the body length, or -1 for chunked
      */
     public static void declare(HttpHead head, long lengthBytes) {
         head.contentLength = lengthBytes;
+        head.flags &= ~CODING_FLAGS;
         if (lengthBytes < 0) {
             head.flags |= HttpHead.CHUNKED | HttpHead.TRANSFER_ENCODING;
         }
         restoreFields(head);
+    }
+
+    /**
+     * Removes the framing fields and flags: a request has no body, a response ends at the close.
+     */
+    public static void declareNone(HttpHead head) {
+        head.contentLength = -1;
+        head.flags &= ~CODING_FLAGS;
+        head.remove(FieldName.CONTENT_LENGTH);
+        head.remove(FieldName.TRANSFER_ENCODING);
     }
 }

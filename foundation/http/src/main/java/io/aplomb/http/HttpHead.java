@@ -89,6 +89,20 @@ public final class HttpHead {
         tolerated = 0;
     }
 
+    /** Makes this head a copy of another with the same limits, including its framing properties. */
+    public void copyFrom(HttpHead other) {
+        bytes.array = other.bytes.array.clone();
+        bytes.length = other.bytes.length;
+        fields.rows = other.fields.rows.clone();
+        fields.count = other.fields.count;
+        fields.encodedBytes = other.fields.encodedBytes;
+        start.copyFrom(other.start);
+        flags = other.flags;
+        hostCount = other.hostCount;
+        contentLength = other.contentLength;
+        tolerated = other.tolerated;
+    }
+
     /**
      * Resets the head to a locally generated request without fields.
      *

@@ -64,6 +64,27 @@ final class StartLine {
         reasonLength = 0;
     }
 
+    /** Copies the offsets of a start line whose bytes were copied. */
+    void copyFrom(StartLine other) {
+        isRequest = other.isRequest;
+        majorVersion = other.majorVersion;
+        minorVersion = other.minorVersion;
+        rawStart = other.rawStart;
+        rawEnd = other.rawEnd;
+        method = other.method;
+        methodOffset = other.methodOffset;
+        methodLength = other.methodLength;
+        targetOffset = other.targetOffset;
+        targetLength = other.targetLength;
+        pathOffset = other.pathOffset;
+        pathLength = other.pathLength;
+        authorityOffset = other.authorityOffset;
+        authorityLength = other.authorityLength;
+        status = other.status;
+        reasonOffset = other.reasonOffset;
+        reasonLength = other.reasonLength;
+    }
+
     void initRequest(int minor) {
         isRequest = true;
         setMinorVersion(minor);

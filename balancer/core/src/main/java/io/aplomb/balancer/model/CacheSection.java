@@ -7,6 +7,9 @@ package io.aplomb.balancer.model;
  * @param maxAgeSeconds the maximum lifetime of an entry
  * @param processesVary whether responses with a Vary header are stored
  * @param maxVariants {@code max-secondary-entries}: the maximum number of responses per URI
+ * @param staleWhileRevalidateSeconds the default for the directive of that name (RFC 5861)
+ * @param staleIfErrorSeconds the default for the directive of that name (RFC 5861)
+ * @param addsCacheStatus whether responses get a Cache-Status header (RFC 9211)
  */
 public record CacheSection(
         String name,
@@ -14,4 +17,7 @@ public record CacheSection(
         long maxObjectBytes,
         int maxAgeSeconds,
         boolean processesVary,
-        int maxVariants) {}
+        int maxVariants,
+        int staleWhileRevalidateSeconds,
+        int staleIfErrorSeconds,
+        boolean addsCacheStatus) {}

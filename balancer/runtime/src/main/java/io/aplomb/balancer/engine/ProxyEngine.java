@@ -535,6 +535,7 @@ public final class ProxyEngine {
         }
         closeIdleServers(current);
         loops.stop();
+        current.proxies().caches().close();
         ended.countDown();
     }
 

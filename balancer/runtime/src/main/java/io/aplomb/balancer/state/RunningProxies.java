@@ -52,7 +52,7 @@ public final class RunningProxies implements ProxyDirectory {
             ProxyConfig config, int maxConn, Clock clock, int loops, TlsContexts tls) {
         this.config = config;
         this.tls = tls;
-        this.caches = new Caches(config.caches());
+        this.caches = Caches.of(config, clock);
         this.clock = clock;
         this.loops = loops;
         this.compressedBytesPerSecond =
@@ -110,7 +110,7 @@ public final class RunningProxies implements ProxyDirectory {
 
     /** Returns the output of {@code show cache}. */
     public String describeCaches() {
-        return caches.describe(clock.monotonicNs());
+        return caches.describe();
     }
 
     /** Returns the errors for {@code show errors}. */
@@ -196,9 +196,13 @@ public final class RunningProxies implements ProxyDirectory {
         server.backendRuntime().changeServers(servers -> servers.remove(server));
     }
 
-    /** Redispatches queued requests to the successor backends after a reload. */
+    /**
+     * Redispatches queued requests to the successor backends after a reload, and frees the caches
+     * that were not taken over.
+     */
     public void retire() {
         backends.values().forEach(BackendRuntime::retire);
+        caches.close();
     }
 
     /** Takes over the counters of same-named proxies and servers from before a reload. */

@@ -28,15 +28,11 @@ class RepeatedReloadsTest {
                 ring lines
                     size 32768
                     server r 127.0.0.1:%5$d
-                cache pages
-                    total-max-size 1
                 listen web
                     bind 127.0.0.1:%1$d ssl crt %6$s/a.pem proto h2
                     log ring@lines local0
                     stick-table type ip size 1ROUND peers mesh store conn_cur
                     tcp-request connection track-sc0 src
-                    http-request cache-use pages
-                    http-response cache-store pages
                     option hold 5s
                     server s 127.0.0.1:%4$d check inter 1h
                     server named n.test:80 resolvers dns init-addr none ssl verify none

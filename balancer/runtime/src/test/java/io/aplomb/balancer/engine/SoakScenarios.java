@@ -13,7 +13,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
 
@@ -32,7 +31,7 @@ record SoakScenarios(int clearPort, int tlsPort, int tcpPort) {
                 () -> overTls(HttpClient.Version.HTTP_2),
                 () -> abort(clearPort),
                 () -> abort(tcpPort),
-                this::requestCached,
+                this::requestPages,
                 this::requestOtherProtocols,
                 this::abortHandshake,
                 this::abortStreams,
@@ -93,9 +92,9 @@ record SoakScenarios(int clearPort, int tlsPort, int tcpPort) {
                 .reset();
     }
 
-    /** Requests more pages than the cache holds, each twice, and leaves a third response unread. */
-    private void requestCached() {
-        String request = get("/cached/" + ThreadLocalRandom.current().nextInt(30));
+    /** Requests a page twice, and leaves a third response unread. */
+    private void requestPages() {
+        String request = get("/page");
         try (Wire client = ScriptedClient.connect(clearPort)) {
             assertThat(client.send(request).readMessage()).endsWith(EchoOrigin.PAGE);
             assertThat(client.send(request).readMessage()).endsWith(EchoOrigin.PAGE);
@@ -132,7 +131,7 @@ record SoakScenarios(int clearPort, int tlsPort, int tcpPort) {
                                         + Frames.get(3, "/h2")
                                         + Frames.post(5, "/mirrored")
                                         + Frames.frame(Frames.DATA, 0, 5, "part")
-                                        + Frames.get(7, "/cached/0")
+                                        + Frames.get(7, "/page")
                                         + Frames.post(9, "/fcgi")
                                         + Frames.frame(Frames.DATA, 0, 9, "part")
                                         + Frames.get(11, "/shared"));

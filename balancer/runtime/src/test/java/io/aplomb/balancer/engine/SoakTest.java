@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.protocol.fastcgi.EchoApplication;
 import io.aplomb.balancer.state.BackendRuntime;
-import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.Gauge;
 import io.aplomb.balancer.state.RunningProxies;
 import io.aplomb.balancer.state.ServerRuntime;
@@ -49,7 +48,7 @@ class SoakTest {
                 http-request mirror mortal max-body 1m if { path /mirrored }
                 use_backend mortal if { path /mortal }
                 use_backend again if { path /h2 }
-                use_backend %%[path,field(2,/)] if { path_beg /cached /fcgi /multiplexed /shared }
+                use_backend %%[path,field(2,/)] if { path_beg /fcgi /multiplexed /shared }
                 default_backend steady
             listen raw
                 mode tcp
@@ -64,13 +63,6 @@ class SoakTest {
                 http-reuse always
                 http-request set-path /
                 server self 127.0.0.1:%1$d proto h2 max-reuse 20
-            cache small
-                total-max-size 1
-                max-object-size 200000
-            backend cached
-                http-request cache-use small
-                http-response cache-store small
-                server s 127.0.0.1:%5$d
             fcgi-app single
                 docroot /
             fcgi-app many
@@ -138,8 +130,6 @@ class SoakTest {
                         () -> watch.newSockets().isEmpty(),
                         () -> "some are left open");
                 assertThat(watch.leakedBuffers()).isEmpty();
-                assertThat(proxy.server().engine().proxies().backends())
-                        .anyMatch(backend -> backend.counters().sum(Counter.CACHE_HITS) > 0);
             }
         }
         assertThat(PipelineErrors.bugs()).isEqualTo(bugs);

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param firstByte the offset of its first byte
  * @param lengthBytes its length, or 0 if the requested range is not satisfiable
  */
-record ByteRange(long firstByte, long lengthBytes) {
+public record ByteRange(long firstByte, long lengthBytes) {
     public static final FieldName RANGE = FieldName.of("Range");
     static final FieldName IF_RANGE = FieldName.of("If-Range");
 

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Cache directives of a request or response (RFC 9111 section 5.2). Immutable. */
-final class CacheControl {
+public final class CacheControl {
     /** Larger numbers of seconds are capped at this value (section 1.2.2). */
     private static final long MAX_DELTA_SECONDS = 1L << 31;
 

@@ -4,7 +4,7 @@ import io.aplomb.http.FieldName;
 import org.jspecify.annotations.Nullable;
 
 /** The way in which the cache handled a request, as reported by Cache-Status (RFC 9211). */
-enum CacheStatus {
+public enum CacheStatus {
     /** A fresh response was served. */
     HIT("hit"),
     /** A stale response was served, during a refresh or in place of an error. */

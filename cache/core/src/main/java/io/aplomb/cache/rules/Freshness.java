@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /** Calculation of a response's age and freshness lifetime (RFC 9111 section 4.2). */
-final class Freshness {
+public final class Freshness {
     private Freshness() {}
 
     /**

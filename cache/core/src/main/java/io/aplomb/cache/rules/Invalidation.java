@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Invalidation of stored responses by requests with unsafe methods (RFC 9111 section 4.4). */
-final class Invalidation {
+public final class Invalidation {
     private static final List<FieldName> REFERENCES =
             List.of(FieldName.LOCATION, FieldName.of("Content-Location"));
 

@@ -16,7 +16,7 @@ package io.aplomb.cache.rules;
  * @param errorMs the time after that in which it replaces an error (RFC 5861 section 4)
  * @param keepMs the time after the grace period in which it is kept for conditional requests
  */
-record Lifetime(long originMs, long ttlMs, long graceMs, long errorMs, long keepMs) {
+public record Lifetime(long originMs, long ttlMs, long graceMs, long errorMs, long keepMs) {
     /** Returns the age, which is never negative, even if the clock was set back. */
     public long ageMs(long nowMs) {
         return Math.max(0, nowMs - originMs);

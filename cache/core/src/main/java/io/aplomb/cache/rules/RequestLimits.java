@@ -9,7 +9,7 @@ package io.aplomb.cache.rules;
  * @param maxStaleMs the staleness that the client accepts without validation
  * @param maxGraceMs the limit on a response's grace period; VCL's {@code req.grace}
  */
-record RequestLimits(long maxAgeMs, long minFreshMs, long maxStaleMs, long maxGraceMs) {
+public record RequestLimits(long maxAgeMs, long minFreshMs, long maxStaleMs, long maxGraceMs) {
     /** Accepts whatever the response allows. */
     public static final RequestLimits NONE =
             new RequestLimits(Long.MAX_VALUE, 0, 0, Long.MAX_VALUE);
@@ -55,5 +55,10 @@ record RequestLimits(long maxAgeMs, long minFreshMs, long maxStaleMs, long maxGr
                         && staleMs < maxStaleMs
                         && lifetime.coversError(nowMs);
         return accepted ? Use.FRESH : Use.VALIDATE;
+    }
+
+    /** Returns whether a stored response may be served in place of an error. */
+    public boolean coversError(Lifetime lifetime, long nowMs) {
+        return lifetime.withGraceMs(Math.min(lifetime.graceMs(), maxGraceMs)).coversError(nowMs);
     }
 }

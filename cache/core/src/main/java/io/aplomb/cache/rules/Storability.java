@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The conditions under which a shared cache may store a response (RFC 9111 section 3). */
-final class Storability {
+public final class Storability {
     /** RFC 9110 section 15.1, without 206, because partial responses are not stored. */
     private static final Set<Integer> HEURISTICALLY_CACHEABLE =
             Set.of(200, 203, 204, 300, 301, 308, 404, 405, 410, 414, 501);

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Response head as stored in a cache (RFC 9111 section 3.1), without framing fields. Immutable. */
-final class StoredHead {
+public final class StoredHead {
     /** Fields of one connection or one proxy, and Age, which is computed for each use. */
     private static final Set<FieldName> OMITTED =
             Set.of(
@@ -57,11 +57,21 @@ final class StoredHead {
     private final int status;
     private final String reason;
     private final List<Field> fields;
+    private final int encodedBytes;
 
     private StoredHead(int status, String reason, List<Field> fields) {
         this.status = status;
         this.reason = reason;
         this.fields = List.copyOf(fields);
+        this.encodedBytes =
+                reason.length()
+                        + fields.stream()
+                                .mapToInt(
+                                        field ->
+                                                field.name().toString().length()
+                                                        + field.value().length()
+                                                        + 4)
+                                .sum();
     }
 
     /** Copies the storable part of a response head. */
@@ -121,6 +131,11 @@ final class StoredHead {
             fits &= head.add(field.name(), field.value());
         }
         return fits;
+    }
+
+    /** Returns the size of the reason and the fields on the wire. */
+    public int encodedBytes() {
+        return encodedBytes;
     }
 
     /** Returns an estimate of the heap that this head uses. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /** Conditional requests, to the cache and from it (RFC 9111 section 4.3). */
-final class Validators {
+public final class Validators {
     private static final FieldName IF_NONE_MATCH = FieldName.of("If-None-Match");
     private static final FieldName IF_MODIFIED_SINCE = FieldName.of("If-Modified-Since");
     private static final FieldName IF_MATCH = FieldName.of("If-Match");

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param values the normalized value that a request must have in each other field named by Vary; an
  *     absent field is an empty list
  */
-record Variant(int codings, Map<FieldName, List<String>> values) {
+public record Variant(int codings, Map<FieldName, List<String>> values) {
     /** The variant of a response without Vary. */
     public static final Variant ANY = new Variant(0, Map.of());
 

@@ -37,6 +37,12 @@ final class CacheReader {
                     draft.objectBytesAt = line.last();
                 });
         registry.on("max-age", (line, draft) -> draft.maxAgeSeconds = seconds(line));
+        registry.on("stale-while-revalidate", (line, draft) -> draft.graceSeconds = seconds(line));
+        registry.on("stale-if-error", (line, draft) -> draft.errorSeconds = seconds(line));
+        registry.on(
+                "cache-status",
+                (line, draft) ->
+                        draft.status = line.oneOf("setting", List.of("on", "off")).equals("on"));
         registry.on(
                 "process-vary",
                 (line, draft) ->
@@ -92,7 +98,10 @@ final class CacheReader {
                         draft.objectBytes == 0 ? totalBytes / OBJECT_DIVISOR : draft.objectBytes,
                         draft.maxAgeSeconds,
                         draft.vary,
-                        draft.variants);
+                        draft.variants,
+                        draft.graceSeconds,
+                        draft.errorSeconds,
+                        draft.status);
         directives.checkUnique(section, load.shared().caches.put(section.name(), cache) != null);
     }
 
@@ -116,5 +125,8 @@ final class CacheReader {
         private int maxAgeSeconds = 60;
         private boolean vary;
         private int variants = 10;
+        private int graceSeconds;
+        private int errorSeconds = 60;
+        private boolean status;
     }
 }

@@ -62,6 +62,11 @@ final class BodyWait {
     void start(
             ClientConnection client, HttpHead request, StreamMetrics metrics, long requiredBytes) {
         atLeastBytes = requiredBytes;
+        inviteBody(client, request, metrics);
+    }
+
+    /** Answers {@code Expect: 100-continue}, and reads from the client. */
+    static void inviteBody(ClientConnection client, HttpHead request, StreamMetrics metrics) {
         boolean expectsContinue =
                 request.expectsContinue() && Framing.ofRequest(request) != BodyKind.NONE;
         if (expectsContinue && request.remove(FieldName.EXPECT) > 0) {

@@ -5,14 +5,12 @@ import io.aplomb.balancer.listener.EndOfOutput;
 import io.aplomb.balancer.listener.EntryPoint;
 import io.aplomb.balancer.listener.HandshakeError;
 import io.aplomb.balancer.listener.HttpUpgrade;
-import io.aplomb.balancer.listener.InputBuffers;
 import io.aplomb.balancer.listener.LiveSession;
 import io.aplomb.balancer.listener.LiveSessions;
 import io.aplomb.balancer.listener.ProxyHeader;
 import io.aplomb.balancer.listener.SessionView;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Timeouts;
-import io.aplomb.balancer.netty.Output;
 import io.aplomb.balancer.protocol.http2.BadRequest;
 import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.stream.ClientSession;
@@ -21,22 +19,16 @@ import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.transport.Connections;
 import io.aplomb.balancer.transport.Deadline;
-import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.transport.TcpSockets;
-import io.aplomb.base.Check;
 import io.aplomb.http.Compliance;
 import io.aplomb.http.HeadLimits;
 import io.aplomb.http.HeadParser;
 import io.aplomb.http.HttpHead;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,10 +41,10 @@ import org.jspecify.annotations.Nullable;
  *    +--------------------+--------> CLOSING <-----+
  * </pre>
  *
- * <p>During an exchange, bytes that follow the request accumulate in {@link #input}. Reading pauses
- * at about one buffer.
+ * <p>During an exchange, bytes that follow the request accumulate in the input buffer. Reading
+ * pauses at about one buffer.
  */
-public final class ClientConnection extends ChannelInboundHandlerAdapter implements LiveSession {
+public final class ClientConnection extends BufferedConnection implements LiveSession {
 
     /**
      * How long a closing connection is drained, so that a TCP reset does not destroy the response.
@@ -72,7 +64,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         CLOSED
     }
 
-    private final Loop loop;
     private EntryPoint entryPoint;
     private HeadParser parser;
     private final ExchangeLoan loan;
@@ -84,11 +75,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 }
             };
 
-    private @Nullable Output output;
     private Phase phase = Phase.IDLE;
-    private @Nullable ByteBuf input;
-    private boolean inputEnded;
-    private boolean reading = true;
     private boolean advancing;
     private boolean ackDelayed;
     private int requests;
@@ -134,7 +121,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 new ClientConnection(from.entryPoint(), http2, null, from.stream().session());
         connection.loan.continueFrom(from);
         connection.handshakeDone = true;
-        connection.input = from.read();
+        connection.append(from.read());
         from.previous().pipeline().replace(from.previous().handler(), null, connection);
         if (from.http2() || connection.negotiatedHttp2()) {
             connection.handOverToHttp2();
@@ -153,10 +140,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             Http2Takeover http2,
             @Nullable Stream parentConnection,
             ClientSession session) {
+        super(entryPoint.session().loop());
         this.http2 = http2;
         this.parentConnection = parentConnection;
         this.ackDelayed = parentConnection == null && entryPoint.delaysFirstAck();
-        this.loop = entryPoint.session().loop();
+
         this.loan = new ExchangeLoan(this, session);
         configure(entryPoint);
     }
@@ -189,7 +177,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-        output = new Output(ctx);
+        attach(ctx);
         LiveSessions.of(entryPoint.session()).add(this);
         if (handshakeDone) {
             return;
@@ -226,7 +214,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             return;
         }
         count(Counter.H1_BYTES_IN, bytes);
-        input = InputBuffers.append(input, bytes);
+        append(bytes);
         advance();
     }
 
@@ -248,7 +236,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         if (phase == Phase.EXCHANGE && ctx.channel().isWritable()) {
             exchange().clientWritable();
-        } else if (phase == Phase.IDLE && !reading && ctx.channel().isWritable()) {
+        } else if (phase == Phase.IDLE && !isReading() && ctx.channel().isWritable()) {
             resumeReading();
             advance();
             flush();
@@ -283,16 +271,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Reports a connection that ends during its handshakes. */
     private void handshakeFailed(ConnectionSetup.Failure ending) {
-        if (!handshakeDone && phase == Phase.IDLE && output != null) {
+        if (!handshakeDone && phase == Phase.IDLE && isAttached()) {
             ConnectionSetup.failed(context(), entryPoint, stream(), ending);
         }
     }
 
     private void endOfInput() {
-        if (inputEnded) {
+        if (inputEnded()) {
             return;
         }
-        inputEnded = true;
+        markInputEnded();
         switch (phase) {
             case IDLE -> {
                 handshakeFailed(ConnectionSetup.Failure.CLOSED);
@@ -320,7 +308,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Handles a connection that is broken in both directions. */
     private void onConnectionLost() {
-        inputEnded = true;
+        markInputEnded();
         switch (phase) {
             case IDLE, CLOSING -> abort();
             case HEAD -> {
@@ -363,7 +351,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private boolean startHead() {
         releaseConsumedInput();
-        if (input == null) {
+        if (input() == null) {
             return false;
         }
         if (requests > 0 && !isWritable()) {
@@ -396,7 +384,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     private boolean readHead() {
-        ByteBuf bytes = input;
+        ByteBuf bytes = input();
         if (bytes == null) {
             return false;
         }
@@ -406,7 +394,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 if (timeouts().httpRequestMs() == 0) {
                     loop.armIn(deadline, timeouts().clientMs());
                 }
-                if (inputEnded) {
+                if (inputEnded()) {
                     closeAfterFlush();
                 }
                 return false;
@@ -445,8 +433,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private void handOverToHttp2() {
         ChannelHandlerContext previous = context();
-        ByteBuf read = input;
-        input = null;
+        ByteBuf read = takeInput();
         phase = Phase.CLOSED;
         LiveSessions.of(entryPoint.session()).remove(this);
         loop.forget(deadline);
@@ -459,7 +446,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             return;
         }
         unsentAtTimeoutBytes = 0;
-        boolean lastOne = !keep || (inputEnded && bufferedBytes() == 0) || output().isRemoved();
+        boolean lastOne = !keep || (inputEnded() && bufferedBytes() == 0) || output().isRemoved();
         loan.requestEnded(lastOne);
         if (lastOne) {
             closeAfterFlush();
@@ -476,7 +463,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         if (!advancing) {
             flush();
-            if (input != null) {
+            if (input() != null) {
                 advance();
             }
         }
@@ -519,7 +506,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Returns whether the request body is waiting only for the client. */
     boolean isAwaitingBodyFromClient() {
-        return reading && phase == Phase.EXCHANGE && exchange().awaitsBody();
+        return isReading() && phase == Phase.EXCHANGE && exchange().awaitsBody();
     }
 
     void onUploadTooSlow() {
@@ -560,15 +547,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
     }
 
-    // ---- input
-
-    @Nullable ByteBuf input() {
-        return input;
-    }
-
-    boolean inputEnded() {
-        return inputEnded;
-    }
+    // ---- state
 
     @Override
     public EntryPoint entryPoint() {
@@ -580,83 +559,22 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         return closeRequested || entryPoint.isClosed();
     }
 
-    int bufferedBytes() {
-        return input == null ? 0 : input.readableBytes();
-    }
-
-    void releaseConsumedInput() {
-        if (input != null && !input.isReadable()) {
-            input.release();
-            input = null;
-        }
-    }
-
-    void pauseReading() {
-        if (reading) {
-            reading = false;
-            channel().config().setAutoRead(false);
-        }
-    }
-
-    void resumeReading() {
-        if (!reading && phase != Phase.CLOSED) {
-            reading = true;
-            channel().config().setAutoRead(true);
-        }
-    }
-
     PrivateConnections privateConnections() {
         return parentConnection == null
                 ? privateConnections
                 : PrivateConnections.of(channel().parent());
     }
 
-    // ---- output
-
-    Channel channel() {
-        return output().channel();
+    @Override
+    boolean isClosed() {
+        return phase == Phase.CLOSED;
     }
 
-    Output output() {
-        return Check.present(output, "pipeline");
-    }
-
-    private ChannelHandlerContext context() {
-        return output().context();
-    }
-
-    boolean isWritable() {
-        return channel().isWritable();
-    }
-
-    /** Returns the number of bytes written but not yet accepted by the kernel. */
-    long pendingBytes() {
-        return output().unsentBytes();
-    }
-
-    private void count(Counter counter, Object message) {
+    @Override
+    void count(Counter counter, Object message) {
         if (parentConnection == null && message instanceof ByteBuf bytes) {
             entryPoint.frontend().counters().add(loop.index(), counter, bytes.readableBytes());
         }
-    }
-
-    void write(Object message) {
-        count(Counter.H1_BYTES_OUT, message);
-        output().write(message, loop.flushes());
-    }
-
-    void flush() {
-        output().flushSoon(loop.flushes());
-    }
-
-    /** Shuts down the output after pending writes. The client may continue sending. */
-    void finishSending() {
-        afterFlush(EndOfOutput::send);
-    }
-
-    private void afterFlush(Consumer<Channel> action) {
-        ChannelFuture last = context().writeAndFlush(Unpooled.EMPTY_BUFFER);
-        last.addListener(_ -> action.accept(last.channel()));
     }
 
     // ---- closing
@@ -666,7 +584,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
      * while, because closing with unread input makes the kernel send a reset.
      */
     private void closeAfterFlush() {
-        boolean maySend = !inputEnded && (bufferedBytes() > 0 || !loan.hasClientFinished());
+        boolean maySend = !inputEnded() && (bufferedBytes() > 0 || !loan.hasClientFinished());
         dropInput();
         phase = Phase.CLOSING;
         long timeoutMs = maySend ? LINGER_MS : timeouts().clientMs();
@@ -680,13 +598,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             finishSending();
         } else {
             TcpSockets.flushLast(context()).addListener(_ -> abort());
-        }
-    }
-
-    private void dropInput() {
-        if (input != null) {
-            input.release();
-            input = null;
         }
     }
 
@@ -756,7 +667,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         loan.close();
         privateConnections.close();
         entryPoint.releaseSlot();
-        if (output != null) {
+        if (isAttached()) {
             ChannelFuture _ = context().flush().close();
         }
     }

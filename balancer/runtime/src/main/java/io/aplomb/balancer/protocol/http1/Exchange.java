@@ -7,28 +7,20 @@ import io.aplomb.balancer.listener.SessionView;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.RetryCondition;
 import io.aplomb.balancer.protocol.http2.StreamChannel;
+import io.aplomb.balancer.routing.cache.CacheTransaction;
 import io.aplomb.balancer.routing.compress.PageCompression;
 import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.reply.PreparedReply;
 import io.aplomb.balancer.routing.reply.Replies;
-import io.aplomb.balancer.routing.rules.RequestPhases;
 import io.aplomb.balancer.routing.rules.Verdict;
 import io.aplomb.balancer.routing.rules.Verdict.Plain;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.StreamMetrics;
 import io.aplomb.balancer.routing.stream.Termination.Phase;
-import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
-import io.aplomb.balancer.state.ServerRequest;
-import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.transport.Deadline;
 import io.aplomb.balancer.transport.Loop;
-import io.aplomb.balancer.transport.RunQueue;
 import io.aplomb.balancer.transport.SilentDrop;
-import io.aplomb.balancer.upstream.BalancingKey;
-import io.aplomb.balancer.upstream.Dispatch;
-import io.aplomb.balancer.upstream.FailedHandshake;
-import io.aplomb.balancer.upstream.mirror.RequestCopy;
 import io.aplomb.base.Check;
 import io.aplomb.http.BodyKind;
 import io.aplomb.http.Compliance;
@@ -45,13 +37,15 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *  IDLE -> RULES <-> WAITING_FOR_BODY, PAUSED
  *            |  \--> TARPIT --------------------> (answered) -> IDLE
- *            v
+ *            |  \--> AWAITING_CACHE -----------+
+ *            |                                 |
+ *            v                                 v
  *        DISPATCHING -> AWAITING_RESPONSE -> FORWARDING -> IDLE
  *            ^               |
  *            +---- retry ----+
  * </pre>
  */
-final class Exchange implements Dispatch.Owner {
+final class Exchange {
 
     /** Status for a session that is shut down while waiting for the server. */
     private static final int BAD_GATEWAY = 502;
@@ -59,8 +53,8 @@ final class Exchange implements Dispatch.Owner {
     private final SessionContext session;
     private final Loop loop;
     private final Stream stream;
-    private final Dispatch dispatch;
     private final RequestUpload upload;
+    private final RequestForwarder forwarder;
     private final ResponseDownload download;
     private final BodyWait bodyWait;
     private final RequestRules rules;
@@ -68,7 +62,6 @@ final class Exchange implements Dispatch.Owner {
     private final ExchangeTimeouts timeouts;
     private final ExchangeDeadlines deadlines;
     private final ByteAccounting byteAccounting = new ByteAccounting();
-    private final ServerLease lease;
     private final Deadline deadline =
             new Deadline() {
                 @Override
@@ -84,24 +77,19 @@ final class Exchange implements Dispatch.Owner {
     private ExchangeState state = ExchangeState.IDLE;
 
     private @Nullable Verdict tarpitted;
-    private boolean firstOnConnection;
     private boolean unreadBodyLeft;
-
-    /** Whether the request head has been rewritten for the server. */
-    private boolean headPrepared;
 
     Exchange(SessionContext session, Stream stream) {
         this.session = session;
         this.loop = session.loop();
         this.stream = stream;
-        this.dispatch =
-                new Dispatch(loop, stream, session.newServerRequest(), session.services(), this);
+
         this.upload = new RequestUpload(session.bufferBytes());
-        this.download =
-                new ResponseDownload(this, dispatch, session, stream, stream.responseBuffer());
-        this.lease = new ServerLease(this, session, stream);
+        this.forwarder = new RequestForwarder(this, session, stream, upload);
+        this.download = forwarder.download();
         this.timeouts = new ExchangeTimeouts(stream);
-        this.deadlines = new ExchangeDeadlines(loop, stream, timeouts, upload, lease, deadline);
+        this.deadlines =
+                new ExchangeDeadlines(loop, stream, timeouts, upload, forwarder.lease(), deadline);
         this.bodyWait = new BodyWait(session.headLimits().maxHeadBytes());
         this.rules = new RequestRules(this, stream, download, bodyWait);
         this.ruleWait = new RuleWait(session, stream, this::continueAfterPause);
@@ -133,15 +121,23 @@ final class Exchange implements Dispatch.Owner {
     }
 
     ServerConnection server() {
-        return Check.present(lease.connection(), "server connection");
+        return Check.present(forwarder.lease().connection(), "server connection");
     }
 
     boolean hasServer() {
-        return lease.connection() != null;
+        return forwarder.lease().connection() != null;
     }
 
     ExchangeState state() {
         return state;
+    }
+
+    void enter(ExchangeState next) {
+        state = next;
+    }
+
+    RequestForwarder forwarder() {
+        return forwarder;
     }
 
     RequestRules rules() {
@@ -160,7 +156,7 @@ final class Exchange implements Dispatch.Owner {
 
     /** Starts the exchange once the request head is complete and the upload is initialized. */
     void start(boolean first) {
-        firstOnConnection = first;
+        forwarder.start(first);
         unreadBodyLeft = false;
 
         stream.requestArrived();
@@ -199,7 +195,7 @@ final class Exchange implements Dispatch.Owner {
         return true;
     }
 
-    private void apply(Verdict verdict) {
+    void apply(Verdict verdict) {
         client.requireRate(stream.ruleState().minRate());
         EarlyHintsSender.send(this, stream);
         switch (verdict) {
@@ -209,8 +205,12 @@ final class Exchange implements Dispatch.Owner {
                     respondWithError(ErrorKind.BODY_TOO_LARGE);
                     return;
                 }
-                state = ExchangeState.DISPATCHING;
-                dispatch.start(Check.present(stream.backendRuntime(), "backend"));
+                CacheTransaction cache = stream.ruleState().cache();
+                if (cache != null && cache.takesOver()) {
+                    askCache(cache);
+                } else {
+                    forwarder.dispatch();
+                }
             }
             case Plain.CLOSE -> {
                 StreamChannel.rejectOnClose(client.channel());
@@ -225,7 +225,7 @@ final class Exchange implements Dispatch.Owner {
             }
             case Plain.DROP -> silentDrop();
             case Verdict.Statistics(Proxy proxy) -> statistics(proxy);
-            case Verdict.Cached _ -> download.fromCache();
+            case Verdict.Cached _ -> askCache(Check.present(stream.ruleState().cache(), "cache"));
             case Verdict.Metrics(boolean stub) ->
                     sendPage(session.services().metrics(stream, stub, mayKeepClient()));
             case Verdict.Deny _,
@@ -242,6 +242,23 @@ final class Exchange implements Dispatch.Owner {
     private void statistics(Proxy proxy) {
         upload.discard(client);
         sendPage(session.services().statistics(proxy, stream, mayKeepClient()));
+    }
+
+    private void askCache(CacheTransaction cache) {
+        state = ExchangeState.AWAITING_CACHE;
+        download.fromCache(cache);
+    }
+
+    /** Sends a request that the cache declined to a server. */
+    void bypassCache() {
+        download.leaveCache();
+        forwarder.dispatch();
+    }
+
+    /** Answers with the error page for a fetch's failure, which is already counted. */
+    void respondWithFetchError(int status) {
+        upload.discard(client);
+        reply(Replies.error(status, stream, mayKeepClient()));
     }
 
     private void sendPage(PreparedReply page) {
@@ -322,7 +339,7 @@ final class Exchange implements Dispatch.Owner {
     }
 
     void reply(PreparedReply reply) {
-        releaseServer(false);
+        forwarder.releaseServer(false);
         if (reply.status() >= 0) {
             stream.metrics().status(reply.status());
         }
@@ -339,7 +356,7 @@ final class Exchange implements Dispatch.Owner {
     /** Aborts a partly sent response in a way that lets the client detect the truncation. */
     private void abandon(ErrorKind kind) {
         kind.record(stream);
-        releaseServer(false);
+        forwarder.releaseServer(false);
         finishLog();
         if (download.isTruncationDetectable()) {
             client.flush();
@@ -367,7 +384,10 @@ final class Exchange implements Dispatch.Owner {
                     deadlines.awaitRequestBody();
                 }
             }
-            case AWAITING_RESPONSE, FORWARDING -> pumpUpload();
+            case AWAITING_RESPONSE, AWAITING_CACHE, FORWARDING -> {
+                forwarder.pumpUpload();
+                download.clientRead();
+            }
             case PAUSED -> ruleWait.onInput();
             case IDLE, RULES, TARPIT, DISPATCHING -> {}
         }
@@ -377,29 +397,8 @@ final class Exchange implements Dispatch.Owner {
     }
 
     void clientReadComplete() {
-        if (lease.connection() != null) {
+        if (hasServer()) {
             server().flush();
-        }
-    }
-
-    private void pumpUpload() {
-        if (lease.connection() == null || (upload.isFinished() && !upload.isTunnel())) {
-            return;
-        }
-        if (download.dropsUpload()) {
-            upload.discard(client);
-        }
-        if (!upload.pump(client, server())) {
-            respondWithError(upload.failure());
-            // A server event triggered this call, so no client read completion will flush.
-            client.flush();
-            return;
-        }
-        upload.count(stream);
-        if (upload.isTruncated(client)) {
-            abortWith(ErrorKind.CLIENT_ABORTED);
-        } else if (!download.endsWithUpload()) {
-            armTimers();
         }
     }
 
@@ -414,10 +413,10 @@ final class Exchange implements Dispatch.Owner {
             case TARPIT -> onTimeout();
             case DISPATCHING -> {
                 if (upload.isTruncated(client) || stream.backendConfig().http().abortOnClose()) {
-                    abortWith(dispatch.clientAbortError());
+                    abortWith(forwarder.progress().clientAbortError());
                 }
             }
-            case AWAITING_RESPONSE -> {
+            case AWAITING_RESPONSE, AWAITING_CACHE -> {
                 boolean cut = upload.isTruncated(client);
                 if (cut && request().majorVersion() == 1) {
                     abortWith(ErrorKind.CLIENT_ABORTED);
@@ -427,7 +426,7 @@ final class Exchange implements Dispatch.Owner {
             }
             case FORWARDING -> {
                 if (upload.isTunnel()) {
-                    endTunnelInput();
+                    forwarder.endTunnelInput();
                 } else if (upload.isTruncated(client)
                         ? !download.endsWithUpload()
                         : stream.backendConfig().http().abortOnClose()) {
@@ -438,23 +437,17 @@ final class Exchange implements Dispatch.Owner {
         }
     }
 
-    /** Forwards the last bytes from a tunnel's client, then shuts down the output to the server. */
-    private void endTunnelInput() {
-        pumpUpload();
-        server().finishSending();
-    }
-
     /** Handles a broken client connection. */
     void clientLost() {
-        abortWith(state.clientAbortError(dispatch, stream));
+        abortWith(state.clientAbortError(forwarder.progress(), stream));
     }
 
-    private void abortWith(ErrorKind kind) {
+    void abortWith(ErrorKind kind) {
         if (state == ExchangeState.IDLE) {
             return;
         }
         kind.record(stream);
-        releaseServer(false);
+        forwarder.releaseServer(false);
         finishLog();
         client.abort();
     }
@@ -465,12 +458,12 @@ final class Exchange implements Dispatch.Owner {
             case IDLE -> {}
             case RULES, WAITING_FOR_BODY, PAUSED, TARPIT -> abortWith(reason);
             case DISPATCHING -> {
-                if (dispatch.phase() == Phase.QUEUE) {
+                if (forwarder.progress().phase() == Phase.QUEUE) {
                     reason.recordAt(Phase.QUEUE, stream);
                 }
                 abortWith(reason);
             }
-            case AWAITING_RESPONSE -> {
+            case AWAITING_RESPONSE, AWAITING_CACHE -> {
                 reason.recordAt(Phase.HEADERS, stream);
                 upload.discard(client);
                 reply(Replies.error(BAD_GATEWAY, stream, mayKeepClient()));
@@ -503,110 +496,11 @@ final class Exchange implements Dispatch.Owner {
 
     void clientTimedOut() {
         switch (state) {
-            case AWAITING_RESPONSE, DISPATCHING -> respondWithError(ErrorKind.BODY_TIMEOUT);
+            case AWAITING_RESPONSE, AWAITING_CACHE, DISPATCHING ->
+                    respondWithError(ErrorKind.BODY_TIMEOUT);
             case FORWARDING -> abandon(ErrorKind.CLIENT_TIMEOUT);
             case IDLE, RULES, WAITING_FOR_BODY, PAUSED, TARPIT -> {}
         }
-    }
-
-    // ---- Dispatch.Owner
-
-    @Override
-    public void dial(ServerRuntime target) {
-        Verdict redirect = RequestPhases.serverRedirect(target, stream);
-        if (!redirect.continues()) {
-            dispatch.release();
-            apply(redirect);
-            return;
-        }
-        lease.acquire(target, client, firstOnConnection);
-    }
-
-    @Override
-    public void abandonDial() {
-        lease.close();
-    }
-
-    @Override
-    public void unreachable(ErrorKind failure) {
-        respondWithError(failure);
-    }
-
-    @Override
-    public long waitingBytes() {
-        return upload.waitingBytes(request());
-    }
-
-    @Override
-    public void fillKey(BackendRuntime backend, ServerRequest serverRequest) {
-        BalancingKey.fill(backend.part().balance(), stream, serverRequest);
-    }
-
-    void serverFailed(Throwable cause) {
-        lease.forget();
-        FailedHandshake.record(cause, stream);
-        dispatch.connectFailed(ErrorKind.CONNECT_FAILED);
-    }
-
-    void serverEstablished() {
-        dispatch.connected();
-        ServerConnection connection = server();
-        connection.describe(stream.serverSide());
-        stream.serverConnected(true);
-        connection.countRequest();
-        loop.runQueue().assign(connection.channel(), RunQueue.Kind.SERVER_IO, stream.task());
-        state = ExchangeState.AWAITING_RESPONSE;
-        download.start();
-        sendHead(connection);
-        if (upload.hasBody()) {
-            if (upload.isBulk()) {
-                SplicedBody.ofRequest(this, stream);
-            }
-            upload.replay(connection);
-            pumpUpload();
-        } else {
-            armTimers();
-        }
-        if (lease.connection() != null) {
-            server().flush();
-        }
-    }
-
-    private void sendHead(ServerConnection connection) {
-        HttpHead head = request();
-        if (!headPrepared) {
-            headPrepared = true;
-            download.prepare(head);
-
-            upload.copyTo(RequestCopy.start(session, stream, head));
-        }
-        MessageHeads.send(head, stream, connection);
-    }
-
-    // ---- server events
-
-    void serverRead() {
-        download.pump();
-    }
-
-    void serverReadComplete() {
-        client.flush();
-    }
-
-    void serverWritable() {
-        client.resumeReading();
-        pumpUpload();
-        if (lease.connection() != null) {
-            server().flush();
-        }
-    }
-
-    void serverError(Throwable cause) {
-        FailedHandshake.recordLateFailure(cause, stream);
-    }
-
-    void serverEnded() {
-        download.serverEnded();
     }
 
     // ---- callbacks from the download
@@ -622,67 +516,23 @@ final class Exchange implements Dispatch.Owner {
                 && (upload.isFinished() || download.mayUploadAfterResponse(request()));
     }
 
-    /** Switches to forwarding raw bytes, after a 101 or a 2xx response to CONNECT. */
-    void becomeTunnel() {
-        SplicedTunnel.start(this, lease, stream);
-        upload.start(BodyKind.TUNNEL, 0, Compliance.STRICT);
-        upload.stopRecording();
-        client.resumeReading();
-        pumpUpload();
-        server().flush();
-    }
-
     void writeToClient(ByteBuf bytes) {
         stream.metrics().written(bytes.readableBytes());
         client.write(bytes);
     }
 
-    /**
-     * Retries, if allowed, after a missing response or one that {@code retry-on} lists.
-     *
-     * @param responseBytesSeen whether the server had started to respond
-     */
-    boolean retry(RetryCondition condition, boolean responseBytesSeen) {
-        RetryMode retryMode =
-                upload.isReplayable()
-                        ? RetryMode.of(stream, lease, condition, responseBytesSeen)
-                        : RetryMode.NONE;
-        // Do not count an error against a server that was still waiting for the rest of the body.
-        if (retryMode != RetryMode.DIAL_AGAIN && upload.isFinished()) {
-            dispatch.noResponse();
-        }
-        Runnable releaseConnection =
-                () -> {
-                    if (download.skipRetriedResponse(condition)) {
-                        lease.release(client);
-                    } else {
-                        lease.close();
-                        lease.requireNewConnection();
-                    }
-                    state = ExchangeState.DISPATCHING;
-                };
-        return retryMode.start(dispatch, stream, releaseConnection);
-    }
-
-    /**
-     * Returns whether the request may have raced with the close of a reused server connection, in
-     * which case the client should retry.
-     */
-    boolean racedWithServerClose() {
-        return lease.isReused() && !firstOnConnection && request().majorVersion() == 1;
-    }
-
     /** Ends without a response, which makes a client on a keep-alive connection retry. */
     void closeSilently(ErrorKind kind) {
         kind.record(stream);
-        releaseServer(false);
+        forwarder.releaseServer(false);
         unreadBodyLeft = false;
         finish(false);
     }
 
     /** Discards the server's response and applies the verdict instead. */
     void replaceResponse(Verdict verdict, boolean serverMayStay) {
-        releaseServer(serverMayStay && upload.isFinished() && ConnectionModes.keepServers(stream));
+        forwarder.releaseServer(
+                serverMayStay && upload.isFinished() && ConnectionModes.keepServers(stream));
         apply(verdict);
     }
 
@@ -690,17 +540,8 @@ final class Exchange implements Dispatch.Owner {
     void responseDone(boolean serverMayStay, boolean clientMayStay) {
         boolean uploaded = upload.isFinished();
         unreadBodyLeft = !uploaded;
-        releaseServer(serverMayStay && uploaded && ConnectionModes.keepServers(stream));
+        forwarder.releaseServer(serverMayStay && uploaded && ConnectionModes.keepServers(stream));
         finish(clientMayStay && uploaded);
-    }
-
-    private void releaseServer(boolean keep) {
-        dispatch.release();
-        if (keep) {
-            lease.release(client);
-        } else {
-            lease.close();
-        }
     }
 
     private void finish(boolean keepClient) {
@@ -716,9 +557,9 @@ final class Exchange implements Dispatch.Owner {
         client.disarm();
         upload.count(stream);
         upload.end();
-        headPrepared = false;
+
         download.release();
-        lease.reset();
+
         tarpitted = null;
         stream.timers().ended(loop.nowNs());
         byteAccounting.close(stream);
@@ -741,7 +582,10 @@ final class Exchange implements Dispatch.Owner {
         return state == ExchangeState.IDLE
                 ? null
                 : SessionView.of(
-                        stream, dispatch, clientSide, lease.view(loop.remainingMs(deadline)));
+                        stream,
+                        forwarder.progress(),
+                        clientSide,
+                        forwarder.lease().view(loop.remainingMs(deadline)));
     }
 
     // ---- time
@@ -775,13 +619,13 @@ final class Exchange implements Dispatch.Owner {
                 } else if (download.isWaiting()) {
                     respondWithError(ErrorKind.RESPONSE_WAIT_TIMEOUT);
                     client.flush();
-                } else if (!retry(RetryCondition.RESPONSE_TIMEOUT, false)) {
+                } else if (!forwarder.retry(RetryCondition.RESPONSE_TIMEOUT, false)) {
                     respondWithError(ErrorKind.RESPONSE_TIMEOUT);
                     client.flush();
                 }
             }
             case FORWARDING -> abandon(deadlines.transferTimeout(client));
-            case IDLE, RULES, PAUSED, DISPATCHING -> {}
+            case IDLE, RULES, PAUSED, DISPATCHING, AWAITING_CACHE -> {}
         }
     }
 
@@ -789,8 +633,8 @@ final class Exchange implements Dispatch.Owner {
     void dispose() {
         loop.forget(deadline);
         ruleWait.close();
-        releaseServer(false);
-        dispatch.close();
+        forwarder.releaseServer(false);
+        forwarder.progress().close();
         upload.end();
     }
 }

@@ -20,6 +20,8 @@ enum ExchangeState {
     DISPATCHING,
     /** The request is being sent; the response head is not complete yet. */
     AWAITING_RESPONSE,
+    /** The cache is looking up, waiting for or fetching the response. */
+    AWAITING_CACHE,
     /** The response head has been sent to the client. */
     FORWARDING;
 
@@ -29,7 +31,7 @@ enum ExchangeState {
             case IDLE, RULES, WAITING_FOR_BODY, PAUSED -> ErrorKind.REQUEST_ABORTED;
             case TARPIT -> ErrorKind.QUEUE_ABORTED;
             case DISPATCHING -> dispatch.clientAbortError();
-            case AWAITING_RESPONSE ->
+            case AWAITING_RESPONSE, AWAITING_CACHE ->
                     stream.requestBuffer().majorVersion() == 2
                             ? ErrorKind.CLIENT_ABORTED
                             : ErrorKind.RESPONSE_ABORTED;

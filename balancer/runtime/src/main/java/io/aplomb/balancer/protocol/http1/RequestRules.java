@@ -84,6 +84,17 @@ final class RequestRules implements BufferedBodies {
         }
     }
 
+    /** Replaces the backend that the rules chose, without running the new one's rules. */
+    void switchBackend(BackendRuntime backend) {
+        BackendRuntime previous = stream.backendRuntime();
+        if (inBackend && previous != null) {
+            previous.sessions().decrement();
+        }
+        stream.persistence().forgetServer();
+        chosen = backend;
+        var _ = enterBackend();
+    }
+
     /** Called when the request ends. */
     void end() {
         countOnce(Counter.UNADMITTED_REQUESTS);
@@ -105,7 +116,10 @@ final class RequestRules implements BufferedBodies {
 
     @Override
     public @Nullable Payload ofResponse() {
-        return exchange.state() == ExchangeState.AWAITING_RESPONSE ? download.buffered() : null;
+        return exchange.state() == ExchangeState.AWAITING_RESPONSE
+                        || exchange.state() == ExchangeState.AWAITING_CACHE
+                ? download.buffered()
+                : null;
     }
 
     private Verdict frontend() {

@@ -210,6 +210,25 @@ final class RequestUpload implements SplicedBody.Source {
         return true;
     }
 
+    /**
+     * Takes the next part of the payload from the client's input, without its framing.
+     *
+     * @return null if there is none yet, or if {@link #isRefused} has become true
+     */
+    @Nullable ByteBuf read(ClientConnection client) {
+        ByteBuf in = client.input();
+        int count = in == null || refused ? 0 : body.nextData(in);
+        refused |= count == BodyReader.ERROR || isTooLarge();
+        ByteBuf piece = in == null || count == 0 || refused ? null : in.readRetainedSlice(count);
+        client.releaseConsumedInput();
+        return piece;
+    }
+
+    /** Returns whether the body is malformed or too large. */
+    boolean isRefused() {
+        return refused;
+    }
+
     /** Returns whether enough data remains to make splicing worthwhile. */
     boolean isBulk() {
         return body.opaqueBytes() > replayLimitBytes;

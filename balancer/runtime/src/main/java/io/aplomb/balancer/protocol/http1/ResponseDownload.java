@@ -1,32 +1,22 @@
 package io.aplomb.balancer.protocol.http1;
 
-import io.aplomb.balancer.expr.facts.CopiedPayload;
 import io.aplomb.balancer.expr.facts.Payload;
-import io.aplomb.balancer.listener.SessionContext;
 import io.aplomb.balancer.model.RetryCondition;
 import io.aplomb.balancer.protocol.http2.StreamChannel;
-import io.aplomb.balancer.routing.cache.BodyRecorder;
 import io.aplomb.balancer.routing.cache.CacheTransaction;
 import io.aplomb.balancer.routing.compress.ResponseCompression;
 import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.rules.ResponsePhases;
 import io.aplomb.balancer.routing.rules.Verdict;
 import io.aplomb.balancer.routing.stream.Stream;
-import io.aplomb.balancer.state.Counter;
-import io.aplomb.balancer.state.ServerRuntime;
-import io.aplomb.balancer.upstream.Dispatch;
 import io.aplomb.balancer.upstream.FailedHandshake;
 import io.aplomb.base.Check;
 import io.aplomb.http.BodyKind;
 import io.aplomb.http.BodyReader;
-import io.aplomb.http.Compliance;
 import io.aplomb.http.Dialect;
 import io.aplomb.http.FieldName;
-import io.aplomb.http.Framing;
-import io.aplomb.http.HeadParser;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
-import io.aplomb.http.Upgrades;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Objects;
@@ -41,16 +31,12 @@ final class ResponseDownload implements SplicedBody.Source {
     private static final int SWITCHING_PROTOCOLS = 101;
 
     private final Exchange exchange;
-    private final Dispatch dispatch;
     private final Stream stream;
     private final HttpHead head;
-    private final HeadParser strictParser;
-    private final HeadParser relaxedParser;
-    private final BodyReader body = new BodyReader();
+    private final ResponseReader reader;
+    private final BodyReader body;
 
-    private HeadParser parser;
     private boolean headDone;
-    private boolean receivedAnyByte;
     private boolean ended;
 
     /** Whether chunked framing is removed, for an HTTP/1.0 client. */
@@ -74,47 +60,52 @@ final class ResponseDownload implements SplicedBody.Source {
     /** Replaces the server after a cache hit. */
     private @Nullable CachedDownload cached;
 
-    /** Whether the server was asked to close, or announced it in a 1xx response. */
-    private boolean closeRequested;
-
     /** Whether the response is sent but the upload or the server's stream has not ended. */
     private boolean respondedEarly;
 
     private boolean keepServer;
     private boolean keepClient;
 
-    ResponseDownload(
-            Exchange exchange,
-            Dispatch dispatch,
-            SessionContext session,
-            Stream stream,
-            HttpHead head) {
+    ResponseDownload(Exchange exchange, ResponseReader reader, Stream stream) {
         this.exchange = exchange;
-        this.dispatch = dispatch;
         this.stream = stream;
-        this.head = head;
-        this.strictParser = HeadParser.ofResponses(session.headLimits(), Compliance.STRICT);
-        this.relaxedParser = HeadParser.ofResponses(session.headLimits(), Compliance.RELAXED);
-        this.parser = strictParser;
+        this.head = stream.responseBuffer();
+        this.reader = reader;
+        this.body = reader.body();
     }
 
     /** Rewrites the request head for the server. */
     void prepare(HttpHead request) {
-        compression = ResponseCompression.ofRequest(exchange.session(), stream, request);
-        if (stream.ruleState().hasActed()) {
-            Framing.restoreFields(request);
-        }
-        closeRequested = MessageHeads.isClosedByRule(request, stream);
-        boolean keep =
-                ConnectionModes.keepServers(stream)
-                        || stream.backendConfig().http().pretendsKeepAlive();
-        MessageHeads.forServer(request, keep && !closeRequested);
+        negotiateCompression();
+        reader.prepare(request);
     }
 
-    /** Serves the response from the cache instead of a server. */
-    void fromCache() {
-        cached = new CachedDownload(exchange, stream);
+    /** Runs once per request, because it may remove Accept-Encoding. */
+    private void negotiateCompression() {
+        if (compression == null) {
+            compression =
+                    ResponseCompression.ofRequest(
+                            exchange.session(), stream, stream.requestBuffer());
+        }
+    }
+
+    /** Lets the cache answer instead of a server. */
+    void fromCache(CacheTransaction transaction) {
+        negotiateCompression();
+        cached = new CachedDownload(exchange, transaction, compression);
         cached.start();
+    }
+
+    /** Called when the cache leaves the request to a server. */
+    void leaveCache() {
+        cached = null;
+    }
+
+    /** Passes data from the client on to the cache, if that is reading the request body. */
+    void clientRead() {
+        if (cached != null) {
+            cached.clientRead();
+        }
     }
 
     boolean isFromCache() {
@@ -139,13 +130,9 @@ final class ResponseDownload implements SplicedBody.Source {
 
     /** Resets the state before a request is sent. */
     void start() {
-        parser =
-                stream.backendConfig().http().acceptInvalidResponse()
-                        ? relaxedParser
-                        : strictParser;
-        parser.reset();
+        reader.start();
         headDone = false;
-        receivedAnyByte = false;
+
         ended = false;
         unchunking = false;
         discarding = false;
@@ -159,8 +146,9 @@ final class ResponseDownload implements SplicedBody.Source {
      * only a reset signals the truncation.
      */
     boolean isTruncationDetectable() {
-        return isFromCache()
-                || switch (body.kind()) {
+        return cached != null
+                ? cached.isTruncationDetectable()
+                : switch (body.kind()) {
                     case LENGTH -> true;
                     case CHUNKED -> !unchunking;
                     case NONE, UNTIL_CLOSE, TUNNEL -> false;
@@ -180,7 +168,7 @@ final class ResponseDownload implements SplicedBody.Source {
             keepServer = false;
             finished();
         } else if (in != null && !headDone) {
-            receivedAnyByte = true;
+
             readHead(server, in);
         } else if (in != null && inspecting) {
             inspect(server, in, true);
@@ -196,84 +184,37 @@ final class ResponseDownload implements SplicedBody.Source {
      * serve the next pipelined request, so no state may be touched afterwards.
      */
     private void readHead(ServerConnection server, ByteBuf in) {
-        boolean more = true;
-        while (more) {
-            more = false;
-            switch (parser.parse(in, head)) {
-                case NEED_MORE -> {
-                    exchange.armTimers();
-                    return;
+        ResponseReader.Result result = reader.readHead(server);
+        while (result == ResponseReader.Result.INTERIM) {
+            forwardInterim(exchange, head);
+            result = reader.readHead(server);
+        }
+        switch (result) {
+            case NEED_MORE, INTERIM -> exchange.armTimers();
+            case MALFORMED -> {
+                ended = true;
+                if (!exchange.forwarder().retry(RetryCondition.JUNK_RESPONSE, true)) {
+                    exchange.respondWithError(ErrorKind.BAD_RESPONSE);
                 }
-                case ERROR -> {
-                    ended = true;
-                    MalformedHeads.capture(stream, server.server(), parser, in);
-                    if (!exchange.retry(RetryCondition.JUNK_RESPONSE, true)) {
-                        exchange.respondWithError(ErrorKind.BAD_RESPONSE);
-                    }
-                }
-                case COMPLETE -> more = headComplete(server, in);
             }
+            case UNUSABLE -> {
+                ended = true;
+                exchange.respondWithError(ErrorKind.BAD_RESPONSE);
+            }
+            case FINAL -> retryOrAccept(server, in);
         }
     }
 
-    /** Handles a complete head. Returns true if it was interim and more input is buffered. */
-    private boolean headComplete(ServerConnection server, ByteBuf in) {
-        int status = head.status();
-        if (status < 200 && status != SWITCHING_PROTOCOLS) {
-            closeRequested |= head.hasCloseOption();
-            countResponse();
-            forwardInterim();
-            server.releaseConsumedInput();
-            if (server.input() == null) {
-                exchange.armTimers();
-                return false;
-            }
-            return true;
-        }
-        dispatch.responseReceived(head);
-        body.start(
-                Framing.ofResponse(head, stream.requestBuffer().methodToken()),
-                Math.max(0, head.contentLength()),
-                compliance());
-        if (isUnusable(server, in)) {
-            ended = true;
-            exchange.respondWithError(ErrorKind.BAD_RESPONSE);
-            return false;
-        }
-        RetryCondition condition = retryCondition(status);
+    private void retryOrAccept(ServerConnection server, ByteBuf in) {
+        RetryCondition condition = reader.retryCondition();
         if (condition != null) {
             ended = true; // set before the retry, which may start synchronously
-            if (exchange.retry(condition, true)) {
-                return false;
+            if (exchange.forwarder().retry(condition, true)) {
+                return;
             }
             ended = false;
         }
         finalHead(server, in);
-        return false;
-    }
-
-    private boolean isUnusable(ServerConnection server, ByteBuf in) {
-        return head.status() == SWITCHING_PROTOCOLS
-                ? !Upgrades.isAccepted(stream.requestBuffer(), head)
-                : !server.isStream() && !body.lookAhead(in);
-    }
-
-    /** Skips a response that triggers a retry. Returns whether its connection can be reused. */
-    boolean skipRetriedResponse(RetryCondition condition) {
-        if (retryCondition(head.status()) != condition) {
-            return false;
-        }
-        ServerConnection server = exchange.server();
-        ByteBuf in = Objects.requireNonNullElse(server.input(), Unpooled.EMPTY_BUFFER);
-
-        in.skipBytes(Math.max(0, body.scan(in)));
-        server.releaseConsumedInput();
-        return body.isFinished()
-                && head.isPersistent()
-                && !closeRequested
-                && !MessageHeads.bindsConnection(head)
-                && exchange.upload().isFinished()
-                && ConnectionModes.keepServers(stream);
     }
 
     private void finalHead(ServerConnection server, ByteBuf in) {
@@ -282,29 +223,7 @@ final class ResponseDownload implements SplicedBody.Source {
         if (!inspectsResponse && !passesContentRules(false)) {
             return;
         }
-        if (server.isStream()) {
-            head.markHttp2();
-        }
-        stream.responseArrived();
-        stream.metrics().serverStatus(head.status());
-        stream.metrics().status(head.status());
-        ServerRuntime sender = stream.serverRuntime();
-        if (sender != null) {
-            sender.observer().responseReceived(head.status());
-        }
-        countResponse();
-        BodyKind kind = body.kind();
-        keepServer =
-                head.isPersistent()
-                        && !closeRequested
-                        && kind != BodyKind.UNTIL_CLOSE
-                        && kind != BodyKind.TUNNEL;
-        if (MessageHeads.bindsConnection(head)) {
-            server.bindToClient();
-            stream.bindToServer();
-        }
-        server.beforeRules(head);
-        HopFields.afterReceive(head);
+        keepServer = reader.accept(server);
         stream.metrics().countHead(head);
         countBody(Math.min(in.readableBytes(), Math.max(0, body.remainingBytes())));
         if (inspectsResponse) {
@@ -340,11 +259,6 @@ final class ResponseDownload implements SplicedBody.Source {
         runRules(server, in);
     }
 
-    private void countResponse() {
-        stream.countServer(Counter.REQUESTS);
-        stream.countServer(Counter.ofStatus(head.status()));
-    }
-
     private void runRules(ServerConnection server, ByteBuf in) {
         RewriteLimit.reserveForBody(exchange.session(), head, in.readableBytes());
         Verdict verdict = ResponsePhases.response(stream);
@@ -376,23 +290,13 @@ final class ResponseDownload implements SplicedBody.Source {
 
     /** Returns the body received but not yet forwarded, or null before the head arrives. */
     @Nullable Payload buffered() {
+        if (cached != null) {
+            return cached.buffered();
+        }
         if (!headDone || stream.responseHead() == null || !exchange.hasServer()) {
             return null;
         }
-        ServerConnection server = exchange.server();
-        ByteBuf in = Objects.requireNonNullElse(server.input(), Unpooled.EMPTY_BUFFER);
-        BodyReader reader = new BodyReader();
-        reader.start(
-                body.kind() == BodyKind.TUNNEL ? BodyKind.NONE : body.kind(),
-                Math.max(0, head.contentLength()),
-                compliance());
-        byte[] payload = BodyWait.unframed(reader, in.duplicate());
-        boolean complete =
-                reader.isFinished()
-                        || reader.violation() != null
-                        || server.inputEnded()
-                        || in.readableBytes() >= exchange.session().bufferBytes();
-        return new CopiedPayload(payload, complete, head.contentLength());
+        return reader.buffered(exchange.server());
     }
 
     private boolean passesContentRules(boolean mayWait) {
@@ -406,13 +310,9 @@ final class ResponseDownload implements SplicedBody.Source {
         return !ended;
     }
 
-    private Compliance compliance() {
-        return stream.backendConfig().http().acceptInvalidResponse()
-                ? Compliance.RELAXED
-                : Compliance.STRICT;
-    }
-
-    private void forwardInterim() {
+    /** Sends a 1xx response to the client. */
+    static void forwardInterim(Exchange exchange, HttpHead head) {
+        Stream stream = exchange.stream();
         HttpHead request = stream.requestHead();
         // A server may send any number of these, which would pile up for a client that does not
         // read.
@@ -474,7 +374,7 @@ final class ResponseDownload implements SplicedBody.Source {
         }
         pumpBody(server, in, out);
         if (kind == BodyKind.TUNNEL && !ended) {
-            exchange.becomeTunnel();
+            exchange.forwarder().becomeTunnel();
         }
     }
 
@@ -499,11 +399,11 @@ final class ResponseDownload implements SplicedBody.Source {
             return;
         }
         ByteBuf out = encodedHead;
-        int from = in.readerIndex();
+
         ClientConnection client = exchange.client();
         while (in.isReadable() && !body.isFinished()) {
             if (out == null && !client.isWritable()) {
-                record(in, from);
+                countBody(0);
                 server.pauseReading();
                 exchange.armTimers();
                 return;
@@ -533,7 +433,7 @@ final class ResponseDownload implements SplicedBody.Source {
         if (out != null) {
             exchange.writeToClient(out);
         }
-        bodyForwarded(server, in, from);
+        bodyForwarded(server, in);
     }
 
     /** Compresses, flushes and forwards the buffered data, so that the client does not wait. */
@@ -546,7 +446,7 @@ final class ResponseDownload implements SplicedBody.Source {
             exchange.armTimers();
             return;
         }
-        int from = in.readerIndex();
+
         int count = body.nextData(in);
         while (count > 0) {
             compressor.compress(in, count);
@@ -560,7 +460,7 @@ final class ResponseDownload implements SplicedBody.Source {
         if (out != null) {
             exchange.writeToClient(out);
         }
-        bodyForwarded(server, in, from);
+        bodyForwarded(server, in);
     }
 
     private void countBody(long unreadBytes) {
@@ -568,23 +468,9 @@ final class ResponseDownload implements SplicedBody.Source {
                 .countBody(body.countedBytes(Dialect.HAPROXY, head.majorVersion()) + unreadBytes);
     }
 
-    /** Counts the bytes consumed since the given index and passes them to the cache recorder. */
-    private void record(ByteBuf in, int from) {
-        countBody(0);
-        BodyRecorder recorder = recorder();
-        if (recorder != null) {
-            recorder.consumed(in, from);
-        }
-    }
-
-    private @Nullable BodyRecorder recorder() {
-        CacheTransaction cache = stream.ruleState().cache();
-        return cache == null ? null : cache.recorder();
-    }
-
     @Override
     public long opaqueBytes() {
-        return ended || compressing || discarding || recorder() != null ? 0 : body.opaqueBytes();
+        return ended || compressing || discarding ? 0 : body.opaqueBytes();
     }
 
     @Override
@@ -594,8 +480,8 @@ final class ResponseDownload implements SplicedBody.Source {
         stream.metrics().written(bytes);
     }
 
-    private void bodyForwarded(ServerConnection server, ByteBuf in, int from) {
-        record(in, from);
+    private void bodyForwarded(ServerConnection server, ByteBuf in) {
+        countBody(0);
         if (body.isFinished()) {
             if (in.isReadable()) {
                 // More than one response to one request: the connection cannot be trusted.
@@ -760,31 +646,16 @@ final class ResponseDownload implements SplicedBody.Source {
 
     private void endedBeforeHead() {
         ended = true;
-        if (exchange.retry(RetryCondition.EMPTY_RESPONSE, receivedAnyByte)) {
+        boolean receivedAnyByte = reader.hasReceived();
+        if (exchange.forwarder().retry(RetryCondition.EMPTY_RESPONSE, receivedAnyByte)) {
             return;
         }
         if (!receivedAnyByte && FailedHandshake.isCertificateRejected(stream)) {
             exchange.respondWithError(ErrorKind.CONNECT_FAILED);
-        } else if (!receivedAnyByte && exchange.racedWithServerClose()) {
+        } else if (!receivedAnyByte && exchange.forwarder().racedWithServerClose()) {
             exchange.closeSilently(ErrorKind.EMPTY_RESPONSE);
         } else {
             exchange.respondWithError(ErrorKind.EMPTY_RESPONSE);
         }
-    }
-
-    private static @Nullable RetryCondition retryCondition(int status) {
-        return switch (status) {
-            case 401 -> RetryCondition.RESPONSE_401;
-            case 403 -> RetryCondition.RESPONSE_403;
-            case 404 -> RetryCondition.RESPONSE_404;
-            case 408 -> RetryCondition.RESPONSE_408;
-            case 425 -> RetryCondition.RESPONSE_425;
-            case 500 -> RetryCondition.RESPONSE_500;
-            case 501 -> RetryCondition.RESPONSE_501;
-            case 502 -> RetryCondition.RESPONSE_502;
-            case 503 -> RetryCondition.RESPONSE_503;
-            case 504 -> RetryCondition.RESPONSE_504;
-            default -> null;
-        };
     }
 }

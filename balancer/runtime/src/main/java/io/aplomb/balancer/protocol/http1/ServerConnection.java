@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connection to a server, either in use by one exchange or idle in the {@link ServerPool}. Confined
+ * Connection to a server, either in use by one request or idle in the {@link ServerPool}. Confined
  * to one event loop.
  */
 final class ServerConnection extends ServerHandler {
@@ -49,12 +49,12 @@ final class ServerConnection extends ServerHandler {
     private @Nullable StreamConnection description;
 
     private @Nullable Output output;
-    private @Nullable Exchange exchange;
+    private @Nullable ServerUser user;
 
     /** The pool of the connection's loop, which tracks its use. */
     private ServerPool pool;
 
-    /** Whether an exchange is using it and it may be pooled afterwards. */
+    /** Whether a request is using it and it may be pooled afterwards. */
     private boolean inUse;
 
     private boolean pooled;
@@ -86,11 +86,11 @@ final class ServerConnection extends ServerHandler {
     /** Protocol translator for a FastCGI server, otherwise null. */
     private @Nullable FastCgiHandler fastCgi;
 
-    ServerConnection(ServerPool pool, @Nullable String sharingKey, Exchange exchange) {
+    ServerConnection(ServerPool pool, @Nullable String sharingKey, ServerUser user) {
         this.server = pool.server();
         this.sharingKey = sharingKey;
         this.pool = pool;
-        borrow(exchange);
+        borrow(user);
     }
 
     ServerRuntime server() {
@@ -230,16 +230,16 @@ final class ServerConnection extends ServerHandler {
                         leftMs);
     }
 
-    /** Attaches the connection to an exchange. */
-    void borrow(Exchange borrower) {
-        exchange = borrower;
+    /** Attaches the connection to a request. */
+    void borrow(ServerUser borrower) {
+        user = borrower;
         if (!isPrivate) {
             inUse = true;
             pool.markInUse();
         }
     }
 
-    /** Detaches the connection from its exchange and keeps it open. */
+    /** Detaches the connection from its user and keeps it open. */
     void release() {
         detach();
         resumeReading();
@@ -336,8 +336,8 @@ final class ServerConnection extends ServerHandler {
             return;
         }
         connected = true;
-        if (exchange != null) {
-            exchange.serverEstablished();
+        if (user != null) {
+            user.serverEstablished();
         }
     }
 
@@ -347,7 +347,7 @@ final class ServerConnection extends ServerHandler {
             return;
         }
         closed = true;
-        Exchange owner = exchange;
+        ServerUser owner = user;
         detach();
         if (owner != null) {
             owner.serverFailed(cause);
@@ -355,7 +355,7 @@ final class ServerConnection extends ServerHandler {
     }
 
     private void detach() {
-        exchange = null;
+        user = null;
         endUse();
     }
 
@@ -369,7 +369,7 @@ final class ServerConnection extends ServerHandler {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        if (exchange == null || closed) {
+        if (user == null || closed) {
             // Data on an idle connection is unexpected and must never be used as a response.
             bytes.release();
             close();
@@ -377,20 +377,20 @@ final class ServerConnection extends ServerHandler {
         }
         count(Counter.H1_BYTES_IN, bytes);
         input = InputBuffers.append(input, bytes);
-        exchange.serverRead();
+        user.serverRead();
     }
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        if (exchange != null) {
-            exchange.serverReadComplete();
+        if (user != null) {
+            user.serverReadComplete();
         }
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        if (exchange != null && ctx.channel().isWritable()) {
-            exchange.serverWritable();
+        if (user != null && ctx.channel().isWritable()) {
+            user.serverWritable();
         }
     }
 
@@ -416,8 +416,8 @@ final class ServerConnection extends ServerHandler {
             failed(cause);
             return;
         }
-        if (exchange != null) {
-            exchange.serverError(cause);
+        if (user != null) {
+            user.serverError(cause);
         }
         ended();
         close();
@@ -428,8 +428,8 @@ final class ServerConnection extends ServerHandler {
             return;
         }
         inputEnded = true;
-        if (exchange != null) {
-            exchange.serverEnded();
+        if (user != null) {
+            user.serverEnded();
         } else {
             close();
         }
@@ -465,7 +465,10 @@ final class ServerConnection extends ServerHandler {
         acknowledgedBefore = watched ? TcpMetrics.acknowledgedBytes(channel()) : 0;
         FastCgiApp application = ServerLease.applicationOf(server);
         if (isStream()) {
-            StreamChannel.relay(Check.present(exchange, "exchange").client().channel(), channel());
+            ClientConnection client = Check.present(user, "user").client();
+            if (client != null) {
+                StreamChannel.relay(client.channel(), channel());
+            }
             send(new StreamRequest(head, Framing.ofRequest(head), head.contentLength()));
         } else if (application == null) {
             ByteBuf out = loop().sendBuffer(head.encodedBytes());
@@ -544,12 +547,12 @@ final class ServerConnection extends ServerHandler {
 
     /** Reports the end of the server's input again, now that both directions have finished. */
     private void notifyIfEnded() {
-        if (inputEnded && exchange != null) {
-            exchange.serverEnded();
+        if (inputEnded && user != null) {
+            user.serverEnded();
         }
     }
 
-    /** Closes the connection without notifying its exchange. */
+    /** Closes the connection without notifying its user. */
     void close() {
         if (input != null) {
             input.release();

@@ -18,12 +18,12 @@ import io.aplomb.balancer.upstream.Dialer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An exchange's hold on a server connection, which it reuses or opens for a request and then
+ * A request's hold on a server connection, which it reuses or opens for a request and then
  * releases.
  */
 final class ServerLease {
 
-    private final Exchange exchange;
+    private final ServerUser user;
     private final SessionContext session;
     private final Loop loop;
 
@@ -37,8 +37,8 @@ final class ServerLease {
     /** Incremented on every close, so that a pending takeover can detect that it is obsolete. */
     private int epoch;
 
-    ServerLease(Exchange exchange, SessionContext session, Stream stream) {
-        this.exchange = exchange;
+    ServerLease(ServerUser user, SessionContext session, Stream stream) {
+        this.user = user;
         this.session = session;
         this.loop = session.loop();
 
@@ -88,14 +88,14 @@ final class ServerLease {
     }
 
     /**
-     * Reuses an idle connection if the reuse mode allows it, or opens one. May notify the exchange
+     * Reuses an idle connection if the reuse mode allows it, or opens one. May notify the user
      * synchronously.
      */
-    void acquire(ServerRuntime target, ClientConnection client, boolean firstOnConnection) {
+    void acquire(ServerRuntime target, boolean firstOnConnection) {
         FastCgiApp application = applicationOf(target);
         if (application != null
                 && !FastCgiRequest.canForward(application, stream.requestBuffer())) {
-            exchange.respondWithError(ErrorKind.NO_SCRIPT);
+            user.refuse(ErrorKind.NO_SCRIPT);
             return;
         }
         ServerPool pool = ServerPool.of(target, loop);
@@ -104,27 +104,28 @@ final class ServerLease {
         ReuseOrder order = ReuseOrder.of(target.backendRuntime().part(), firstOnConnection);
         if (requiresNew) {
             requiresNew = false;
-            dial(pool, key, order, client);
+            dial(pool, key, order);
             // Allow only one retry for a stale connection, even if the new one is multiplexed.
             reused = false;
             return;
         }
-        ServerConnection idle = client.privateConnections().take(target, key);
+        ClientConnection client = user.client();
+        ServerConnection idle =
+                client == null ? null : client.privateConnections().take(target, key);
         if (idle == null) {
             idle = pool.take(key, order);
         }
         if (idle != null) {
             reuse(idle);
         } else {
-            takeOverOrDial(pool, key, order, client);
+            takeOverOrDial(pool, key, order);
         }
     }
 
-    private void takeOverOrDial(
-            ServerPool pool, @Nullable String key, ReuseOrder order, ClientConnection client) {
+    private void takeOverOrDial(ServerPool pool, @Nullable String key, ReuseOrder order) {
         ServerPool donor = loop.sockets().sharesIdle() ? pool.donor(key, order) : null;
         if (donor == null) {
-            dial(pool, key, order, client);
+            dial(pool, key, order);
             return;
         }
         int requestEpoch = epoch;
@@ -138,7 +139,7 @@ final class ServerLease {
                             moved.enterPool();
                         }
                     } else if (moved == null) {
-                        dial(pool, key, order, client);
+                        dial(pool, key, order);
                     } else {
                         reuse(moved);
                     }
@@ -148,17 +149,16 @@ final class ServerLease {
     private void reuse(ServerConnection idle) {
         reused = true;
         connection = idle;
-        idle.borrow(exchange);
+        idle.borrow(user);
         idle.server().count(loop.index(), Counter.REUSES);
-        exchange.serverEstablished();
+        user.serverEstablished();
     }
 
-    private void dial(
-            ServerPool pool, @Nullable String key, ReuseOrder order, ClientConnection client) {
+    private void dial(ServerPool pool, @Nullable String key, ReuseOrder order) {
         ServerRuntime target = pool.server();
         HttpReuse reuse = target.backendRuntime().part().httpReuse();
         pool.makeRoom();
-        ServerConnection fresh = new ServerConnection(pool, key, exchange);
+        ServerConnection fresh = new ServerConnection(pool, key, user);
         if (reuse == HttpReuse.NEVER || target.config().isPlaceholder()) {
             fresh.makePrivate();
         }
@@ -167,9 +167,10 @@ final class ServerLease {
             fresh.useFastCgi(fastCgiHandler(application));
         }
         connection = fresh;
+        ClientConnection client = user.client();
         if (application != null && application.multiplexing() != null) {
             String sharing =
-                    reuse == HttpReuse.NEVER
+                    reuse == HttpReuse.NEVER && client != null
                             ? client.privateConnections()
                                     .ownKey(key, stream.metrics().requestCounter())
                             : key;
@@ -181,7 +182,9 @@ final class ServerLease {
             var claim =
                     new Http2ServerPool.Claim(
                             key,
-                            exclusive ? Connections.socketOf(client.channel()) : null,
+                            exclusive && client != null
+                                    ? Connections.socketOf(client.channel())
+                                    : null,
                             order != ReuseOrder.NONE);
             reused = Http2ServerPool.of(session).open(target, claim, stream, session, fresh);
         } else {
@@ -217,21 +220,25 @@ final class ServerLease {
     }
 
     /** Releases the connection, keeping it for another request if it is reusable. */
-    void release(ClientConnection client) {
+    void release() {
         ServerConnection used = connection;
         if (used == null) {
             return;
         }
         int maxReuse = used.server().config().maxReuse();
         boolean exhausted = maxReuse >= 0 && used.requests() > maxReuse;
-        if (!used.isUsable() || used.hasUnsent() || exhausted) {
+        ClientConnection client = user.client();
+        if (!used.isUsable()
+                || used.hasUnsent()
+                || exhausted
+                || (used.isPrivate() && client == null)) {
             close();
             return;
         }
         connection = null;
         used.release();
         stream.leftServer(used.server(), true);
-        if (used.isPrivate()) {
+        if (used.isPrivate() && client != null) {
             client.privateConnections()
                     .keep(used, stream.frontendConfig().http().maxPrivateConnections());
         } else {

@@ -1,112 +1,48 @@
 package io.aplomb.balancer.routing.cache;
 
-import io.aplomb.balancer.model.CacheSection;
-import io.aplomb.base.Check;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.aplomb.balancer.expr.SampleContext;
+import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.base.Clock;
+import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
 
-/** The object stores of a configuration's {@code cache} sections. Thread-safe. */
-public final class Caches {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Caches.class);
-
-    /**
-     * All caches together get a quarter of the heap, because small objects take several times their
-     * wire size.
-     */
-    private static final int HEAP_DIVISOR = 4;
-
-    record Cache(CacheSection section, long budgetBytes, ObjectStore store) {}
-
-    private final List<CacheSection> sections;
-    private final Map<String, Cache> byName = new ConcurrentHashMap<>();
-
-    public Caches(List<CacheSection> sections) {
-        this.sections = sections;
-        long wantedBytes = sections.stream().mapToLong(CacheSection::totalBytes).sum();
-        long limitBytes = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
-        double share = wantedBytes > limitBytes ? (double) limitBytes / wantedBytes : 1;
-        if (share < 1) {
-            LOG.warn(
-                    "the caches are limited to {} MB instead of {} MB; for the full size,"
-                            + " add -Xmx{}m to APLOMB_JAVA_OPTS",
-                    limitBytes >> 20,
-                    wantedBytes >> 20,
-                    (wantedBytes >> 20) * (HEAP_DIVISOR + 1));
-        }
-        for (CacheSection section : sections) {
-            long budgetBytes = (long) (section.totalBytes() * share);
-            ObjectStore store =
-                    new ObjectStore(
-                            budgetBytes,
-                            Math.min(section.maxObjectBytes(), budgetBytes / 2),
-                            section.maxVariants());
-            byName.put(section.name(), new Cache(section, budgetBytes, store));
-        }
-    }
-
-    /** Takes over, on reload, the contents of each cache whose section is unchanged. */
-    public void continueFrom(Caches previous) {
-        byName.replaceAll(
-                (name, fresh) -> {
-                    Cache old = previous.byName.get(name);
-                    return old != null
-                                    && old.section().equals(fresh.section())
-                                    && old.budgetBytes() == fresh.budgetBytes()
-                            ? old
-                            : fresh;
-                });
+/** The caches of one configuration. Thread-safe. */
+public interface Caches extends AutoCloseable {
+    /** Factory that the cache module declares as a service. */
+    interface Provider {
+        Caches create(ProxyConfig config, Clock clock);
     }
 
     /**
-     * Returns the output of {@code show cache} (management guide 9.3), with identity hashes in
-     * place of addresses.
+     * Creates the caches of a configuration.
+     *
+     * @throws IllegalStateException if it has a cache and the program lacks the cache module
      */
-    public String describe(long nowNs) {
-        StringBuilder out = new StringBuilder();
-        for (CacheSection section : sections) {
-            Cache cache = named(section.name());
-            List<ObjectStore.Entry> entries = cache.store().entries();
-            // HAProxy counts evictable blocks as available.
-            long available =
-                    cache.store().freeBlocks()
-                            + entries.stream()
-                                    .filter(entry -> entry.holders() == 0)
-                                    .mapToLong(ObjectStore.Entry::blocks)
-                                    .sum();
-            out.append(
-                    "0x%012x: %s (shctx:0x%012x, available blocks:%s)\n"
-                            .formatted(
-                                    System.identityHashCode(cache),
-                                    section.name(),
-                                    System.identityHashCode(cache.store()),
-                                    available));
-            entries.stream()
-                    .filter(entry -> !entry.metadata().isExpired(nowNs))
-                    .forEach(entry -> out.append(line(entry, nowNs)));
+    static Caches of(ProxyConfig config, Clock clock) {
+        if (config.caches().isEmpty()) {
+            return NoCaches.INSTANCE;
         }
-        return out.toString();
+        return ServiceLoader.load(Provider.class, Caches.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the cache module is missing"))
+                .create(config, clock);
     }
 
-    Cache named(String name) {
-        return Check.present(byName.get(name), name);
-    }
+    /**
+     * Runs {@code cache-use} on a stream's event loop.
+     *
+     * @param earlier the result of an earlier rule for the same request, without a hit, or null;
+     *     the returned transaction replaces it
+     */
+    CacheTransaction use(String name, SampleContext stream, @Nullable CacheTransaction earlier);
 
-    private static String line(ObjectStore.Entry entry, long nowNs) {
-        Metadata metadata = entry.metadata();
-        return "0x%012x hash:%s vary:0x%08x%08x size:%s (%s blocks), refcount:%s, expire:%s\n"
-                .formatted(
-                        System.identityHashCode(entry),
-                        Integer.toUnsignedString(metadata.key().hashCode()),
-                        metadata.variant().codings(),
-                        metadata.variant().values().hashCode(),
-                        entry.sizeBytes(),
-                        entry.blocks(),
-                        entry.holders(),
-                        Math.ceilDiv(metadata.expiresNs() - nowNs, TimeUnit.SECONDS.toNanos(1)));
-    }
+    /** Takes over the contents of unchanged caches on a reload. */
+    void continueFrom(Caches previous);
+
+    /** Returns the output of {@code show cache}. */
+    String describe();
+
+    /** Frees the contents that no later configuration has taken over. */
+    @Override
+    void close();
 }

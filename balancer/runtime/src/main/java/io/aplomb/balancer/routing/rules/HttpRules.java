@@ -2,6 +2,7 @@ package io.aplomb.balancer.routing.rules;
 
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.expr.facts.Payload;
+import io.aplomb.balancer.expr.facts.VariableScope;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.Rule;
@@ -13,6 +14,7 @@ import io.aplomb.balancer.state.Counter;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.StatusText;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Interpreter of {@code http-request}, {@code http-response} and {@code http-after-response} rules
@@ -48,6 +50,69 @@ public final class HttpRules {
         return head == null || rules.isEmpty()
                 ? Verdict.Plain.CONTINUE
                 : run(rules, proxy, stream, head, Message.RESPONSE);
+    }
+
+    /**
+     * Runs the response rules that precede {@code cache-store} on a response that the cache
+     * fetched. Only the actions that edit the head or set variables run, because all rules run
+     * again when the response is sent to a client.
+     *
+     * @return the cache named by the first {@code cache-store} that applies, or null if none does
+     */
+    public static @Nullable String runUntilCacheStore(Stream stream) {
+        List<Proxy> proxies =
+                stream.isOwnBackend()
+                        ? List.of(stream.frontendConfig())
+                        : List.of(stream.backendConfig(), stream.frontendConfig());
+        for (Proxy proxy : proxies) {
+            stream.evaluateIn(proxy);
+            stream.ruleState().strict(true);
+            for (Rule<HttpAction> rule : proxy.rules().httpResponse()) {
+                Condition condition = rule.condition();
+                if (!affectsStoring(rule.action())
+                        || (condition != null && !condition.holds(stream))) {
+                    continue;
+                }
+                if (rule.action() instanceof HttpAction.CacheStore(String cache)) {
+                    return cache;
+                }
+                Verdict verdict =
+                        act(
+                                rule.action(),
+                                proxy,
+                                stream,
+                                stream.responseBuffer(),
+                                Message.RESPONSE,
+                                new FormatRenderer(stream));
+                if (verdict.equals(Verdict.Plain.ALLOW)) {
+                    break;
+                } else if (!verdict.continues()) {
+                    return null;
+                }
+            }
+        }
+        return null;
+    }
+
+    private static boolean affectsStoring(HttpAction action) {
+        return switch (action) {
+            case HttpAction.SetVariable set -> set.target().name().scope() != VariableScope.PROC;
+            case HttpAction.UnsetVariable(var name) -> !name.startsWith("proc.");
+            case HttpAction.CacheStore _,
+                    HttpAction.AddHeader _,
+                    HttpAction.SetHeader _,
+                    HttpAction.ReplaceHeader _,
+                    HttpAction.DeleteHeader _,
+                    HttpAction.SetStatus _,
+                    HttpAction.StrictMode _,
+                    HttpAction.Allow _,
+                    HttpAction.Deny _,
+                    HttpAction.Return _,
+                    HttpAction.Redirect _,
+                    HttpAction.SilentDrop _ ->
+                    true;
+            default -> false;
+        };
     }
 
     private static Verdict run(
@@ -207,7 +272,7 @@ public final class HttpRules {
             case HttpAction.MarkPackets(var mark) -> SideEffects.mark(stream, mark);
             case HttpAction.SetRetries(var expression, int retries) ->
                     SideEffects.retries(stream, expression, retries);
-            case HttpAction.CacheUse(var cache) -> CacheActions.use(cache, head, stream);
+            case HttpAction.CacheUse(var cache) -> CacheActions.use(cache, stream);
             case HttpAction.CacheStore(var cache) -> CacheActions.store(cache, head, stream);
             case HttpAction.Mirror mirror -> stream.ruleState().mirror(mirror);
             case HttpAction.SetMaxBody(long bytes) -> stream.ruleState().maxBodyBytes(bytes);

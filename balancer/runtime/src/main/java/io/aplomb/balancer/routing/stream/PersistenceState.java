@@ -30,6 +30,13 @@ public final class PersistenceState {
         lastSeenSeconds = 0;
     }
 
+    /** Copies the choice of a server. */
+    void copyPreference(PersistenceState other) {
+        preferred = other.preferred;
+        evenIfDown = other.evenIfDown;
+        forced = other.forced;
+    }
+
     /** Sets the preferred server, unless one is already set. */
     public void prefer(ServerRuntime server, boolean evenWhenDown) {
         if (preferred == null) {
@@ -88,7 +95,7 @@ public final class PersistenceState {
     }
 
     /** Clears the preferred server after it failed, so that load balancing picks another. */
-    void forgetServer() {
+    public void forgetServer() {
         preferred = null;
         evenIfDown = false;
     }

@@ -32,6 +32,7 @@ public final class RuleState implements RuleFacts {
     private List<HttpAction.Mirror> mirrors = List.of();
     private HttpAction.@Nullable SetMinRate minRate;
     private @Nullable CacheTransaction cache;
+    private boolean cacheInFrontend;
     private long maxBodyBytes;
     private int retries = -1;
     private @Nullable RulePause pause;
@@ -70,6 +71,18 @@ public final class RuleState implements RuleFacts {
         pause = null;
         earlyHints.clear();
         strict = true;
+    }
+
+    /** Copies the decisions that affect the way in which a request is sent to a server. */
+    void copyForwarding(RuleState other) {
+        serverTimeoutMs = other.serverTimeoutMs;
+        priorityClass = other.priorityClass;
+        priorityOffsetMs = other.priorityOffsetMs;
+        retryDisabled = other.retryDisabled;
+        retries = other.retries;
+        mirrors = other.mirrors;
+        uriSet = other.uriSet;
+        acted = other.acted;
     }
 
     /** Records the index at which this list resumes after a wait. */
@@ -195,8 +208,19 @@ public final class RuleState implements RuleFacts {
         return cache;
     }
 
-    public void cache(CacheTransaction started) {
+    /**
+     * Sets the cache transaction.
+     *
+     * @param inFrontend whether the rule is the frontend's
+     */
+    public void cache(CacheTransaction started, boolean inFrontend) {
         cache = started;
+        cacheInFrontend = inFrontend;
+    }
+
+    /** Returns whether the last {@code cache-use} rule was the frontend's. */
+    public boolean isCacheInFrontend() {
+        return cacheInFrontend;
     }
 
     @Override

@@ -88,6 +88,13 @@ public final class StreamTimers {
         responseNs = UNSET;
     }
 
+    /** Copies the queue, connect and response times of a stream that fetched for this one. */
+    void copyServerTimes(StreamTimers other) {
+        queueNs = other.queueNs;
+        connectNs = other.connectNs;
+        responseNs = other.responseNs;
+    }
+
     public long acceptWallUs() {
         return acceptWallUs;
     }

@@ -78,6 +78,13 @@ public final class StreamVariables implements Variables {
         transaction.copyFrom(original.transaction);
     }
 
+    /** Copies the variables of all scopes of another stream, except those of the process. */
+    void copyAll(StreamVariables original) {
+        copyTransaction(original);
+        session.copyFrom(original.session);
+        message.copyFrom(original.message);
+    }
+
     /** Clears the request variables when response processing starts. */
     void beginResponse() {
         if (messageScope != VariableScope.RES) {

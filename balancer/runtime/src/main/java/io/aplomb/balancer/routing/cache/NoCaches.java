@@ -1,0 +1,26 @@
+package io.aplomb.balancer.routing.cache;
+
+import io.aplomb.balancer.expr.SampleContext;
+import org.jspecify.annotations.Nullable;
+
+/** The caches of a configuration without any. */
+enum NoCaches implements Caches {
+    INSTANCE;
+
+    @Override
+    public CacheTransaction use(
+            String name, SampleContext stream, @Nullable CacheTransaction earlier) {
+        throw new IllegalArgumentException("no cache " + name);
+    }
+
+    @Override
+    public void continueFrom(Caches previous) {}
+
+    @Override
+    public String describe() {
+        return "";
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,94 @@
+package io.aplomb.cache.policy;
+
+import io.aplomb.balancer.expr.SampleContext;
+import io.aplomb.cache.rules.CacheStatus;
+import io.aplomb.cache.rules.RequestLimits;
+import io.aplomb.http.HttpHead;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The variables of one request, which the state machine and its policy share; VCL's {@code req},
+ * {@code resp} and {@code obj}. Confined to one event loop.
+ */
+public final class ClientRequest {
+    /** The request. Edits persist across restarts. */
+    public final HttpHead head;
+
+    /**
+     * The response, in {@code deliver} and {@code synth}. The framing fields are set afterwards.
+     */
+    public final HttpHead response;
+
+    /** The connection, the clock, random numbers, and the state of the backends. */
+    public final SampleContext context;
+
+    public final Invalidator cache;
+
+    /** The request that included this one, or null for a client's own. */
+    public final @Nullable ClientRequest parent;
+
+    /** Set by the policy: the balancer's backend to use, or null for the one its rules chose. */
+    public @Nullable String backend;
+
+    /** Set by the policy in {@code hash}. */
+    public String key = "";
+
+    /** Set by the policy. */
+    public RequestLimits limits = RequestLimits.NONE;
+
+    /** Set by the policy: whether to fetch even if there is a usable object. */
+    public boolean alwaysMiss;
+
+    /** Set by the policy: whether to fetch instead of waiting for another request's fetch. */
+    public boolean ignoreBusy;
+
+    /** Set by the policy: whether any variant matches. */
+    public boolean ignoreVary;
+
+    /** Set by the policy in {@code synth}. Also replaces the body if set in {@code deliver}. */
+    public byte @Nullable [] syntheticBody;
+
+    /** The request body, if it is complete within {@link Policy#bufferedBodyBytes}. */
+    public byte @Nullable [] body;
+
+    public int restarts;
+
+    /** Whether the request has waited for the fetch of another. */
+    public boolean waited;
+
+    /**
+     * The object: in {@code hit} the one found; in {@code miss} a stale one, if any; in {@code
+     * deliver} the one delivered, or null if the response is not stored.
+     */
+    public @Nullable ObjectView object;
+
+    /** The result of the lookup, from {@code hit}, {@code miss} and {@code pass} on. */
+    public CacheStatus status = CacheStatus.BYPASS;
+
+    /** Whether the lookup found a mark that the last response was not storable. */
+    public boolean hitForMiss;
+
+    /** Whether the lookup found a mark left by {@link FetchAction.Pass}. */
+    public boolean hitForPass;
+
+    /** The number of objects removed, in {@code purge}. */
+    public int purged;
+
+    public ClientRequest(
+            HttpHead head,
+            HttpHead response,
+            SampleContext context,
+            Invalidator cache,
+            @Nullable ClientRequest parent) {
+        this.head = head;
+        this.response = response;
+        this.context = context;
+        this.cache = cache;
+        this.parent = parent;
+    }
+
+    /** Returns the time in milliseconds since the epoch. */
+    public long nowMs() {
+        return context.wallClockUs() / 1000;
+    }
+}

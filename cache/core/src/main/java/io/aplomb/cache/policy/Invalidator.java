@@ -1,0 +1,28 @@
+package io.aplomb.cache.policy;
+
+import io.aplomb.cache.ban.Ban;
+import io.aplomb.cache.rules.Lifetime;
+import java.util.Collection;
+import java.util.function.UnaryOperator;
+
+/**
+ * The operations that remove objects from a store. Each also applies to the fetches in progress.
+ * Thread-safe.
+ */
+public interface Invalidator {
+    /** Removes all variants of a key, and returns their number. */
+    int purge(String key);
+
+    /** Changes the lifetime of all variants of a key, and returns their number. */
+    int softPurge(String key, UnaryOperator<Lifetime> change);
+
+    /**
+     * Removes the objects that have any of the tags, and returns their number.
+     *
+     * @param soft whether they only become stale, and keep their grace and keep periods
+     */
+    int purgeTags(Collection<String> tags, boolean soft);
+
+    /** Prevents the objects that exist now and match an expression from being served. */
+    void ban(Ban ban);
+}

@@ -1,0 +1,17 @@
+package io.aplomb.cache.policy;
+
+import io.aplomb.cache.rules.Lifetime;
+import io.aplomb.cache.rules.StoredHead;
+
+/** A stored response as a policy sees it; VCL's {@code obj}. Thread-safe. */
+public interface ObjectView {
+    StoredHead head();
+
+    Lifetime lifetime();
+
+    /** Returns the number of requests that found this object in the cache. */
+    long hits();
+
+    /** Returns whether the body contains ESI markup to process on delivery. */
+    boolean isEsi();
+}

@@ -1,0 +1,63 @@
+package io.aplomb.cache.ban;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.aplomb.cache.rules.Lifetime;
+import io.aplomb.cache.rules.StoredHead;
+import io.aplomb.http.HttpHead;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BanTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "req.url == /a?b; true", "req.url ~ ^/b; false",
+                        "req.url !~ ^/b && req.http.host == h; true",
+                "req.url ~ a && obj.status != 200; false", "obj.http.x-tags == \"one two\"; true",
+                        "obj.http.X-Tags ~ \\btwo\\b; true",
+                "obj.http.absent == \"\"; false", "obj.http.absent != a; true",
+                        "obj.http.absent !~ .; true",
+                "obj.age > 1m; false", "obj.age >= 1m; true",
+                        "obj.ttl < 0.5h && obj.grace == 10s && obj.keep <= 0s; true"
+            })
+    void expression_isTestedAgainstTheObjectAndTheRequest(String expression, boolean matches) {
+        HttpHead request = new HttpHead();
+        request.startRequest("GET", "/a?b", 1);
+        request.add("Host", "h");
+        HttpHead response = new HttpHead();
+        response.startResponse(1, 200, "OK");
+        response.add("X-Tags", "one two");
+        Ban.Subject subject =
+                new Ban.Subject(
+                        StoredHead.of(response),
+                        new Lifetime(0, 120_000, 10_000, 0, 0),
+                        request,
+                        60_000);
+
+        assertThat(Ban.parse(expression).matches(subject)).isEqualTo(matches);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "' '; no condition",
+                "req.url ~; expected 'field operator argument'",
+                "req.url ~ a &&; at the end",
+                "req.url ~ a || req.url ~ b; expected &&",
+                "bereq.url ~ a; unknown field",
+                "req.url > a; expected ==",
+                "req.url ~ (; Unclosed",
+                "req.url ~ \"a; missing closing quote",
+                "obj.ttl > 5; expected a duration",
+                "obj.http. == a; not a field name"
+            })
+    void malformedExpression_isRefusedWithAReason(String expression, String reason) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Ban.parse(expression))
+                .withMessageContaining(reason);
+    }
+}

@@ -1,0 +1,135 @@
+package io.aplomb.cache.store;
+
+import io.aplomb.balancer.routing.cache.BodySource;
+import io.aplomb.cache.policy.ObjectView;
+import io.aplomb.cache.rules.Lifetime;
+import io.aplomb.cache.rules.StoredHead;
+import io.aplomb.cache.rules.Variant;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A stored response, or a mark that the last response for a key was not storable. Thread-safe; only
+ * its lifetime and counters change.
+ */
+public final class CachedObject implements ObjectView {
+    /** Heap used by this object, its lifetime, its body's bookkeeping and its head's list. */
+    private static final int OVERHEAD_BYTES = 448;
+
+    /** Heap used by a tag here and in the store's tag index, besides its text. */
+    private static final int TAG_OVERHEAD_BYTES = 320;
+
+    /** The meaning of an object for a lookup. */
+    public enum Kind {
+        RESPONSE,
+        /** Requests fetch without waiting for each other, and a storable response replaces it. */
+        HIT_FOR_MISS,
+        /** Requests bypass the cache. */
+        HIT_FOR_PASS
+    }
+
+    /**
+     * The constant part of an object.
+     *
+     * @param unedited the head that a 304 updates; the same as {@code head} unless rules edited
+     *     that
+     * @param reason why a mark is not a response; empty for a response
+     */
+    public record Description(
+            Kind kind,
+            StoredHead head,
+            StoredHead unedited,
+            Variant variant,
+            Set<String> tags,
+            boolean esi,
+            String reason) {}
+
+    final String key;
+    final @Nullable Body body;
+
+    /** The number of the newest ban that is known not to match, nor any older one. */
+    volatile long clearedBan;
+
+    private final Description description;
+    private final AtomicLong hits = new AtomicLong();
+    private volatile Lifetime lifetime;
+
+    CachedObject(
+            String key,
+            Description description,
+            Lifetime lifetime,
+            @Nullable Body body,
+            long clearedBan) {
+        this.key = key;
+        this.description = description;
+        this.lifetime = lifetime;
+        this.body = body;
+        this.clearedBan = clearedBan;
+    }
+
+    public String key() {
+        return key;
+    }
+
+    public Description description() {
+        return description;
+    }
+
+    @Override
+    public StoredHead head() {
+        return description.head();
+    }
+
+    @Override
+    public Lifetime lifetime() {
+        return lifetime;
+    }
+
+    void lifetime(Lifetime changed) {
+        lifetime = changed;
+    }
+
+    @Override
+    public long hits() {
+        return hits.get();
+    }
+
+    void countHit() {
+        hits.incrementAndGet();
+    }
+
+    @Override
+    public boolean isEsi() {
+        return description.esi();
+    }
+
+    /** Returns the length of the body received so far. */
+    public long lengthBytes() {
+        return body == null ? 0 : body.lengthBytes();
+    }
+
+    /** Returns the number of responses that are being sent from this object. */
+    public int readers() {
+        return body == null ? 0 : body.readers();
+    }
+
+    /** Opens the body for an event loop. Returns null for a mark, or if the body has been freed. */
+    public @Nullable OpenObject open(Executor loop) {
+        BodySource reader = body == null ? null : body.open(loop);
+        return reader == null ? null : new OpenObject(this, reader);
+    }
+
+    /** Returns the memory that the object uses, with an estimate for the part on the heap. */
+    public long sizeBytes() {
+        long bytes = (long) OVERHEAD_BYTES + head().heapBytes() + description.variant().heapBytes();
+        if (!description.unedited().equals(head())) {
+            bytes += description.unedited().heapBytes();
+        }
+        for (String tag : description.tags()) {
+            bytes += TAG_OVERHEAD_BYTES + tag.length();
+        }
+        return bytes + (body == null ? 0 : body.heapBytes() + body.capacityBytes());
+    }
+}

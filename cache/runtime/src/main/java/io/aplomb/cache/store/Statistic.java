@@ -1,0 +1,33 @@
+package io.aplomb.cache.store;
+
+/** The event counters of a store. */
+public enum Statistic {
+    HITS("Requests answered with a fresh object."),
+    GRACE_HITS("Requests answered with a stale object during a refresh."),
+    ERROR_HITS("Requests answered with a stale object in place of an error."),
+    MISSES("Lookups that found no usable object."),
+    HITS_FOR_MISS("Misses that found a mark of an uncacheable response."),
+    HITS_FOR_PASS("Lookups that found a mark to bypass the cache."),
+    WAITS("Requests that waited for the fetch of another."),
+    WAIT_TIMEOUTS("Requests that stopped waiting and fetched for themselves."),
+    WAITS_REFUSED("Requests refused because too many were waiting for one fetch."),
+    FETCHES("Fetches started."),
+    FETCH_FAILURES("Fetches that ended without a complete response."),
+    REVALIDATIONS("Stale objects that the server confirmed."),
+    STORED("Responses stored."),
+    STORED_PRIVATE("Responses stored although they were private or set a cookie."),
+    EVICTED("Objects removed for lack of space."),
+    PURGED("Objects purged."),
+    BANS("Bans added."),
+    BANNED("Objects removed by bans.");
+
+    private final String description;
+
+    Statistic(String description) {
+        this.description = description;
+    }
+
+    public String description() {
+        return description;
+    }
+}

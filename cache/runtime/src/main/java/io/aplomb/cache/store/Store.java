@@ -1,0 +1,382 @@
+package io.aplomb.cache.store;
+
+import io.aplomb.base.Check;
+import io.aplomb.base.Clock;
+import io.aplomb.cache.ban.Ban;
+import io.aplomb.cache.policy.Invalidator;
+import io.aplomb.cache.rules.Lifetime;
+import io.aplomb.cache.rules.RequestLimits;
+import io.aplomb.http.HttpHead;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The objects of one cache, with the fetches in progress and the bans. Thread-safe.
+ *
+ * <p>A fresh hit takes only the lock of its body. Misses and invalidations take the store's lock,
+ * which orders them: a fetch that began before a purge is never stored after it.
+ */
+public final class Store implements Invalidator, AutoCloseable {
+    /** Bounds the requests that one hanging fetch can hold. */
+    static final int MAX_WAITERS = 10_000;
+
+    /** The pause before a sweep, which lets a burst of bans be tested in one pass. */
+    private static final long SWEEP_DELAY_MS = 1000;
+
+    /**
+     * The limits of a store.
+     *
+     * @param sizeBytes the memory for everything: bodies, heads, keys, tags and marks
+     * @param maxObjectBytes the limit on the head and body of a response
+     * @param maxVariants the limit on the objects of a key
+     */
+    public record Limits(long sizeBytes, long maxObjectBytes, int maxVariants) {}
+
+    final BodyMemory memory = new BodyMemory();
+    final ObjectIndex index;
+
+    private final Limits limits;
+    private final Clock clock;
+    private final BanList bans = new BanList();
+    private final Map<String, Set<Fill>> fills = new HashMap<>();
+    private final List<LongAdder> statistics =
+            Arrays.stream(Statistic.values()).map(_ -> new LongAdder()).toList();
+    private final AtomicBoolean sweepPending = new AtomicBoolean();
+    private final Object sweepLock = new Object();
+    private boolean closed;
+
+    public Store(Limits limits, Clock clock) {
+        this.limits = limits;
+        this.clock = clock;
+        this.index = new ObjectIndex(limits.sizeBytes(), memory, clock, counter(Statistic.EVICTED));
+    }
+
+    public Limits limits() {
+        return limits;
+    }
+
+    /** Returns the complete and fresh object for a query if it meets a condition, or null. */
+    public @Nullable OpenObject findFresh(Query query, Predicate<CachedObject> condition) {
+        CachedObject found = select(query, index.get(query.key()));
+        OpenObject opened =
+                found != null
+                                && query.use(found) == RequestLimits.Use.FRESH
+                                && condition.test(found)
+                        ? found.open(query.loop())
+                        : null;
+        if (opened != null) {
+            countHit(opened.object(), Statistic.HITS);
+        }
+        return opened;
+    }
+
+    /**
+     * Finds an object, joins a fetch in progress, or registers a new fetch.
+     *
+     * @param waiter called if the result is {@link Lookup.Waiting}; null never waits
+     */
+    public Lookup lookUp(Query query, Lookup.@Nullable Waiter waiter) {
+        OpenObject fresh = findFresh(query, _ -> true);
+        if (fresh != null) {
+            return new Lookup.Hit(fresh, false, null);
+        }
+        synchronized (this) {
+            return lookUpLocked(query, waiter);
+        }
+    }
+
+    private Lookup lookUpLocked(Query query, Lookup.@Nullable Waiter waiter) {
+        CachedObject found = select(query, index.peek(query.key()));
+        CachedObject.Kind kind =
+                found == null ? CachedObject.Kind.RESPONSE : found.description().kind();
+        if (kind == CachedObject.Kind.HIT_FOR_PASS) {
+            count(Statistic.HITS_FOR_PASS);
+            return new Lookup.Pass();
+        }
+        OpenObject stored = found == null ? null : found.open(query.loop());
+        RequestLimits.Use use =
+                stored == null ? RequestLimits.Use.VALIDATE : query.use(stored.object());
+        if (stored != null && use != RequestLimits.Use.VALIDATE) {
+            boolean stale = use == RequestLimits.Use.GRACE;
+            countHit(stored.object(), stale ? Statistic.GRACE_HITS : Statistic.HITS);
+            boolean refreshing =
+                    fillsOf(query.key()).stream().anyMatch(fill -> mayProduce(fill, query));
+            return new Lookup.Hit(
+                    stored, stale, stale && !refreshing ? register(query.key(), true) : null);
+        }
+        // Waiting is pointless if the response will again be unusable for others.
+        boolean marked = kind == CachedObject.Kind.HIT_FOR_MISS;
+        boolean shares =
+                !marked
+                        && (found == null || found.lifetime().ttlMs() > 0)
+                        && query.limits().maxAgeMs() > 0;
+        Lookup joined = shares && waiter != null ? join(query, waiter) : null;
+        if (joined != null) {
+            if (stored != null) {
+                stored.close();
+            }
+            return joined;
+        }
+        count(Statistic.MISSES);
+        counter(Statistic.HITS_FOR_MISS).add(marked ? 1 : 0);
+        return new Lookup.Miss(register(query.key(), shares), stored, marked);
+    }
+
+    private @Nullable Lookup join(Query query, Lookup.Waiter waiter) {
+        Fill pending = null;
+        for (Fill fill : fillsOf(query.key())) {
+            OpenObject arriving =
+                    fill.streaming && fill.object != null ? fill.object.open(query.loop()) : null;
+            if (arriving != null && accepts(query, arriving.object())) {
+                return new Lookup.Hit(arriving, false, null);
+            } else if (arriving != null) {
+                arriving.close();
+            } else if (pending == null && mayProduce(fill, query)) {
+                pending = fill;
+            }
+        }
+        return pending == null ? null : waitFor(pending, new Fill.Waiting(query.loop(), waiter));
+    }
+
+    private static boolean mayProduce(Fill fill, Query query) {
+        return fill.exclusive && (fill.object == null || query.selects(fill.object));
+    }
+
+    private Lookup waitFor(Fill fill, Fill.Waiting waiting) {
+        if (fill.waiters.size() >= MAX_WAITERS) {
+            count(Statistic.WAITS_REFUSED);
+            return new Lookup.Overloaded();
+        }
+        count(Statistic.WAITS);
+        fill.waiters.add(waiting);
+        return new Lookup.Waiting(
+                () -> {
+                    synchronized (this) {
+                        fill.waiters.remove(waiting);
+                    }
+                });
+    }
+
+    /**
+     * Returns whether the object of another request's fetch answers a query, and counts a hit if
+     * so.
+     */
+    public boolean accepts(Query query, CachedObject fetched) {
+        boolean usable =
+                query.selects(fetched)
+                        && query.use(fetched) != RequestLimits.Use.VALIDATE
+                        && !bans.isBanned(fetched, query.request());
+        if (usable) {
+            countHit(fetched, Statistic.HITS);
+        }
+        return usable;
+    }
+
+    /**
+     * Registers a fetch without a lookup.
+     *
+     * @param exclusive whether other requests wait for it
+     */
+    public synchronized Fill register(String key, boolean exclusive) {
+        Fill fill = new Fill(this, key, exclusive, bans.newest());
+        fills.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(fill);
+        return fill;
+    }
+
+    void unregister(Fill fill) {
+        Set<Fill> others = Check.present(fills.get(fill.key), "fills of a key");
+        others.remove(fill);
+        if (others.isEmpty()) {
+            fills.remove(fill.key);
+        }
+    }
+
+    /** Adds a fill's result. The caller holds the lock. */
+    void add(CachedObject object, HttpHead request) {
+        if (!closed) {
+            counter(Statistic.STORED).add(object.body == null ? 0 : 1);
+            index.add(
+                    object,
+                    old -> old.description().variant().matches(request),
+                    limits.maxVariants());
+            if (object.clearedBan < bans.newest()) {
+                sweepSoon();
+            }
+        }
+    }
+
+    private Set<Fill> fillsOf(String key) {
+        return fills.getOrDefault(key, Set.of());
+    }
+
+    private List<Fill> allFills() {
+        return fills.values().stream().flatMap(Set::stream).toList();
+    }
+
+    private @Nullable CachedObject select(Query query, List<CachedObject> variants) {
+        for (CachedObject object : variants) {
+            if (query.selects(object) && !removeIfBanned(object, query.request())) {
+                return object;
+            }
+        }
+        return null;
+    }
+
+    private boolean removeIfBanned(CachedObject object, @Nullable HttpHead request) {
+        boolean banned = bans.isBanned(object, request);
+        if (banned) {
+            counter(Statistic.BANNED).add(index.removeIf(object.key, object::equals).size());
+        }
+        return banned;
+    }
+
+    // ---- invalidation
+
+    @Override
+    public synchronized int purge(String key) {
+        List.copyOf(fillsOf(key)).forEach(Fill::cancel);
+        return countPurged(index.removeIf(key, _ -> true));
+    }
+
+    @Override
+    public synchronized int softPurge(String key, UnaryOperator<Lifetime> change) {
+        List.copyOf(fillsOf(key)).forEach(Fill::cancel);
+        return countPurged(changeLifetimes(index.peek(key), change));
+    }
+
+    @Override
+    public synchronized int purgeTags(Collection<String> tags, boolean soft) {
+        allFills().forEach(fill -> fill.tagsPurged(tags));
+        List<CachedObject> tagged =
+                tags.stream().flatMap(tag -> index.tagged(tag).stream()).distinct().toList();
+        if (soft) {
+            return countPurged(
+                    changeLifetimes(tagged, lifetime -> lifetime.expired(clock.wallMs())));
+        }
+        tagged.forEach(object -> index.removeIf(object.key, object::equals));
+        return countPurged(tagged);
+    }
+
+    private List<CachedObject> changeLifetimes(
+            List<CachedObject> objects, UnaryOperator<Lifetime> change) {
+        for (CachedObject object : objects) {
+            object.lifetime(change.apply(object.lifetime()));
+            index.removeIf(object.key, each -> each.lifetime().endMs() <= clock.wallMs());
+        }
+        return objects;
+    }
+
+    private int countPurged(List<CachedObject> objects) {
+        int responses = (int) objects.stream().filter(object -> object.body != null).count();
+        counter(Statistic.PURGED).add(responses);
+        return responses;
+    }
+
+    @Override
+    public void ban(Ban ban) {
+        bans.add(ban, clock.wallMs());
+        count(Statistic.BANS);
+        sweepSoon();
+    }
+
+    private void sweepSoon() {
+        if (sweepPending.compareAndSet(false, true)) {
+            CompletableFuture.delayedExecutor(
+                            SWEEP_DELAY_MS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+                    .execute(this::sweepPendingBans);
+        }
+    }
+
+    private void sweepPendingBans() {
+        synchronized (sweepLock) {
+            sweepPending.set(false);
+            sweepBans();
+        }
+    }
+
+    /** Removes the banned objects that can be recognized without a request, and the spent bans. */
+    void sweepBans() {
+        long cleared;
+        synchronized (this) {
+            cleared =
+                    allFills().stream()
+                            .mapToLong(fill -> fill.clearedBan)
+                            .reduce(bans.newest(), Math::min);
+        }
+        bans.retire(
+                index.all()
+                        .filter(object -> !removeIfBanned(object, null))
+                        .mapToLong(object -> object.clearedBan)
+                        .reduce(cleared, Math::min));
+    }
+
+    /** Frees all objects. Fetches in progress finish, but are not stored. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        index.clear();
+    }
+
+    // ---- inspection
+
+    /** Returns the complete objects and marks. Those that change meanwhile may be missing. */
+    public java.util.stream.Stream<CachedObject> objects() {
+        return index.all().filter(object -> clock.wallMs() < object.lifetime().endMs());
+    }
+
+    /** Returns the complete objects and marks of a key, newest first. */
+    public List<CachedObject> objects(String key) {
+        return index.peek(key).stream()
+                .filter(object -> clock.wallMs() < object.lifetime().endMs())
+                .toList();
+    }
+
+    /** Returns the keys that are being fetched. */
+    public synchronized Set<String> fetchedKeys() {
+        return Set.copyOf(fills.keySet());
+    }
+
+    /** Returns the bans that some object has not been tested against, oldest first. */
+    public List<Ban> bans() {
+        return bans.bans();
+    }
+
+    public long objectCount() {
+        return index.objects();
+    }
+
+    /** Returns the memory that counts against the size limit. */
+    public long usedBytes() {
+        return index.usedBytes();
+    }
+
+    public void count(Statistic statistic) {
+        counter(statistic).increment();
+    }
+
+    public long total(Statistic statistic) {
+        return counter(statistic).sum();
+    }
+
+    private void countHit(CachedObject object, Statistic statistic) {
+        object.countHit();
+        count(statistic);
+    }
+
+    @SuppressWarnings("EnumOrdinal") // the list is built from the same constants
+    private LongAdder counter(Statistic statistic) {
+        return statistics.get(statistic.ordinal());
+    }
+}
