@@ -3,8 +3,10 @@ package io.aplomb.cluster.lease;
 import io.aplomb.cluster.lease.Suspicion.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node that does not hear a majority accuses nobody, because the fault is probably its own.
  * When it hears a majority again, every peer gets a full timeout.
+ *
+ * <p>A node learns of its own new session only when its daemon has applied the log up to there,
+ * which can take longer than the silence timeout. Until it announces the session, and for at most
+ * the daemon timeout, any answer from it therefore counts.
  *
  * <p>Not thread-safe.
  */
@@ -25,6 +31,9 @@ final class MajorityDetector {
 
     /** When this node learned of each node's current session. */
     private final Map<String, Long> sessionSinceNs = new HashMap<>();
+
+    /** The nodes whose session this node saw begin, and which have not announced it yet. */
+    private final Set<String> joining = new HashSet<>();
 
     private LeaseConfiguration configuration = LeaseConfiguration.NONE;
     private long connectedSinceNs = DISCONNECTED;
@@ -41,12 +50,16 @@ final class MajorityDetector {
 
     void configure(LeaseConfiguration next, long nowNs) {
         sessionSinceNs.keySet().retainAll(next.sessions().keySet());
+        joining.retainAll(next.sessions().keySet());
         next.sessions()
                 .forEach(
                         (node, session) -> {
                             LeaseConfiguration.Session known = configuration.sessions().get(node);
                             if (known == null || known.id() != session.id()) {
                                 sessionSinceNs.put(node, nowNs);
+                                if (!configuration.voters().isEmpty()) {
+                                    joining.add(node);
+                                }
                             }
                         });
         if (!next.timing().equals(configuration.timing())) {
@@ -58,6 +71,7 @@ final class MajorityDetector {
 
     /** Notes whether this node hears a majority. Call it before and after each heartbeat. */
     void update(long nowNs) {
+        joining.removeIf(this::hasAnnouncedSession);
         int heard = 0;
         for (String voter : configuration.voters()) {
             if (voter.equals(self) || isCurrent(peers.get(voter), nowNs)) {
@@ -66,6 +80,12 @@ final class MajorityDetector {
         }
         boolean connected = heard >= configuration.majority();
         connectedSinceNs = connected ? Math.min(connectedSinceNs, nowNs) : DISCONNECTED;
+    }
+
+    private boolean hasAnnouncedSession(String node) {
+        PeerContact peer = peers.get(node);
+        LeaseConfiguration.Session session = configuration.sessions().get(node);
+        return peer != null && session != null && peer.answeredNs(session.id()) > 0;
     }
 
     private boolean isCurrent(@Nullable PeerContact peer, long nowNs) {
@@ -126,8 +146,17 @@ final class MajorityDetector {
     /** Returns the time from which the silence of a session counts. */
     private long heardNs(String node, long session) {
         PeerContact peer = peers.get(node);
-        long sinceNs = Math.max(connectedSinceNs, sessionSinceNs.getOrDefault(node, 0L));
-        return Math.max(sinceNs, peer == null ? 0 : peer.answeredNs(session));
+        long beganNs = sessionSinceNs.getOrDefault(node, 0L);
+        long sinceNs = Math.max(connectedSinceNs, beganNs);
+        if (peer == null) {
+            return sinceNs;
+        }
+        long limitNs = beganNs + configuration.timing().daemonTimeoutNs();
+        return Math.max(
+                sinceNs,
+                joining.contains(node)
+                        ? Math.min(peer.answeredNs(), limitNs)
+                        : peer.answeredNs(session));
     }
 
     /** Returns when {@link #suspicions} next changes if no heartbeat arrives. */

@@ -67,6 +67,11 @@ final class PeerContact {
         return answeredNs > 0 && nowNs - answeredNs <= ageNs;
     }
 
+    /** Returns when the peer was last heard in any session, or 0 for never. */
+    long answeredNs() {
+        return answeredNs;
+    }
+
     /** Returns when the peer was last heard in a session, or 0 if it is not in that session. */
     long answeredNs(long session) {
         return latest != null && latest.sender().session() == session ? sessionAnsweredNs : 0;

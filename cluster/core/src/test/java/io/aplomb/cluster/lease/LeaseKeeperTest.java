@@ -181,6 +181,36 @@ class LeaseKeeperTest {
         assertThat(keeper("a").status((T0 + 3_000) * MS).heard()).isEmpty();
     }
 
+    /** Exchanges heartbeats every 200 ms, and returns whether a then reports b as silent. */
+    private boolean reportsSilence(long fromMs, long toMs) {
+        for (long atMs = fromMs; atMs < toMs; atMs += 200) {
+            keeper("a").keepalive(true, atMs * MS);
+            exchange(atMs);
+        }
+        Suspicion suspicion = send("a", "c", toMs).sender().suspicions().get("b");
+        return suspicion != null && suspicion.level() == Suspicion.Level.SILENT;
+    }
+
+    @Test
+    void newSession_thatItsNodeHasNotAppliedYet_isNotSilentUntilTheDaemonTimeout() {
+        start("b", LEASE_MS, T0 - 1);
+        keeper("a").configure(configuration(2, 0, LEASE_MS), T0 * MS);
+
+        assertThat(reportsSilence(T0, T0 + 29_000)).isFalse();
+        assertThat(reportsSilence(T0 + 29_200, T0 + 33_000)).isTrue();
+    }
+
+    @Test
+    void announcedSession_afterAReboot_isSilentAlthoughItsNodeAnswers() {
+        keeper("a").configure(configuration(2, 0, LEASE_MS), T0 * MS);
+        keeper("b").configure(configuration(2, 0, LEASE_MS), T0 * MS);
+        assertThat(reportsSilence(T0, T0 + 1_000)).isFalse();
+
+        start("b", LEASE_MS, T0 + 1_100);
+
+        assertThat(reportsSilence(T0 + 1_200, T0 + 3_400)).isTrue();
+    }
+
     @Test
     void longestGap_isTheAgeOfThePreviousAnswer() {
         exchange(T0);
