@@ -29,6 +29,7 @@ final class HeartbeatService implements Closeable {
 
     private final Selector selector;
     private final HeartbeatSockets sockets;
+    private final AddressResolution resolution = new AddressResolution();
     private final LeaseKeeper keeper;
     private final Runnable onChange;
     private HeartbeatNetwork network;
@@ -72,6 +73,7 @@ final class HeartbeatService implements Closeable {
     }
 
     void start() {
+        resolution.start();
         ProcessHardening.realTimeThreads("heartbeats").newThread(this::run).start();
     }
 
@@ -150,6 +152,7 @@ final class HeartbeatService implements Closeable {
             sockets.send(due.peer(), codec.encode(due.peer(), due.heartbeat()));
         }
         LeaseStatus status = keeper.status(nowNs);
+        resolution.update(network, status, configuration.timing());
         if (status.differsFrom(observed)) {
             observed = status;
             onChange.run();
@@ -168,6 +171,7 @@ final class HeartbeatService implements Closeable {
     public synchronized void close() throws IOException {
         long _ = exchange();
         closed = true;
+        resolution.close();
         sockets.close();
         selector.close();
     }

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.base.net.HostAddress;
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.linux.Namespaces;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.SystemCallException;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +23,8 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests against the real kernel, each in its own network namespace. */
 @Timeout(60)
@@ -61,6 +67,37 @@ class NetworkTest {
                 .filteredOn(event -> event instanceof NetworkEvent.AddressGone)
                 .extracting(event -> ((NetworkEvent.AddressGone) event).address().protocol())
                 .contains(OURS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.2", "198.51.100.1", "2001:db8::2"})
+    void resolution_thatWaitsForAReply_isRestartedByTheNextPacket(String destination)
+            throws Exception {
+        List<Boolean> waiting =
+                inNewNamespace(
+                        () -> {
+                            ip("link add port type veth peer name other");
+                            ip("link set other up");
+                            ip("link set port up");
+                            ip("address add 192.0.2.1/24 dev port");
+                            ip("address add 2001:db8::1/64 dev port nodad");
+                            ip("route add 198.51.100.0/24 via 192.0.2.254");
+                            return restartsAroundTwoPackets(InetAddress.ofLiteral(destination));
+                        });
+        assertThat(waiting).containsExactly(true, false, true);
+    }
+
+    private static List<Boolean> restartsAroundTwoPackets(InetAddress to) throws Exception {
+        IpAddress address = IpAddress.ofBytes(to.getAddress());
+        DatagramPacket packet = new DatagramPacket(new byte[1], 1, to, 9);
+        try (Neighbours neighbours = Neighbours.open();
+                DatagramSocket socket = new DatagramSocket()) {
+            socket.send(packet);
+            boolean first = neighbours.restartResolution(address);
+            boolean withoutPacket = neighbours.restartResolution(address);
+            socket.send(packet);
+            return List.of(first, withoutPacket, neighbours.restartResolution(address));
+        }
     }
 
     @Test

@@ -1,0 +1,107 @@
+package io.aplomb.linux.netlink;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.linux.SocketAddresses;
+import io.aplomb.linux.SystemCallException;
+import io.aplomb.linux.netlink.NetlinkReply.Attributes;
+import java.io.Closeable;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Client for the kernel's neighbour table, which ARP and IPv6 neighbour discovery fill
+ * (rtnetlink(7)). Requires Linux 5.0. Not thread-safe. Changes require CAP_NET_ADMIN.
+ */
+public final class Neighbours implements Closeable {
+    private static final int RTM_NEWNEIGH = 28;
+    private static final int RTM_GETNEIGH = 30;
+    private static final int NDA_DST = 1;
+    private static final int NUD_NONE = 0;
+    private static final int NUD_INCOMPLETE = 1;
+
+    /** The size of {@code struct ndmsg}, and the offset of its state. */
+    private static final int NEIGHBOUR_BYTES = 12;
+
+    private static final int STATE_OFFSET = 8;
+
+    /** The next hop to a destination: the destination itself, or a gateway. */
+    private record Hop(int linkIndex, IpAddress address) {}
+
+    private final NetlinkSocket socket;
+
+    private Neighbours(NetlinkSocket socket) {
+        this.socket = socket;
+    }
+
+    /** Opens an rtnetlink socket. */
+    public static Neighbours open() throws SystemCallException {
+        return new Neighbours(NetlinkSocket.open(Rtnetlink.NETLINK_ROUTE));
+    }
+
+    /**
+     * Restarts the resolution of the next hop to a destination, if the kernel is waiting for a
+     * reply. The next packet then sends a new request at once, instead of after the retransmission
+     * time of one second. Queued packets are kept.
+     *
+     * @return whether the kernel was waiting
+     * @throws SystemCallException with ENETUNREACH if there is no route, ENOENT if the hop has no
+     *     entry, or EPERM, among others
+     */
+    public boolean restartResolution(IpAddress destination) throws SystemCallException {
+        Optional<Hop> hop = nextHop(destination);
+        if (hop.isEmpty() || !isIncomplete(hop.get())) {
+            return false;
+        }
+        List<NetlinkReply> _ =
+                socket.request(message(RTM_NEWNEIGH, Rtnetlink.NLM_F_REPLACE, hop.get()));
+        return true;
+    }
+
+    private Optional<Hop> nextHop(IpAddress destination) throws SystemCallException {
+        byte[] header = new byte[Rtnetlink.ROUTE_BYTES];
+        header[0] = family(destination);
+        NetlinkMessage request =
+                new NetlinkMessage(Rtnetlink.RTM_GETROUTE, Rtnetlink.NLM_F_ACK, header)
+                        .attribute(Rtnetlink.RTA_DST, destination.toBytes());
+        for (NetlinkReply reply : socket.request(request)) {
+            if (reply.type() == Rtnetlink.RTM_NEWROUTE) {
+                Attributes route = reply.body().attributes(Rtnetlink.ROUTE_BYTES);
+                IpAddress address =
+                        route.bytes(Rtnetlink.RTA_GATEWAY)
+                                .map(IpAddress::ofBytes)
+                                .orElse(destination);
+                return route.number(Rtnetlink.RTA_OIF).map(index -> new Hop(index, address));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isIncomplete(Hop hop) throws SystemCallException {
+        return socket.request(message(RTM_GETNEIGH, 0, hop)).stream()
+                .filter(reply -> reply.type() == RTM_NEWNEIGH)
+                .anyMatch(reply -> reply.body().shortAt(STATE_OFFSET) == NUD_INCOMPLETE);
+    }
+
+    private static NetlinkMessage message(int type, int flags, Hop hop) {
+        byte[] header =
+                ByteBuffer.allocate(NEIGHBOUR_BYTES)
+                        .order(ByteOrder.nativeOrder())
+                        .put(0, family(hop.address()))
+                        .putInt(Integer.BYTES, hop.linkIndex())
+                        .putShort(STATE_OFFSET, (short) NUD_NONE)
+                        .array();
+        return new NetlinkMessage(type, Rtnetlink.NLM_F_ACK | flags, header)
+                .attribute(NDA_DST, hop.address().toBytes());
+    }
+
+    private static byte family(IpAddress address) {
+        return (byte) (address.v6() ? SocketAddresses.AF_INET6 : SocketAddresses.AF_INET);
+    }
+
+    @Override
+    public void close() {
+        socket.close();
+    }
+}
