@@ -6,7 +6,6 @@ import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.ClusterUnderLoad;
 import io.aplomb.system.cluster.HookReceiver;
-import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the alerts when machines fail: a script is called once per event, from whichever machine,
  * and a webhook once per root cause.
  */
-@SystemTest
-@ClusterLabOptIn
+@RunsClusters
 class ClusterAlertTest {
     private static final String SCRIPT = "/run/alert.sh";
     private static final String CALLS = "/run/alerts/calls";

@@ -3,7 +3,6 @@ package io.aplomb.system;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.ConfiguredCluster;
-import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * checked. Each step waits for an observable condition, so timing affects coverage but not
  * correctness.
  */
-@SystemTest
+@RunsClusters
 class ClusterConfigurationTest {
     @TempDir private Path directory;
 

@@ -4,16 +4,14 @@ import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.ClusterUnderLoad;
 import io.aplomb.system.cluster.MachineClock;
-import io.aplomb.testkit.SystemTest;
-import java.nio.file.Files;
+import io.aplomb.system.cluster.StateDisk;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a cluster under load with faults in its environment: wrong clocks and full disks. */
-@SystemTest
-@ClusterLabOptIn
+@RunsClusters
 class ClusterEnvironmentTest {
     private static final long DAY_S = 86_400;
 
@@ -47,25 +45,18 @@ class ClusterEnvironmentTest {
     void fullDisk_neverRunsASecondCopyAndRecovers() throws Exception {
         try (ClusterLab lab = lab()) {
             for (LabMachine machine : lab.machines()) {
-                Path state = Files.createDirectories(machine.directory().resolve("state"));
-                machine.runChecked(
-                        "mount",
-                        "-t",
-                        "tmpfs",
-                        "-o",
-                        "size=64m,mode=700",
-                        "tmpfs",
-                        state.toString());
+                StateDisk.create(machine);
             }
             try (ClusterUnderLoad cluster = ClusterUnderLoad.form(lab)) {
                 LabMachine holder = cluster.holder();
-                Path filler = holder.directory().resolve("state/filler");
-                holder.run("dd", "if=/dev/zero", "of=" + filler, "bs=64k");
+
+                StateDisk.fill(holder);
+                cluster.growLog(cluster.others(holder).getFirst());
                 // Wait for several changes that this machine cannot persist.
                 cluster.awaitChanges(10);
                 cluster.awaitTakeover(holder);
                 cluster.assertNeverTwice();
-                holder.runChecked("rm", filler.toString());
+                StateDisk.free(holder);
                 lab.daemon(holder).kill();
                 lab.startDaemon(holder);
                 cluster.awaitHealthy();

@@ -1,13 +1,18 @@
 package io.aplomb.system;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.ClusterUnderLoad;
-import io.aplomb.testkit.SystemTest;
+import io.aplomb.system.cluster.RestState;
+import io.aplomb.testkit.Polling;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,9 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
  * must be active exactly once and no change may be lost.
  */
 @TestInstance(Lifecycle.PER_CLASS)
-@SystemTest
-@ClusterLabOptIn
+@RunsClusters
 class ClusterFailureTest {
+    private static final long BEYOND_LEASE_MS = 3_500;
+
     @TempDir private static Path directory;
 
     private ClusterLab lab;
@@ -45,6 +51,11 @@ class ClusterFailureTest {
         cluster.resetGaps();
     }
 
+    @AfterEach
+    void repair() throws Exception {
+        lab.repair();
+    }
+
     @AfterAll
     void end() throws Exception {
         if (cluster != null) {
@@ -57,6 +68,12 @@ class ClusterFailureTest {
 
     private void report(String event) throws Exception {
         System.out.println(event + ": " + cluster.gaps());
+    }
+
+    /** The timeout of 30 s counts from the daemon's last message, shortly before the fault. */
+    private static void assertDaemonTimeoutHasPassed(long startNs) {
+        assertThat(Duration.ofNanos(System.nanoTime() - startNs))
+                .isGreaterThan(Duration.ofSeconds(28));
     }
 
     @Test
@@ -72,8 +89,10 @@ class ClusterFailureTest {
     @Test
     void killedDaemon_losesWhatItHeldBeforeOthersTakeIt() throws Exception {
         LabMachine holder = cluster.holder();
+        long startNs = System.nanoTime();
         lab.daemon(holder).kill();
         cluster.awaitTakeover(holder);
+        assertDaemonTimeoutHasPassed(startNs);
         report("daemon killed");
         lab.startDaemon(holder);
         cluster.awaitHealthy();
@@ -82,8 +101,10 @@ class ClusterFailureTest {
     @Test
     void stoppedDaemon_losesWhatItHeldBeforeOthersTakeIt() throws Exception {
         LabMachine holder = cluster.holder();
+        long startNs = System.nanoTime();
         lab.daemon(holder).signal(Signal.STOP);
         cluster.awaitTakeover(holder);
+        assertDaemonTimeoutHasPassed(startNs);
         report("daemon stopped");
         lab.daemon(holder).signal(Signal.CONT);
         cluster.awaitHealthy();
@@ -137,10 +158,12 @@ class ClusterFailureTest {
     void twoMachinesPartitionedFromEachOther_stayHealthy() throws Exception {
         LabMachine holder = cluster.holder();
         LabMachine other = cluster.others(holder).getFirst();
+        RestState before = cluster.awaitHealthy();
         lab.loseFrames(holder, other);
         lab.loseFrames(other, holder);
+        Polling.pause(BEYOND_LEASE_MS);
         lab.heal();
-        cluster.awaitHealthy();
+        cluster.assertUndisturbedSince(before);
     }
 
     @Test

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
+import io.aplomb.system.cluster.AdminSocket;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.MarkerLog;
-import io.aplomb.testkit.SystemTest;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests machines that join by themselves, networks that are added and removed, and recovery after
  * losing the majority.
  */
-@SystemTest
-@ClusterLabOptIn
+@RunsClusters
 class ClusterMembersTest {
     @TempDir private Path directory;
 
@@ -29,11 +30,8 @@ class ClusterMembersTest {
         ClusterLab lab =
                 ClusterLab.boot(
                         directory, Launcher.built(), names, List.of("192.168.1.", "192.168.2."));
-        for (LabMachine machine : lab.machines()) {
-            lab.startDaemon(machine);
-            awaitDaemon(lab, machine);
-        }
-        List<String> setup = new java.util.ArrayList<>(List.of("cluster", "setup", "members"));
+        lab.startDaemons(lab.machines());
+        List<String> setup = new ArrayList<>(List.of("cluster", "setup", "members"));
         for (LabMachine machine : lab.machines().subList(0, members)) {
             setup.addAll(List.of(machine.name(), "addr=" + machine.address()));
         }
@@ -43,17 +41,8 @@ class ClusterMembersTest {
         return lab;
     }
 
-    private static void awaitDaemon(ClusterLab lab, LabMachine machine) throws Exception {
-        lab.await(
-                "the daemon of " + machine.name(),
-                () -> lab.run(machine, "cluster", "token").exitCode() == 0);
-    }
-
-    private static void awaitStatus(ClusterLab lab, LabMachine machine, String expected)
-            throws Exception {
-        lab.await(
-                expected + " on " + machine.name(),
-                () -> lab.run(machine, "status").output().contains(expected));
+    private static String links(LabMachine machine) throws IOException {
+        return AdminSocket.of(machine).ask("corosync-cfgtool", "-s").output();
     }
 
     @Test
@@ -63,7 +52,7 @@ class ClusterMembersTest {
             LabMachine n3 = lab.machine("n3");
             String token = lab.runOrFail(n1, "cluster", "token").lines().findFirst().orElseThrow();
             lab.runOrFail(n3, "cluster", "join", n1.address(), "-p", token);
-            awaitStatus(lab, n1, "Online: [ n1 n2 n3 ]");
+            lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
             ProgramResult again = lab.run(n3, "cluster", "join", n1.address(), "-p", token);
             assertThat(again.output()).contains("already a member of the cluster 'members'");
 
@@ -78,13 +67,11 @@ class ClusterMembersTest {
             lab.await(
                     "the second network works",
                     () -> {
-                        String links = lab.runOrFail(n3, "corosync-cfgtool", "-s");
+                        String links = links(n3);
                         return links.contains("LINK ID 1") && !links.contains("disconnected");
                     });
             lab.unplug(n3, 0);
-            lab.await(
-                    "the first one does not",
-                    () -> lab.runOrFail(n3, "corosync-cfgtool", "-s").contains("disconnected"));
+            lab.await("the first one does not", () -> links(n3).contains("disconnected"));
             assertThat(lab.runOrFail(n1, "status")).contains("Online: [ n1 n2 n3 ]");
         }
     }
@@ -97,7 +84,7 @@ class ClusterMembersTest {
             lab.runOrFail(n1, "resource", "create", "d", "ocf:pacemaker:Dummy", "--wait=60");
             lab.machine("n2").powerOff();
             lab.machine("n3").powerOff();
-            awaitStatus(lab, n1, "No quorum: 1 of 3 voters");
+            lab.awaitStatus(n1, "No quorum: 1 of 3 voters");
             assertThat(lab.run(n1, "quorum", "unblock", "--force").output())
                     .contains("aplomb cluster recover n1");
             lab.runOrFail(n1, "cluster", "stop", "--force");
@@ -105,8 +92,8 @@ class ClusterMembersTest {
                     .contains("2 of 3 voters are a majority");
             lab.runOrFail(n1, "cluster", "recover", "n1", "--force");
             lab.runOrFail(n1, "cluster", "start", "--wait=60");
-            awaitStatus(lab, n1, "Online: [ n1 ]");
-            lab.await("d runs", () -> lab.runOrFail(n1, "status").contains("Started n1"));
+            lab.awaitStatus(n1, "Online: [ n1 ]");
+            lab.awaitStatus(n1, "Started n1");
         }
     }
 
@@ -120,17 +107,17 @@ class ClusterMembersTest {
             n1.powerOff();
             n2.powerOff();
             lab.bootAgain(n1);
-            awaitDaemon(lab, n1);
+            lab.awaitDaemon(n1);
             lab.runOrFail(n1, "cluster", "start");
-            awaitStatus(lab, n1, "No quorum: 1 of 2 voters");
+            lab.awaitStatus(n1, "No quorum: 1 of 2 voters");
             assertThat(lab.run(n1, "quorum", "unblock").exitCode()).isEqualTo(1);
             lab.runOrFail(n1, "quorum", "unblock", "--force");
-            lab.await("d runs", () -> lab.runOrFail(n1, "status").contains("Started n1"));
+            lab.awaitStatus(n1, "Started n1");
 
             lab.bootAgain(n2);
-            awaitDaemon(lab, n2);
+            lab.awaitDaemon(n2);
             lab.runOrFail(n2, "cluster", "start");
-            awaitStatus(lab, n2, "Online: [ n1 n2 ]");
+            lab.awaitStatus(n2, "Online: [ n1 n2 ]");
         }
     }
 
@@ -144,26 +131,26 @@ class ClusterMembersTest {
             lab.runOrFail(n1, "property", "set", "stonith-enabled=false");
             lab.runOrFail(n1, "resource", "create", "m", "ocf:aplomb:Marker", log.parameter());
             n1.powerOff();
-            awaitStatus(lab, n2, "No quorum: 1 of 2 voters");
+            lab.awaitStatus(n2, "No quorum: 1 of 2 voters");
             lab.runOrFail(n2, "quorum", "unblock", "--force");
             awaitMarker(lab, log, n2);
             n2.powerOff();
             lab.bootAgain(n1);
-            awaitDaemon(lab, n1);
+            lab.awaitDaemon(n1);
             lab.runOrFail(n1, "cluster", "start");
-            awaitStatus(lab, n1, "No quorum: 1 of 2 voters");
+            lab.awaitStatus(n1, "No quorum: 1 of 2 voters");
             lab.runOrFail(n1, "quorum", "unblock", "--force");
             awaitMarker(lab, log, n1);
             lab.runOrFail(n1, "resource", "create", "later", "ocf:pacemaker:Dummy");
 
             lab.bootAgain(n2);
             lab.isolate(n2);
-            awaitDaemon(lab, n2);
+            lab.awaitDaemon(n2);
             lab.runOrFail(n2, "cluster", "start");
-            awaitStatus(lab, n2, "n1 may have continued on its own since");
-            awaitStatus(lab, n2, "aplomb stonith confirm n1");
+            lab.awaitStatus(n2, "n1 may have continued on its own since");
+            lab.awaitStatus(n2, "aplomb stonith confirm n1");
             lab.heal();
-            awaitStatus(lab, n2, "Online: [ n1 n2 ]");
+            lab.awaitStatus(n2, "Online: [ n1 n2 ]");
             assertThat(lab.runOrFail(n2, "resource", "config")).contains("later");
             assertThat(log.violations("m")).as(lab.logs()).isEmpty();
         }
@@ -181,14 +168,13 @@ class ClusterMembersTest {
         try (ClusterLab lab = formed(2, 2)) {
             LabMachine n1 = lab.machine("n1");
             Path dog = Files.createFile(lab.shared().resolve("dog"));
-            lab.runOrFail(n1, "property", "set", "watchdog-device=" + dog, "lease-time=2s");
+            lab.runOrFail(n1, "property", "set", "watchdog-device=" + dog);
             lab.await(
-                    "both feed it",
-                    () -> lab.runOrFail(n1, "property").contains("have-watchdog: true"));
+                    "both feed it", () -> lab.pcs(n1, "property").contains("have-watchdog: true"));
             lab.runOrFail(n1, "property", "unset", "watchdog-device");
             lab.await(
                     "have-watchdog is false",
-                    () -> lab.runOrFail(n1, "property").contains("have-watchdog: false"));
+                    () -> lab.pcs(n1, "property").contains("have-watchdog: false"));
             assertThat(Files.readString(dog)).contains("V");
         }
     }

@@ -7,7 +7,6 @@ import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.testkit.ProjectDirectory;
-import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the unmodified scripts from the courses and the thesis, through links named like the
  * programs they call, on machines with the same names.
  */
-@SystemTest
-@ClusterLabOptIn
+@RunsClusters
 class ClusterSeedTest {
     private static final Path SEEDS =
             ProjectDirectory.root().resolveSibling("shared").resolve("seed-configs");
@@ -39,11 +37,7 @@ class ClusterSeedTest {
         ClusterLab lab =
                 ClusterLab.boot(
                         directory, Launcher.built(), List.of(first, second), List.of(network));
-        for (LabMachine machine : lab.machines()) {
-            lab.startDaemon(machine);
-            Path socket = machine.directory().resolve("state/admin.sock");
-            lab.await("daemon of " + machine.name(), () -> machine.hasFile(socket));
-        }
+        lab.startDaemons(lab.machines());
         lab.runOrFail(lab.machines().getFirst(), "links", links().toString());
         return lab;
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -92,6 +93,26 @@ public final class AddressObserver implements AutoCloseable {
     /** Returns the pairs of machines found holding the address at the same time, once per poll. */
     public synchronized List<String> violations() {
         return List.copyOf(violations);
+    }
+
+    /**
+     * Returns the current period in which one machine has held the address without interruption, if
+     * exactly one holds it.
+     */
+    public synchronized Optional<Activation> current() {
+        List<Activation> held = new ArrayList<>();
+        tenures.forEach(
+                (machine, tenure) -> {
+                    if (tenure.first() != Long.MAX_VALUE) {
+                        held.add(new Activation(machine, "since poll " + tenure.first()));
+                    }
+                });
+        return held.size() == 1 ? Optional.of(held.getFirst()) : Optional.empty();
+    }
+
+    /** Forgets the violations found so far. */
+    synchronized void forgetViolations() {
+        violations.clear();
     }
 
     /** Returns the longest time without a holder since the address was first seen. */

@@ -1,17 +1,24 @@
 package io.aplomb.system.cluster;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.aplomb.host.rpc.AdminClient;
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.lab.machine.LabMachine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
 
 /**
  * In-process client for a daemon's admin socket, using the same protocol as the program. It starts
@@ -20,20 +27,35 @@ import java.util.Optional;
 public final class AdminSocket {
     /** Result of a command. */
     public record Result(int exitCode, String output, String errors) {
-        boolean succeeded() {
+        public boolean succeeded() {
             return exitCode == 0;
+        }
+
+        /** Returns the standard output, followed by the standard error. */
+        public String text() {
+            return output + errors;
         }
     }
 
-    private final Path path;
+    /** Longer than any command of the tests takes, so that only a suspended daemon reaches it. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    private AdminSocket(Path path) {
-        this.path = path;
+    private final LabMachine machine;
+    private final Duration timeout;
+
+    private AdminSocket(LabMachine machine, Duration timeout) {
+        this.machine = machine;
+        this.timeout = timeout;
     }
 
     /** Returns the socket of a machine's daemon, whether or not it is running. */
     public static AdminSocket of(LabMachine machine) {
-        return new AdminSocket(machine.directory().resolve("state/admin.sock"));
+        return new AdminSocket(machine, TIMEOUT);
+    }
+
+    /** Returns the same socket with another timeout for each command. */
+    AdminSocket within(Duration limit) {
+        return new AdminSocket(machine, limit);
     }
 
     /** Runs a command that reads no file. */
@@ -46,12 +68,31 @@ public final class AdminSocket {
      *
      * @param input the content returned for any file that the command reads
      * @throws AdminClient.NotListeningException if no daemon is running
-     * @throws IOException if the daemon exits before responding
+     * @throws IOException if the daemon exits before responding, or does not respond in time
      */
     Result runWithInput(String input, String... arguments) throws IOException {
         TestCaller caller = new TestCaller(List.of(arguments), input);
-        int code = AdminClient.execute(path, caller);
-        return new Result(code, caller.stdout.text(), caller.stderr.text());
+        // The state directory may be a mount that only the machine sees.
+        Path path =
+                Path.of(
+                        "/proc/%d/root%s/admin.sock"
+                                .formatted(machine.init(), StateDisk.directory(machine)));
+        FutureTask<Integer> command = new FutureTask<>(() -> AdminClient.execute(path, caller));
+        Thread.ofVirtual().start(command);
+        try {
+            int code = command.get(timeout.toMillis(), MILLISECONDS);
+            return new Result(code, caller.stdout.text(), caller.stderr.text());
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed);
+        } catch (TimeoutException late) {
+            throw new IOException(machine.name() + " does not respond within " + timeout, late);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for " + machine.name());
+        } finally {
+            // The interrupt closes the connection of a command that is still waiting.
+            command.cancel(true);
+        }
     }
 
     private static final class Text {

@@ -18,7 +18,7 @@ import java.util.List;
 public final class ClientLoad implements AutoCloseable {
     private static final int CLIENTS = 4;
     private static final int SERVICE_PORT = 7;
-    private static final int PAUSE_MS = 10;
+    private static final int PAUSE_MS = 50;
     private static final int RESPONSE_TIMEOUT_MS = 500;
     private static final byte[] LINE = "are you there?\n".getBytes(US_ASCII);
 

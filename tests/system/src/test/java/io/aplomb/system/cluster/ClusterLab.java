@@ -9,12 +9,15 @@ import io.aplomb.lab.Lab.Settings;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.ProgramResult;
+import io.aplomb.lab.machine.Signal;
 import io.aplomb.lab.topology.FileSource;
 import io.aplomb.lab.topology.MachinePlan;
 import io.aplomb.lab.topology.MachinePlan.Endpoint;
 import io.aplomb.lab.topology.MachinePlan.PlacedFile;
 import io.aplomb.lab.topology.MachinePlan.ServicePlan;
 import io.aplomb.lab.topology.Topology;
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.system.cluster.AdminSocket.Result;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Polling.Probe;
 import io.aplomb.testkit.RequiredPrivileges;
@@ -26,6 +29,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +52,10 @@ public final class ClusterLab implements AutoCloseable {
     private static final int POWER_PORT = 623;
     private static final int LOG_TAIL_CHARACTERS = 6000;
     private static final int LOG_ERRORS = 3;
+    private static final int POLL_MS = 100;
+
+    /** Twice the longest wait that the cluster imposes, which is its daemon timeout of 30 s. */
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(60);
 
     private final Path directory;
     private final Path aplomb;
@@ -90,7 +99,7 @@ public final class ClusterLab implements AutoCloseable {
                 new Settings(directory, aplomb, List.of(LabScripts.directory()), _ -> {});
         ClusterLab lab = new ClusterLab(directory, aplomb, Lab.up(topology, settings));
         for (LabMachine machine : lab.machines()) {
-            machine.setVariable("APLOMB_STATE", machine.directory().resolve("state").toString());
+            machine.setVariable("APLOMB_STATE", StateDisk.directory(machine).toString());
         }
         return lab;
     }
@@ -171,6 +180,99 @@ public final class ClusterLab implements AutoCloseable {
         return outcome.output();
     }
 
+    /**
+     * Sends a pcs command to a machine's daemon from this process, which is much cheaper than
+     * {@link #run}. Requires it to succeed, and returns its output.
+     *
+     * @param command the arguments, separated by spaces
+     */
+    public String pcs(LabMachine machine, String command) throws IOException {
+        Result result = AdminSocket.of(machine).ask(("pcs " + command).split(" "));
+        assertThat(result.exitCode())
+                .as("%s: %s: %s", machine.name(), command, result.text())
+                .isZero();
+        return result.output();
+    }
+
+    /** Waits until the output of {@code pcs status} on a machine contains a text. */
+    public void awaitStatus(LabMachine machine, String expected) throws Exception {
+        await(
+                "the status on %s contains '%s'".formatted(machine.name(), expected),
+                () -> status(machine).contains(expected),
+                () -> status(machine));
+    }
+
+    /** Returns the output of {@code pcs status} on a machine, or the reason why there is none. */
+    public static String status(LabMachine machine) {
+        try {
+            return AdminSocket.of(machine).within(ClusterView.TIMEOUT).ask("pcs", "status").text();
+        } catch (IOException unanswered) {
+            return unanswered + "\n";
+        }
+    }
+
+    /** Waits until a machine's daemon accepts commands. */
+    public void awaitDaemon(LabMachine machine) throws Exception {
+        await("the daemon of %s responds".formatted(machine.name()), () -> responds(machine));
+    }
+
+    private static boolean responds(LabMachine machine) {
+        try {
+            Result _ = AdminSocket.of(machine).ask("pcs", "cluster", "status");
+            return true;
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    /** Starts the daemons of the machines, and waits until they accept commands. */
+    public void startDaemons(List<LabMachine> machines) throws Exception {
+        for (LabMachine machine : machines) {
+            startDaemon(machine);
+        }
+        for (LabMachine machine : machines) {
+            awaitDaemon(machine);
+        }
+    }
+
+    /** Ends a machine's daemon with a signal, and starts a new one as soon as it has exited. */
+    public void restartDaemon(LabMachine machine, Signal signal) throws Exception {
+        LabProcess old = daemon(machine);
+        old.signal(signal);
+        await("the daemon of %s exits".formatted(machine.name()), () -> !old.isAlive());
+        startDaemon(machine);
+    }
+
+    /** Undoes the faults that a failed test left behind, so that the next test can use the lab. */
+    public void repair() throws IOException {
+        heal();
+        for (LabMachine machine : machines()) {
+            if (!machine.isOn()) {
+                bootAgain(machine);
+            } else if (!daemon(machine).isAlive()) {
+                startDaemon(machine);
+            }
+            machine.signalAll(Signal.CONT);
+        }
+    }
+
+    /** Sends SIGKILL to a machine's watchdog process. */
+    public void killWatchdog(LabMachine machine) throws IOException {
+        List<ProcessHandle> found = new ArrayList<>();
+        for (long pid : machine.processes()) {
+            ProcessTable.find((int) pid)
+                    .filter(each -> each.commandLine().stream().anyMatch(ClusterLab::namesWatchdog))
+                    .flatMap(_ -> ProcessHandle.of(pid))
+                    .ifPresent(found::add);
+        }
+        assertThat(found).as("watchdog processes on %s", machine.name()).hasSize(1);
+        found.getFirst().destroyForcibly();
+    }
+
+    private static boolean namesWatchdog(String argument) {
+        return argument.startsWith("io.aplomb.cluster.watchdog.");
+    }
+
     /** Starts the daemon of a machine. */
     public LabProcess startDaemon(LabMachine machine) throws IOException {
         LabProcess daemon = machine.start(aplomb.toString(), "daemon");
@@ -186,6 +288,7 @@ public final class ClusterLab implements AutoCloseable {
     /** Boots a powered-off machine and starts its daemon. */
     public void bootAgain(LabMachine machine) throws IOException {
         machine.boot();
+        StateDisk.mountIfCreated(machine);
         startDaemon(machine);
     }
 
@@ -212,14 +315,29 @@ public final class ClusterLab implements AutoCloseable {
         lab.dropFrames(from, to);
     }
 
-    /** Reconnects all machines and stops dropping frames. */
+    /** Drops a random share of the frames to and from a machine, whose links stay up. */
+    public void dropShare(LabMachine machine, int percent) throws IOException {
+        lab.dropShare(machine, percent);
+    }
+
+    /** Delays every frame to and from a machine. */
+    public void slow(LabMachine machine, Duration delay) throws IOException {
+        lab.slow(machine, delay);
+    }
+
+    /** Reconnects all machines and stops dropping and delaying frames. */
     public void heal() throws IOException {
         lab.heal();
     }
 
     /** Waits for a condition. Shows all logs on timeout. */
     public void await(String description, Probe probe) throws Exception {
-        Polling.await(description, probe, this::logs);
+        await(description, probe, () -> "");
+    }
+
+    /** Waits for a condition. Shows the details and all logs on timeout. */
+    void await(String description, Probe probe, Supplier<String> details) throws Exception {
+        Polling.await(description, WAIT_LIMIT, POLL_MS, probe, () -> details.get() + logs());
     }
 
     /** Returns the first errors and the tails of all logs, for diagnosing a failure. */

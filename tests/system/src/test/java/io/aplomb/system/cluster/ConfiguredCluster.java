@@ -3,7 +3,6 @@ package io.aplomb.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.system.cluster.AdminSocket.Result;
 import io.aplomb.testkit.LinearizabilityChecker;
 import java.io.IOException;
@@ -42,13 +41,10 @@ public final class ConfiguredCluster implements AutoCloseable {
     public static ConfiguredCluster form(ClusterLab lab) throws Exception {
         List<String> setup = new ArrayList<>(List.of("pcs", "cluster", "setup", "configured"));
         for (LabMachine machine : lab.machines()) {
-            LabProcess _ = lab.startDaemon(machine);
             setup.add(machine.name());
             setup.addAll(ClusterLab.addressArguments(machine));
         }
-        for (LabMachine machine : lab.machines()) {
-            lab.await("daemon of " + machine.name(), () -> responds(machine));
-        }
+        lab.startDaemons(lab.machines());
         LabMachine first = lab.machines().getFirst();
         must(first, setup.toArray(String[]::new));
         must(first, "pcs", "cluster", "enable", "--all");
@@ -59,15 +55,6 @@ public final class ConfiguredCluster implements AutoCloseable {
             must(first, "pcs", "property", "set", property + "=0", "--force");
         }
         return new ConfiguredCluster(lab);
-    }
-
-    private static boolean responds(LabMachine machine) {
-        try {
-            Result _ = AdminSocket.of(machine).ask("pcs", "cluster", "status");
-            return true;
-        } catch (IOException notYet) {
-            return false;
-        }
     }
 
     private static boolean set(LabMachine machine, String property) throws IOException {

@@ -1,85 +1,88 @@
 package io.aplomb.system.cluster;
 
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.testkit.Polling;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Writer that continuously changes the configuration, on each machine in turn, and records the
- * accepted changes, which must never be lost.
+ * accepted changes, which must never be lost. Each change adds a cluster property. Thread-safe.
  */
-public final class WriteLoad implements AutoCloseable {
-    private static final String PREFIX = "written-";
-    private static final int PAUSE_MS = 200;
+final class WriteLoad implements AutoCloseable {
+    private static final int PAUSE_MS = 700;
 
-    private final ClusterLab lab;
+    /** Keeps a suspended or isolated machine from holding up the changes on the others. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private final List<LabMachine> machines;
     private final Thread thread;
-    private final NavigableSet<Integer> accepted = new TreeSet<>();
-    private volatile boolean stopped;
+    private final Set<String> accepted = new ConcurrentSkipListSet<>();
+    private final AtomicInteger attempts = new AtomicInteger();
+    private final AtomicInteger count = new AtomicInteger();
 
-    private WriteLoad(ClusterLab lab) {
-        this.lab = lab;
+    private WriteLoad(List<LabMachine> machines) {
+        this.machines = List.copyOf(machines);
         this.thread = Thread.ofPlatform().name("writer").unstarted(this::run);
     }
 
     /** Starts the writer. */
-    public static WriteLoad start(ClusterLab lab) {
-        WriteLoad load = new WriteLoad(lab);
+    static WriteLoad start(List<LabMachine> machines) {
+        WriteLoad load = new WriteLoad(machines);
         load.thread.start();
         return load;
     }
 
     private void run() {
-        List<LabMachine> machines = lab.machines();
         try {
-            for (int number = 1; !stopped; number++) {
-                LabMachine machine = machines.get(number % machines.size());
-                if (machine.isOn()) {
-                    write(machine, number);
-                }
+            for (int turn = 0; ; turn++) {
+                boolean _ = write(machines.get(turn % machines.size()), TIMEOUT);
                 Polling.pause(PAUSE_MS);
             }
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void write(LabMachine machine, int number) {
-        String target = lab.machines().getFirst().name();
+    /** Makes one change on a machine, and returns whether it was accepted in time. */
+    boolean write(LabMachine machine, Duration timeout) {
+        String property = "written-%06d".formatted(attempts.incrementAndGet());
         try {
-            ProgramResult outcome =
-                    lab.run(machine, "node", "attribute", target, PREFIX + number + "=yes");
-            if (outcome.exitCode() == 0) {
-                synchronized (this) {
-                    accepted.add(number);
-                }
+            AdminSocket socket = AdminSocket.of(machine).within(timeout);
+            if (!socket.ask("pcs", "property", "set", property + "=yes", "--force").succeeded()) {
+                return false;
             }
-        } catch (IOException | AssertionError died) {
-            // The machine lost power in the meantime, so the change was not acknowledged.
+        } catch (IOException unacknowledged) {
+            return false;
         }
+        accepted.add(property);
+        count.incrementAndGet();
+        return true;
     }
 
     /** Returns the number of accepted changes. */
-    public synchronized int count() {
-        return accepted.size();
+    int count() {
+        return count.get();
     }
 
-    /** Returns the accepted changes that are missing from a configuration's text. */
-    public synchronized List<Integer> missingIn(String configuration) {
-        return accepted.stream()
-                .filter(number -> !configuration.contains("\"" + PREFIX + number + "\""))
-                .collect(Collectors.toCollection(ArrayList::new));
+    /** Returns the properties that the configuration must have, oldest first. */
+    List<String> accepted() {
+        return List.copyOf(accepted);
+    }
+
+    /** Stops requiring these properties, so that they can be deleted. */
+    void forget(Collection<String> properties) {
+        properties.forEach(accepted::remove);
     }
 
     @Override
     public void close() {
-        stopped = true;
+        thread.interrupt();
         Polling.join(thread);
     }
 }

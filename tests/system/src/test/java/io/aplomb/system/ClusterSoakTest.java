@@ -1,0 +1,13 @@
+package io.aplomb.system;
+
+import io.aplomb.system.soak.Soak;
+import org.junit.jupiter.api.Test;
+
+/** Runs the fault injector for about a minute. {@code tests/soak/run} makes it run for longer. */
+@RunsClusters
+class ClusterSoakTest {
+    @Test
+    void seededFaults_runNothingTwiceAndStopNothingHealthy() throws Exception {
+        Soak.run(Launcher.built());
+    }
+}
