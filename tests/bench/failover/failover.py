@@ -8,6 +8,7 @@ from pathlib import Path
 
 from client import Client
 from machines import Lan
+from pauses import pause_table
 from peers import ADDRESS, PEERS, kill
 
 MACHINES = 3
@@ -129,6 +130,11 @@ def report(way, figures):
         yield cells
 
 
+def aligned(table):
+    widths = [max(map(len, column)) for column in zip(*table)]
+    return "\n".join("  ".join(cell.rjust(width) for cell, width in zip(row, widths)) for row in table)
+
+
 def main():
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("ended"))  # exit normally, so that cleanup runs
     folder, tag, *rest = sys.argv[1:]
@@ -141,15 +147,17 @@ def main():
             lan = Lan(f"{tag}{number}", MACHINES, folder / name)
             clusters[name] = PEERS[name](lan)
             clusters[name].set_up()
-        header = ["way", "peer", "n", "outage ms", "min", "max", "taken", "gone", "twice", "ratio"]
-        table = [header]
+        table = [["way", "peer", "n", "outage ms", "min", "max", "taken", "gone", "twice", "ratio"]]
+        pauses = []
         with open(folder / "raw.txt", "w") as raw:
             print("way peer role outage_ms taken_ms gone_ms twice_ms", file=raw)
             for plan in plans:
                 way, times = plan.split(":")
-                table += report(way, rounds(clusters, way, int(times), raw))
-        widths = [max(len(row[column]) for row in table) for column in range(len(header))]
-        text = "\n".join("  ".join(cell.rjust(width) for cell, width in zip(row, widths)) for row in table)
+                if way == "pause":
+                    pauses = pause_table(clusters, int(times), raw)
+                else:
+                    table += report(way, rounds(clusters, way, int(times), raw))
+        text = "\n\n".join(aligned(each) for each in (table, pauses) if len(each) > 1)
         (folder / "summary.txt").write_text(text + "\n")
         print(text)
     finally:

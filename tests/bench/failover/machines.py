@@ -1,5 +1,6 @@
 """Machines simulated with namespaces: a LAN with a client and three machines that boot and fail. Requires root on Linux."""
 
+import contextlib
 import ctypes
 import fcntl
 import os
@@ -19,6 +20,14 @@ PATIENCE_S = 120  # only reached after a failure
 
 def command(*words):
     subprocess.run(words, check=True)
+
+
+def send(pids, number):
+    for pid in pids:
+        try:
+            os.kill(pid, number)
+        except ProcessLookupError:
+            pass  # already exited
 
 
 def wait_for(what, holds):
@@ -94,6 +103,7 @@ class Machine:
         self.events = socket_in(namespace, socket.AF_NETLINK, socket.SOCK_RAW, socket.NETLINK_ROUTE)
         self.events.bind((0, RTMGRP_IPV4_IFADDR))
         self.holder = None
+        self.started = []
 
     def boot(self):
         """Boots the machine, with no addresses other than its own."""
@@ -126,7 +136,20 @@ class Machine:
     def start(self, log, *words, **more):
         """Starts a long-running program."""
         with open(self.disk / log, "a") as output:
-            return subprocess.Popen(self.inside(*words), stdin=subprocess.DEVNULL, stdout=output, stderr=output, **more)
+            self.started.append(subprocess.Popen(self.inside(*words), stdin=subprocess.DEVNULL, stdout=output, stderr=output, **more))
+        return self.started[-1]
+
+    @contextlib.contextmanager
+    def paused(self):
+        """Stops all processes of the machine except its init, and continues them afterwards. Its kernel keeps running."""
+        pids = [pid for pid, _ in self.processes() if pid != self.init]
+        send(pids, signal.SIGSTOP)
+        try:
+            yield
+        finally:
+            send(pids, signal.SIGCONT)
+            for each in self.started:
+                each.send_signal(signal.SIGCONT)  # nsenter stops itself when its child stops
 
     def ask(self, *words, **more):
         """Runs a program to completion; returns its exit status and output."""

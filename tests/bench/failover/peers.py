@@ -6,7 +6,7 @@ import signal
 import subprocess
 from pathlib import Path
 
-from machines import HERE, wait_for
+from machines import HERE, send, wait_for
 
 ADDRESS = "192.168.1.100"
 SERVICE = str(HERE / "service")
@@ -124,10 +124,11 @@ class Pacemaker(Cluster):
 class Aplomb(Cluster):
     """Aplomb, with one daemon per machine."""
 
-    program = str(HERE.parent.parent / "aplomb")
+    program = str(HERE.parents[2] / "aplomb")
 
-    def __init__(self, lan, address="ocf:heartbeat:IPaddr2", process=("ocf:heartbeat:anything", f"binfile={SERVICE}")):
+    def __init__(self, lan, address="ocf:heartbeat:IPaddr2", process=("ocf:heartbeat:anything", f"binfile={SERVICE}"), timing=None):
         super().__init__(lan)
+        self.timing = ["--timing", timing] if timing else []
         self.address_agent, self.process_agent = address, process
 
     def prepare(self):
@@ -142,7 +143,8 @@ class Aplomb(Cluster):
 
     def assemble(self):
         first = self.lan.machines[0]
-        self.words(first, "cluster", "setup", "bench", *sum(([each.name, f"addr={each.address}"] for each in self.lan.machines), []))
+        nodes = sum(([each.name, f"addr={each.address}"] for each in self.lan.machines), [])
+        self.words(first, "cluster", "setup", "bench", *nodes, *self.timing)
         self.words(first, "cluster", "start", "--all")
         self.words(first, "cluster", "enable", "--all")
 
@@ -180,16 +182,13 @@ class Aplomb(Cluster):
 
 
 def kill(pids):
-    for pid in pids:
-        try:
-            os.kill(pid, signal.SIGKILL)
-        except ProcessLookupError:
-            pass  # already exited with its parent
+    send(pids, signal.SIGKILL)
 
 
 PEERS = {
     "pacemaker": lambda lan: Pacemaker(lan),
     "pacemaker-1s": lambda lan: Pacemaker(lan, token_ms=1000),
     "aplomb": Aplomb,
+    "aplomb-fast": lambda lan: Aplomb(lan, timing="fast"),
     "aplomb-builtin": lambda lan: Aplomb(lan, "aplomb:IPaddr2", ("aplomb:Process", f"command={SERVICE}")),
 }
