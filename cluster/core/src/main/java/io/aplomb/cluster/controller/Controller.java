@@ -498,7 +498,7 @@ public final class Controller {
             case RESUMING -> resume(current, status.own(), now);
             case OUT -> join(current, status, now);
             case IN -> serve(current, status, now);
-            case STOPPING -> endSession(current, now);
+            case STOPPING -> endSession(current, status, now);
             case STARTING, LEFT -> {
                 // Nothing to do.
             }
@@ -578,12 +578,14 @@ public final class Controller {
     }
 
     /** Once all resources are stopped, ends the session if it is still active. */
-    private void endSession(ClusterState current, Now now) {
+    private void endSession(ClusterState current, LeaseStatus status, Now now) {
         if (!allStopped) {
             return;
         }
         boolean active = ownSession(current) != 0 || isOffered(current);
-        if (leaving && (leader == null || !active)) {
+        // Raft takes many seconds to give up a leader that has lost its majority.
+        boolean canCommit = leader != null && hearsMajority(current.membership(), status.heard());
+        if (leaving && (!canCommit || !active)) {
             leave();
         } else if (!active) {
             phase = Phase.OUT;
