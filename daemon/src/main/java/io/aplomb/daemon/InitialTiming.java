@@ -5,6 +5,7 @@ import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.command.AttributeTools;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.model.TimingProfile;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.StateDirectory;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class InitialTiming {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
-    private static final String PROPERTY = "timing";
+
     private static final long RETRY_MS = 200;
 
     private final Path file;
@@ -71,12 +72,14 @@ final class InitialTiming {
     private static boolean trySet(ClusterNode node, String profile) throws InterruptedException {
         try {
             ClusterState state = LiveCluster.await(node.currentState());
-            if (state.term() > 0 && state.property(PROPERTY) == null) {
+            if (state.term() > 0 && state.property(TimingProfile.PROPERTY) == null) {
                 LiveCluster.submit(
                         node,
                         new Command.ReplaceConfiguration(
                                 AttributeTools.withProperty(
-                                        state.configuration(), PROPERTY, Optional.of(profile)),
+                                        state.configuration(),
+                                        TimingProfile.PROPERTY,
+                                        Optional.of(profile)),
                                 state.version(),
                                 "root@" + node.self(),
                                 "pcs cluster setup --timing " + profile,

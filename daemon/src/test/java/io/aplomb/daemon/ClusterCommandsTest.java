@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.cli.client.ClusterRun;
 import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.controller.LeaseTerms;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.controller.VersionRange;
@@ -14,6 +15,8 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNodeFactory;
 import io.aplomb.cluster.node.SavedConfiguration;
 import io.aplomb.cluster.pcs.AgentCatalog;
+import io.aplomb.doctor.facts.HeartbeatStatus;
+import io.aplomb.doctor.gather.RunningCluster;
 import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.testkit.Polling;
@@ -28,7 +31,9 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -232,6 +237,44 @@ class ClusterCommandsTest {
                             "Node node2: UNCLEAN",
                             "Start node2 or",
                             "aplomb quorum unblock --force");
+        }
+    }
+
+    @Test
+    void heartbeatGap_isShownByStatus_andReadByDoctor() throws Exception {
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(pcs("status", "--full")).isZero();
+
+            assertThat(text(out))
+                    .contains("Heartbeats:\n  node2: longest gap 210 ms, limit 2400 ms\n")
+                    .doesNotContain("No heartbeats");
+            assertThat(RunningCluster.heartbeats(Map.of("APLOMB_STATE", directory.toString())))
+                    .containsExactly(new HeartbeatStatus("node2", 5405, true, true, 210, 2_400));
+        }
+    }
+
+    @Test
+    void status_warnsOfBlockedHeartbeats() throws Exception {
+        node.blocksHeartbeats();
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(pcs("status")).isZero();
+
+            assertThat(text(out)).contains("No heartbeats from node2", "UDP port 5405");
+        }
+    }
+
+    @Test
+    void status_namesTheResourcesThatMayStillRunOnALostNode() throws Exception {
+        long version = Objects.requireNonNull(node.state().session("node2")).termsVersion();
+        node.apply(
+                new Command.SetLeaseTerms(
+                        "node2", 1, version, new LeaseTerms(Set.of(), false, 100, Set.of("vip"))));
+        node.apply(new Command.NodeDown("node2", 1, false, "silence", 0));
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(pcs("status")).isZero();
+
+            assertThat(text(out))
+                    .contains("vip may still be running on node2", "stonith confirm node2");
         }
     }
 

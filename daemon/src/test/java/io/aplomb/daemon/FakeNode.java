@@ -36,6 +36,7 @@ public final class FakeNode implements ClusterNode {
     private Optional<String> lackOfQuorum = Optional.empty();
     private boolean idle = true;
     private int waits;
+    private boolean heartbeatsBlocked;
     private long appliedIndex = 42;
     private AgentDebugResult agentRun = new AgentDebugResult(0, false, "", "", "");
 
@@ -108,6 +109,11 @@ public final class FakeNode implements ClusterNode {
         losesQuorum("1 of 2 voters are reachable from here, 2 are needed");
     }
 
+    /** Simulates a firewall that drops heartbeats. */
+    public void blocksHeartbeats() {
+        heartbeatsBlocked = true;
+    }
+
     /** Makes the cluster never become idle. */
     public void staysBusy() {
         idle = false;
@@ -173,7 +179,8 @@ public final class FakeNode implements ClusterNode {
                     new NodeView.MemberView(
                             member.name(),
                             member.name().equals(self()) || state.isUp(member.name()),
-                            member.name().equals(self()) || state.isUp(member.name()),
+                            member.name().equals(self())
+                                    || (state.isUp(member.name()) && !heartbeatsBlocked),
                             40,
                             210,
                             900,

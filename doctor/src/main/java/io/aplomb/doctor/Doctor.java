@@ -5,9 +5,11 @@ import com.google.gson.JsonParseException;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.doctor.check.CheckRunner;
 import io.aplomb.doctor.check.DetectedProblem;
+import io.aplomb.doctor.check.HeartbeatChecks;
 import io.aplomb.doctor.check.PlatformChecks;
 import io.aplomb.doctor.check.Problem;
 import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.doctor.facts.HeartbeatStatus;
 import io.aplomb.doctor.facts.MachineFacts;
 import io.aplomb.doctor.facts.NodeSummary;
 import io.aplomb.doctor.gather.FactGatherer;
@@ -64,17 +66,18 @@ public final class Doctor {
     }
 
     /** Returns this machine's report as one line of JSON. */
-    public String report(Optional<Element> cib) {
-        return GSON.toJson(examine(cib));
+    public String report(Optional<Element> cib, List<HeartbeatStatus> heartbeats) {
+        return GSON.toJson(examine(cib, heartbeats));
     }
 
-    private Report examine(Optional<Element> cib) {
+    private Report examine(Optional<Element> cib, List<HeartbeatStatus> heartbeats) {
         MachineFacts facts = gatherer.gather(cib);
-        List<Finding> findings =
-                findings(
-                        facts.card().machine(),
+        List<DetectedProblem> found =
+                new ArrayList<>(
                         CheckRunner.of(facts, OffsetDateTime.now(ZoneId.systemDefault()), french));
-        return new Report(facts.card(), findings);
+        found.addAll(HeartbeatChecks.of(heartbeats));
+        found.sort(Comparator.comparing(DetectedProblem::severity));
+        return new Report(facts.card(), findings(facts.card().machine(), found));
     }
 
     /**
@@ -82,8 +85,9 @@ public final class Doctor {
      *
      * @param cib the CIB of the local cluster; empty if there is none
      */
-    List<Finding> platform(Optional<Element> cib, List<MachineResponse> others) {
-        Report local = examine(cib);
+    List<Finding> platform(
+            Optional<Element> cib, List<HeartbeatStatus> heartbeats, List<MachineResponse> others) {
+        Report local = examine(cib, heartbeats);
         List<Finding> all = new ArrayList<>(orHealthy(local.card().machine(), local.findings()));
         for (MachineResponse response : others) {
             all.addAll(findings(Optional.of(local.card()), response));
@@ -105,9 +109,13 @@ public final class Doctor {
     }
 
     private List<Finding> orHealthy(String machine, List<Finding> findings) {
-        return findings.isEmpty()
-                ? findings(machine, List.of(DetectedProblem.of(Problem.HEALTHY)))
-                : findings;
+        if (findings.stream().anyMatch(each -> rank(each) != Problem.Severity.FINE.ordinal())) {
+            return findings;
+        }
+        List<Finding> all =
+                new ArrayList<>(findings(machine, List.of(DetectedProblem.of(Problem.HEALTHY))));
+        all.addAll(findings);
+        return all;
     }
 
     private List<Finding> findings(Optional<NodeSummary> first, MachineResponse response) {

@@ -49,7 +49,7 @@ public final class LocalDiagnostics {
     /** Handles that request, given without the service name. */
     public String handle(List<String> arguments) {
         return new Doctor(gatherer, arguments.contains(FRENCH))
-                .report(RunningCluster.cib(environment));
+                .report(RunningCluster.cib(environment), RunningCluster.heartbeats(environment));
     }
 
     /**
@@ -66,7 +66,9 @@ public final class LocalDiagnostics {
     List<Finding> findings(RemoteMachines others, boolean french) {
         return new Doctor(gatherer, french)
                 .platform(
-                        RunningCluster.cib(environment), RemoteDiagnostics.collect(others, french));
+                        RunningCluster.cib(environment),
+                        RunningCluster.heartbeats(environment),
+                        RemoteDiagnostics.collect(others, french));
     }
 
     /** Checks configuration files alone, independently of the machine they are meant for. */

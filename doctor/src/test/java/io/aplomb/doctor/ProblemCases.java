@@ -7,6 +7,7 @@ import io.aplomb.doctor.check.CertificateChecks;
 import io.aplomb.doctor.check.ClusterChecks;
 import io.aplomb.doctor.check.ConfigurationChecks;
 import io.aplomb.doctor.check.DetectedProblem;
+import io.aplomb.doctor.check.HeartbeatChecks;
 import io.aplomb.doctor.check.MachineChecks;
 import io.aplomb.doctor.check.NetworkChecks;
 import io.aplomb.doctor.check.PlatformChecks;
@@ -19,6 +20,7 @@ import io.aplomb.doctor.facts.Disk;
 import io.aplomb.doctor.facts.Firewall;
 import io.aplomb.doctor.facts.Firewall.Chain;
 import io.aplomb.doctor.facts.Firewall.Verdict;
+import io.aplomb.doctor.facts.HeartbeatStatus;
 import io.aplomb.doctor.facts.HostEnvironment;
 import io.aplomb.doctor.facts.KernelSettings;
 import io.aplomb.doctor.facts.Listener;
@@ -395,7 +397,15 @@ final class ProblemCases {
         return ClusterChecks.of(read(script).clusters().getFirst(), NOW);
     }
 
+    private static List<DetectedProblem> heartbeats(boolean connected, boolean heard, long gapMs) {
+        return HeartbeatChecks.of(
+                List.of(new HeartbeatStatus("b", 5405, connected, heard, gapMs, 1_000)));
+    }
+
     private void clusters() {
+        add(Problem.HEARTBEATS_BLOCKED, heartbeats(true, false, 0), heartbeats(false, false, 0));
+        add(Problem.HEARTBEAT_GAP, heartbeats(true, true, 801), heartbeats(true, true, 800));
+        add(Problem.HEARTBEATS_TIMELY, heartbeats(true, true, 800), heartbeats(true, true, 801));
         List<DetectedProblem> healthy = cluster(CLUSTER);
         String unfenced =
                 CLUSTER.replaceAll("pcs stonith.*", "pcs property set stonith-enabled=false");

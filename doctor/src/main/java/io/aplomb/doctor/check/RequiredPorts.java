@@ -37,6 +37,7 @@ public final class RequiredPorts {
             if (member.name().equals(machine)) {
                 all.add(new RequiredPort("tcp", EnrolClient.PORT, "other machines' daemons"));
                 all.add(new RequiredPort("tcp", member.linkPort(), "the cluster's links"));
+                all.add(new RequiredPort("udp", member.linkPort(), "the cluster's heartbeats"));
                 all.add(new RequiredPort("tcp", member.storePort(), "the cluster's store"));
             }
         }

@@ -1,10 +1,16 @@
 package io.aplomb.doctor.gather;
 
+import com.google.gson.FieldNamingPolicy;
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cli.client.ClusterRun;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.pcs.AgentCatalog;
+import io.aplomb.doctor.facts.HeartbeatStatus;
 import io.aplomb.host.process.StateDirectory;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -25,6 +31,32 @@ public final class RunningCluster {
      * @param environment locates the daemon
      */
     public static Optional<Element> cib(Map<String, String> environment) {
+        return pcs(environment, "cluster", "cib")
+                .flatMap(text -> CibReader.read(text, "cluster", new Diagnostics()));
+    }
+
+    /**
+     * Returns the heartbeats with each other node; empty if no node runs here.
+     *
+     * @param environment locates the daemon
+     */
+    public static List<HeartbeatStatus> heartbeats(Map<String, String> environment) {
+        return pcs(environment, "quorum", "status", "--output-format=json")
+                .map(RunningCluster::parseHeartbeats)
+                .orElse(List.of());
+    }
+
+    private static List<HeartbeatStatus> parseHeartbeats(String json) {
+        Gson gson =
+                new GsonBuilder()
+                        .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
+                        .create();
+        // A daemon of an earlier version does not report heartbeats.
+        JsonElement peers = JsonParser.parseString(json).getAsJsonObject().get("heartbeats");
+        return peers == null ? List.of() : List.of(gson.fromJson(peers, HeartbeatStatus[].class));
+    }
+
+    private static Optional<String> pcs(Map<String, String> environment, String... arguments) {
         if (!Files.exists(StateDirectory.of(environment).socket())) {
             return Optional.empty();
         }
@@ -39,10 +71,7 @@ public final class RunningCluster {
                                 out,
                                 discard,
                                 AgentCatalog.none())
-                        .run("pcs", List.of("cluster", "cib"));
-        return code == 0
-                ? CibReader.read(
-                        text.toString(StandardCharsets.UTF_8), "cluster", new Diagnostics())
-                : Optional.empty();
+                        .run("pcs", List.of(arguments));
+        return code == 0 ? Optional.of(text.toString(StandardCharsets.UTF_8)) : Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.pcs;
 
+import io.aplomb.cluster.model.TimingProfile;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -63,7 +64,7 @@ final class ClusterSetup {
 
     private static String timing(PcsOptions options) {
         Optional<String> profile = options.value("--timing");
-        if (profile.isPresent() && !List.of("default", "fast", "relaxed").contains(profile.get())) {
+        if (profile.isPresent() && TimingProfile.parse(profile.get()).isEmpty()) {
             throw InvalidCommand.because(
                     "'%s' is not a valid timing value, use 'default', 'fast', 'relaxed'"
                             .formatted(profile.get()));

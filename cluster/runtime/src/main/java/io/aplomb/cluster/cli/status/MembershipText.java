@@ -88,6 +88,7 @@ final class MembershipText {
             nodes.add(node);
         }
         json.put("nodes", nodes);
+        json.put("heartbeats", HeartbeatText.json(view, state.membership()));
         return PcsJson.text(json) + "\n";
     }
 }

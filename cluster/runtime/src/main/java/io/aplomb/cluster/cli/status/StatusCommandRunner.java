@@ -141,6 +141,7 @@ public final class StatusCommandRunner {
         if (call.cluster().isLive()) {
             if (show.full()) {
                 text.append(ClusterVersionText.of(call.cluster().node().state()));
+                text.append(HeartbeatText.section(call.cluster().node().view()));
                 text.append("\nPCSD Status:\n").append(reachable(call));
             }
             text.append(daemons(bootSettings.get()));

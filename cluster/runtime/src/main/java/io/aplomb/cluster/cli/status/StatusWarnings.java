@@ -4,6 +4,7 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.controller.UnguardedResources;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeView;
@@ -36,6 +37,9 @@ final class StatusWarnings {
             Membership membership = node.state().membership();
             view.lackOfQuorum()
                     .ifPresent(reason -> warnings.add(noQuorumWarning(reason, view, membership)));
+            warnings.addAll(HeartbeatText.warnings(view, membership));
+            UnguardedResources unguarded = UnguardedResources.of(node.state());
+            unguarded.byNode().keySet().forEach(name -> warnings.add(unguarded.explain(name)));
             warnings.addAll(twoNodeWarnings(snapshot, membership));
         }
         return warnings;
@@ -105,15 +109,16 @@ final class StatusWarnings {
                     "Two nodes, no-quorum-policy=ignore and no fencing: when "
                             + names
                             + " lose contact, neither can determine which of them is cut off."
-                            + " Configuration changes still need both; resources run only where a"
-                            + " lease allows"
+                            + " Both then continue alone, and every resource runs twice"
                             + remedy);
         }
         return List.of(
                 "Two nodes without a witness: when one of "
                         + names
                         + " is lost the other has no majority"
-                        + (fencing ? " until it has fenced it" : " and stops its resources")
+                        + (fencing
+                                ? " until it has fenced it"
+                                : ": it keeps its own resources, but takes over none")
                         + remedy);
     }
 

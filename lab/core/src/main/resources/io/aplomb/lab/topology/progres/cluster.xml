@@ -4,9 +4,6 @@
     <crm_config>
       <cluster_property_set id="cib-bootstrap-options">
         <nvpair id="cib-bootstrap-options-cluster-name" name="cluster-name" value="progres"/>
-        <!-- Many JVMs on one host delay each other, so half a second of silence must not count as a node failure. -->
-        <nvpair id="cib-bootstrap-options-beat-silence" name="beat-silence" value="800ms"/>
-        <nvpair id="cib-bootstrap-options-lease-time" name="lease-time" value="1s"/>
         <nvpair id="cib-bootstrap-options-stonith-enabled" name="stonith-enabled" value="false"/>
       </cluster_property_set>
     </crm_config>
