@@ -140,7 +140,9 @@ final class Generations {
             explained = true;
             effects.add(Effect.Report.of(ClusterEvent.Kind.DEGRADED, self, reason(state), now));
         }
-        if (QuorumPolicy.canFence(state) && now.monotonicNs() - sinceNs > STARTUP_TIMEOUT_NS) {
+        if (QuorumPolicy.canFence(state)
+                && !QuorumPolicy.inMaintenanceMode(state)
+                && now.monotonicNs() - sinceNs > STARTUP_TIMEOUT_NS) {
             sinceNs = now.monotonicNs();
             awaited(state).stream()
                     .filter(name -> !heard.contains(name))

@@ -39,7 +39,7 @@ final class LeaseCoordinator {
     private @Nullable LeaseTerms wanted;
     private boolean leaseHeld;
     private @Nullable Element evaluatedConfiguration;
-    private ManagedResources managed = new ManagedResources(Set.of(), Set.of(), Set.of());
+    private ManagedResources managed = new ManagedResources(Set.of(), Set.of(), Set.of(), Set.of());
     private long recheckNs;
 
     private Command.@Nullable SetLeaseTerms submitted;
@@ -102,7 +102,11 @@ final class LeaseCoordinator {
 
     /** Returns the resources that the watchdog should not guard. */
     private Set<String> toLeaveAlone(ClusterState state, NodeSession session, Now now) {
-        Set<String> committed = session.terms().unguarded();
+        Set<String> committed = new HashSet<>(session.terms().unguarded());
+        if (!session.up()) {
+            // The end of a session adds the frozen resources, which this node must still stop.
+            committed.retainAll(configuration.unguarded());
+        }
         evaluate(state, now);
         boolean maintenance =
                 managed.nodesInMaintenance().contains(self)
@@ -124,7 +128,8 @@ final class LeaseCoordinator {
                 .filter(
                         each ->
                                 !leaseHeld
-                                        || (managed.all().contains(each) && !here.isProbed(each)))
+                                        || (managed.probed().contains(each)
+                                                && !here.isProbed(each)))
                 .forEach(resources::add);
         return resources;
     }
@@ -136,7 +141,7 @@ final class LeaseCoordinator {
         evaluatedConfiguration = state.configuration();
         recheckNs = now.monotonicNs() + RECHECK_NS;
         try {
-            managed = ManagedResources.of(state.cib(), now.time());
+            managed = ManagedResources.of(state.cib(), self, now.time());
         } catch (RuntimeException | StackOverflowError _) {
             // The leader reports this configuration and changes nothing, so neither does this node.
         }

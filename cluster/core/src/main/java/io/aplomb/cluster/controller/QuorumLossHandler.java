@@ -100,6 +100,9 @@ final class QuorumLossHandler {
     void applied(Command command) {
         if (command.equals(proof)) {
             proof = null;
+        } else if (command instanceof Command.NodeUp up) {
+            // A confirmation may have arrived when the link was already up again.
+            connected(up.node());
         }
     }
 
@@ -176,14 +179,20 @@ final class QuorumLossHandler {
     }
 
     private void fenceOrWarn(ClusterState state, String other, Now now, List<Effect> effects) {
-        if (QuorumPolicy.canFence(state)) {
+        if (QuorumPolicy.canFence(state) && QuorumPolicy.inMaintenanceMode(state)) {
+            warnOnce(
+                    ("%1$s is not responding, and is not fenced in maintenance mode; if you know"
+                                    + " that it is down: aplomb stonith confirm %1$s")
+                            .formatted(other),
+                    now,
+                    effects);
+        } else if (QuorumPolicy.canFence(state)) {
             if (!fencing && now.monotonicNs() >= fencingRetryNs) {
                 fencing = true;
                 effects.add(new Effect.Fence(other, "off", FENCING_TIMEOUT_MS, 0));
             }
-        } else if (!warned) {
-            warned = true;
-            report(
+        } else {
+            warnOnce(
                     ("%s is not responding, and a two-node cluster cannot determine"
                                     + " whether the peer is down: local resources keep running, nothing is"
                                     + " taken over. To avoid this, add a third small machine: aplomb quorum"
@@ -192,6 +201,13 @@ final class QuorumLossHandler {
                             .formatted(other, other, other),
                     now,
                     effects);
+        }
+    }
+
+    private void warnOnce(String text, Now now, List<Effect> effects) {
+        if (!warned) {
+            warned = true;
+            report(text, now, effects);
         }
     }
 

@@ -37,6 +37,11 @@ final class QuorumPolicy {
         return FencingCoordinator.hasDevices(state) && fencingEnabled(state);
     }
 
+    /** Returns whether {@code maintenance-mode} is set, under which no node is fenced. */
+    static boolean inMaintenanceMode(ClusterState state) {
+        return Cibs.isTrue(state.property("maintenance-mode"));
+    }
+
     static boolean isOneOfTwoVoters(ClusterState state, String node) {
         return state.membership().voters() == 2
                 && state.membership().find(node).filter(Member::votes).isPresent();

@@ -3,6 +3,7 @@ package io.aplomb.cluster.schedule;
 import io.aplomb.cluster.model.Element;
 import java.time.OffsetDateTime;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -17,18 +18,23 @@ import java.util.Set;
  * @param unmanaged those that are unmanaged on every node
  * @param nodesInMaintenance the nodes on which nothing is managed, not even resources that were
  *     deleted from the configuration
+ * @param probed the resources that the scheduler probes on the node for which this was evaluated
  */
 public record ManagedResources(
-        Set<String> all, Set<String> unmanaged, Set<String> nodesInMaintenance) {
+        Set<String> all,
+        Set<String> unmanaged,
+        Set<String> nodesInMaintenance,
+        Set<String> probed) {
     /** Copies the sets. */
     public ManagedResources {
         all = Set.copyOf(all);
         unmanaged = Set.copyOf(unmanaged);
         nodesInMaintenance = Set.copyOf(nodesInMaintenance);
+        probed = Set.copyOf(probed);
     }
 
-    /** Evaluates the configuration of a CIB, ignoring its status. */
-    public static ManagedResources of(Element cib, OffsetDateTime now) {
+    /** Evaluates the configuration of a CIB for a node, ignoring its status. */
+    public static ManagedResources of(Element cib, String nodeName, OffsetDateTime now) {
         Cluster cluster =
                 ConfigurationReader.read(cib.withoutChildren(child -> child.is("status")), now);
         Set<String> all = new HashSet<>();
@@ -40,7 +46,29 @@ public record ManagedResources(
                 nodes.add(node.name);
             }
         }
-        return new ManagedResources(all, unmanaged, nodes);
+        return new ManagedResources(all, unmanaged, nodes, probed(cluster, nodeName));
+    }
+
+    private static Set<String> probed(Cluster cluster, String nodeName) {
+        Set<String> probed = new HashSet<>();
+        Node node = cluster.nodesByName.get(nodeName.toLowerCase(Locale.ROOT));
+        if (node != null && cluster.settings.startupProbes()) {
+            new ConstraintReader(cluster).readAll();
+            new NodeScoring(cluster).applyAll();
+            for (Resource resource : cluster.resources) {
+                resource.eachPrimitive(
+                        primitive -> {
+                            if (!primitive.fenceDevice && Probes.mayProbe(primitive, node)) {
+                                probed.add(historyName(primitive));
+                            }
+                        });
+            }
+        }
+        return probed;
+    }
+
+    private static String historyName(Resource resource) {
+        return resource.inAnonymousClone() ? resource.baseId() : resource.id;
     }
 
     private static void collect(
@@ -48,7 +76,7 @@ public record ManagedResources(
         boolean managed = parentManaged && resource.managed;
         resource.children().forEach(child -> collect(child, managed, all, unmanaged));
         if (resource instanceof Primitive && !resource.fenceDevice) {
-            String name = resource.inAnonymousClone() ? resource.baseId() : resource.id;
+            String name = historyName(resource);
             all.add(name);
             if (!managed) {
                 unmanaged.add(name);

@@ -115,7 +115,7 @@ final class Probes {
         return true;
     }
 
-    private static boolean mayProbe(Primitive resource, Node node) {
+    static boolean mayProbe(Primitive resource, Node node) {
         Candidate allowed = resource.allowed.get(node);
         if (resource.exclusiveDiscovery || resource.top().exclusiveDiscovery) {
             return allowed != null && allowed.discovery == Candidate.Discovery.EXCLUSIVE;

@@ -238,6 +238,108 @@ class ClusterScenarioTest {
     }
 
     @Test
+    void twoNodes_inMaintenanceMode_doNotFenceEachOther() {
+        onEachSeed(
+                SEEDS,
+                Shape.of(2).withDevice(true),
+                cluster -> {
+                    Unmanaging.MAINTENANCE_MODE.apply(cluster, cluster.owner(VIP));
+                    cluster.isolate(cluster.owner(VIP));
+                    cluster.run(10_000);
+                    cluster.assertUndisturbed();
+                });
+    }
+
+    @Test
+    void twoNodes_stoppedInMaintenanceMode_firstToStartDoesNotFenceTheOther() {
+        onEachSeed(
+                SEEDS,
+                Shape.of(2).withDevice(true),
+                cluster -> {
+                    Unmanaging.MAINTENANCE_MODE.apply(cluster, cluster.owner(VIP));
+                    for (SimulatedNode node : cluster.nodes()) {
+                        node.tell(new Input.LeaveRequested());
+                        cluster.await("it leaves", 5_000, () -> !node.hasDaemon());
+                        cluster.run(3_000);
+                    }
+                    cluster.nodes().getLast().boot();
+                    cluster.run(30_000);
+                    assertThat(cluster.disturbances())
+                            .as(cluster::tail)
+                            .noneMatch(each -> each.contains("is fenced"));
+                });
+    }
+
+    @Test
+    void twoNodes_confirmationThatCameTooLate_doesNotApplyToTheNextLoss() {
+        onEachSeed(
+                SEEDS,
+                Shape.of(2),
+                cluster -> {
+                    SimulatedNode returned = cluster.owner(VIP);
+                    Unmanaging.MAINTENANCE_MODE.apply(cluster, returned);
+                    cluster.confirm(other(cluster, returned), returned);
+                    cluster.run(3_000);
+                    cluster.setProperty("maintenance-mode", "false");
+                    cluster.awaitRest();
+                    cluster.isolate(returned);
+                    cluster.run(10_000);
+                    cluster.assertUndisturbed();
+                });
+    }
+
+    @Test
+    void twoNodes_resourceWhoseStopFails_isKilled() {
+        onEachSeed(
+                SEEDS,
+                Shape.of(2),
+                cluster -> {
+                    SimulatedNode owner = cluster.owner(VIP);
+                    owner.failingStops().add(VIP);
+                    Unmanaging.set(
+                            cluster,
+                            "resources",
+                            "id",
+                            VIP,
+                            "meta_attributes",
+                            "target-role",
+                            "Stopped");
+                    cluster.await("it stops", 15_000, () -> !owner.active().contains(VIP));
+                });
+    }
+
+    @Test
+    void resource_neverProbedOnOneNode_doesNotWaitForItAfterMaintenance() {
+        onEachSeed(
+                SEEDS,
+                Shape.of(3),
+                cluster -> {
+                    SimulatedNode owner = cluster.owner(VIP);
+                    SimulatedNode excluded = other(cluster, owner);
+                    Element ban =
+                            Cibs.element("rsc_location", "id", "ban", "rsc", VIP)
+                                    .with("node", excluded.name())
+                                    .with("score", "-INFINITY")
+                                    .with("resource-discovery", "never");
+                    cluster.configure(
+                            cluster.state()
+                                    .configuration()
+                                    .withChanged(
+                                            child -> child.is("constraints"),
+                                            Cibs.element("constraints"),
+                                            all -> all.withChild(ban)));
+                    cluster.store().commit(new Command.CleanUp(VIP, excluded.name(), null, true));
+                    Unmanaging.MAINTENANCE_MODE.apply(cluster, owner);
+                    cluster.setProperty("maintenance-mode", "false");
+                    cluster.awaitRest();
+                    excluded.powerOff();
+                    cluster.run(5_000);
+                    cluster.owner(VIP).active().remove(VIP);
+                    cluster.await("recovery", 2_000, () -> cluster.locations().containsKey(VIP));
+                });
+    }
+
+    @Test
     void node_withStaleMemberList_isNotTakenOver_whileItsOldMajorityGrants() {
         onEachSeed(
                 SEEDS,

@@ -188,7 +188,9 @@ final class SimulatedDaemon {
         process.after(
                 SimulatedWatchdog.KILL_MS + cluster.random().nextInt(200),
                 () -> {
-                    executor.stopAll(except);
+                    Set<String> unguarded = new TreeSet<>(except);
+                    unguarded.addAll(configuration.unguarded());
+                    executor.stopAll(unguarded);
                     on(new Input.AllStopped());
                 });
     }

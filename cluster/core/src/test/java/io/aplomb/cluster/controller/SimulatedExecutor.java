@@ -42,8 +42,11 @@ final class SimulatedExecutor {
                         .after(
                                 cluster.random().nextInt(20),
                                 () -> {
-                                    stop(resource);
-                                    finish(request, 0, 1);
+                                    boolean fails = node.failingStops().contains(resource);
+                                    if (!fails) {
+                                        stop(resource);
+                                    }
+                                    finish(request, fails ? 1 : 0, 1);
                                 });
             }
             case "cancel" -> {

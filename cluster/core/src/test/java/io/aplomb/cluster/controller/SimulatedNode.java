@@ -17,6 +17,9 @@ final class SimulatedNode {
     /** The resources that actually run here. */
     private final Set<String> active = new TreeSet<>();
 
+    /** The resources whose agents cannot stop them. Killing them still works. */
+    private final Set<String> failingStops = new TreeSet<>();
+
     private @Nullable SimulatedDaemon daemon;
     private @Nullable SimulatedWatchdog watchdog;
     private @Nullable SimulatedExecutor lastExecutor;
@@ -77,6 +80,10 @@ final class SimulatedNode {
 
     Set<String> active() {
         return active;
+    }
+
+    Set<String> failingStops() {
+        return failingStops;
     }
 
     void activate(String resource) {
