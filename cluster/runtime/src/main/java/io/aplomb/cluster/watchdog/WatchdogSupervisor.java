@@ -26,10 +26,10 @@ final class WatchdogSupervisor {
     /** Interval of the requests for a status. */
     private static final long CHECK_INTERVAL_MS = 100;
 
-    /** Unanswered checks after which a process counts as hung. */
+    /** Unanswered checks after which a process counts as hung, if a successor is ready. */
     private static final int HUNG_CHECKS = 10;
 
-    /** The same for a process that has not answered yet or is stopping resources. */
+    /** The same without a successor, and for a process that is starting or stopping resources. */
     private static final int BUSY_HUNG_CHECKS = 50;
 
     /** Unanswered checks after which a successor is started, in case the process is hung. */
@@ -156,10 +156,11 @@ final class WatchdogSupervisor {
     }
 
     private boolean isHung(int missed, boolean busy) {
-        if (busy) {
+        if (busy || missed >= BUSY_HUNG_CHECKS) {
             return missed >= BUSY_HUNG_CHECKS;
         }
-        return missed >= HUNG_CHECKS
+        // On an overloaded machine, the process may recover before its successor has started.
+        return (missed >= HUNG_CHECKS && prepareSuccessor())
                 || (missed >= SUSPECT_CHECKS && outbox.hasRunOut(BootClock.nowNs()));
     }
 
