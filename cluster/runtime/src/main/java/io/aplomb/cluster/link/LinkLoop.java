@@ -51,6 +51,13 @@ final class LinkLoop implements LinkConnection.Owner {
 
     private final String self;
     private final long incarnation;
+
+    /**
+     * Exceeds the session numbers of all removed peers. One that is added again would reject a
+     * lower number as stale.
+     */
+    private long firstSession;
+
     private final LinkSettings settings;
     private final LinkListener listener;
     private final Clock clock;
@@ -203,11 +210,14 @@ final class LinkLoop implements LinkConnection.Owner {
 
     /** Starts monitoring a peer, unless it is already monitored. */
     void add(PeerState peer) {
-        PeerState _ = peers.putIfAbsent(peer.name(), peer);
+        if (peers.putIfAbsent(peer.name(), peer) == null) {
+            peer.watch().startAtSession(firstSession);
+        }
     }
 
     private void remove(PeerState peer) {
         peers.remove(peer.name());
+        firstSession = Math.max(firstSession, peer.watch().session() + 1);
         boolean wasUp = peer.isUp();
         for (LinkConnection connection : peer.connections()) {
             peer.lost(connection.link(), nowNs);

@@ -104,7 +104,12 @@ final class PeerFailureDetector {
         return links.get(link).state == LinkState.UP;
     }
 
-    /** Returns how often this node has declared the peer down. */
+    /** Sets the first session number. Call it before any input. */
+    void startAtSession(long first) {
+        session = first;
+    }
+
+    /** Returns the session number, which rises whenever this node declares the peer down. */
     long session() {
         return session;
     }

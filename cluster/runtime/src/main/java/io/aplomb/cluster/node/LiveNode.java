@@ -38,6 +38,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -86,6 +87,7 @@ final class LiveNode implements ClusterNode {
     private final NodeRejoins rejoins = new NodeRejoins(this);
     private final AlertService alerts;
     private final Consumer<Long> superseded;
+    private final AtomicBoolean rejoining = new AtomicBoolean();
     private final StoreSupervisor store;
 
     /** The membership last written to disk. */
@@ -248,7 +250,11 @@ final class LiveNode implements ClusterNode {
         return !stateMachine.state().departed().contains(subject.id().toString());
     }
 
+    /** Has this node replaced, once: both the controller and the store may ask for it. */
     private void rejoin(long generation) {
+        if (rejoining.getAndSet(true)) {
+            return;
+        }
         failureReason = "the other nodes continued without this node; it is rejoining them";
         LOG.warn("{} (generation {})", failureReason, generation);
         Thread.ofVirtual().start(() -> superseded.accept(generation));

@@ -151,6 +151,25 @@ class LinksTest {
     }
 
     @Test
+    void peerThatWasDownBefore_removedAndAddedAgain_comesUp() throws Exception {
+        Node a = start("a", 1, LENIENT_SETTINGS);
+        Node b = start("b", 1, LENIENT_SETTINGS);
+        connectAll(a, b);
+        a.events().await("up b");
+        b.events().await("up a");
+
+        // Each removal also makes the other end declare this one down, and count a session.
+        for (Node remover : List.of(b, a)) {
+            remover.links().setPeers(List.of(remover.self()));
+            a.events().await("down b");
+            b.events().await("down a");
+            connectAll(a, b);
+            a.events().await("up b");
+            b.events().await("up a");
+        }
+    }
+
+    @Test
     void nodeOfAnotherAuthority_isRefusedAndCounted() throws Exception {
         Node a = start("a", 1, LENIENT_SETTINGS);
         UUID id = UUID.randomUUID();
