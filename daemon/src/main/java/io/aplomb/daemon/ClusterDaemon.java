@@ -121,10 +121,10 @@ final class ClusterDaemon implements AutoCloseable {
         ClusterDaemon daemon = new ClusterDaemon(settings, nodes, agents, services, clock);
         try {
             if (daemon.lifecycle.isEnabled() || nodes.isDetached(state.path())) {
-                daemon.lifecycle.start();
+                daemon.lifecycle.startOrRetry();
             }
             return daemon;
-        } catch (IOException | RuntimeException failed) {
+        } catch (RuntimeException failed) {
             daemon.close();
             throw failed;
         }

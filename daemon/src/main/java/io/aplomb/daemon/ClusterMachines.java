@@ -10,6 +10,7 @@ import io.aplomb.cluster.cli.status.BootSettings;
 import io.aplomb.cluster.controller.ClusterVersion;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.controller.MemberRoles;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.MembershipCodec;
 import io.aplomb.cluster.controller.Reply;
@@ -18,6 +19,7 @@ import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeFiles;
+import io.aplomb.cluster.node.SessionEnd;
 import io.aplomb.cluster.pcs.ClusterRequest;
 import io.aplomb.cluster.pki.CertificateRequest;
 import io.aplomb.cluster.pki.ClusterAuthority;
@@ -47,9 +49,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterMachines implements MachineOperations {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMachines.class);
-
-    /** More voters would add little and slow down every commit. */
-    private static final int MAX_VOTERS = 5;
 
     /** Port of the links, the same as Corosync's. The store uses the next port. */
     static final int LINK_PORT = 5405;
@@ -182,7 +181,7 @@ final class ClusterMachines implements MachineOperations {
         } catch (GeneralSecurityException | IOException failed) {
             throw CommandFailure.because(String.valueOf(failed.getMessage()));
         }
-        introduce(membership);
+        introduce(membership, List.of());
         for (Member member : membership.members()) {
             if (setup.enable()) {
                 send(member, new EnrolRequest.Enable(true));
@@ -199,10 +198,10 @@ final class ClusterMachines implements MachineOperations {
      * Distributes the fingerprints that this machine knows to all members, so that any of them can
      * manage the cluster if this one fails.
      */
-    private void introduce(Membership membership) throws CommandFailure {
+    private void introduce(Membership membership, List<String> replaced) throws CommandFailure {
         Map<String, String> known = new HashMap<>(others.fingerprints());
         known.keySet().retainAll(membership.members().stream().map(Member::name).toList());
-        EnrolRequest introduction = new EnrolRequest.Introduce(known);
+        EnrolRequest introduction = new EnrolRequest.Introduce(known, replaced);
         for (Member member : membership.members()) {
             if (known.containsKey(member.name())) {
                 try {
@@ -232,13 +231,7 @@ final class ClusterMachines implements MachineOperations {
     private static Membership membership(String cluster, List<ClusterRequest.Host> hosts) {
         List<Member> members = new ArrayList<>();
         for (ClusterRequest.Host host : hosts) {
-            members.add(
-                    member(
-                            host,
-                            members.size() + 1,
-                            members.size() < MAX_VOTERS
-                                    ? Member.Kind.VOTER
-                                    : Member.Kind.LISTENER));
+            members.add(member(host, members.size() + 1, MemberRoles.forNewNode(members.size())));
         }
         return new Membership(cluster, UUID.randomUUID().toString(), 1, members);
     }
@@ -501,8 +494,7 @@ final class ClusterMachines implements MachineOperations {
     private void add(ClusterRequest.AddNode add, ToolCall call)
             throws CommandFailure, InterruptedException {
         Membership membership = running().state().membership();
-        Member.Kind kind =
-                membership.voters() < MAX_VOTERS ? Member.Kind.VOTER : Member.Kind.LISTENER;
+        Member.Kind kind = MemberRoles.forNewNode(membership.voters());
         Member member = admit(add.host(), kind, add.start(), call);
         if (add.enable()) {
             send(member, new EnrolRequest.Enable(true));
@@ -520,7 +512,13 @@ final class ClusterMachines implements MachineOperations {
         Membership membership = node.state().membership();
         if (membership.find(host.name()).isPresent()) {
             throw CommandFailure.because(
-                    "node '%s' is already a member of this cluster".formatted(host.name()));
+                    "node '%s' is already a member of this cluster".formatted(host.name()),
+                    "  if it was reinstalled, run there: aplomb cluster join MEMBER -p TOKEN");
+        }
+        if (kind == Member.Kind.WITNESS && membership.voters() >= MemberRoles.MAX_VOTERS) {
+            throw CommandFailure.because(
+                    "the cluster has %d voters and needs no witness"
+                            .formatted(membership.voters()));
         }
         ensureUnconfigured(host, false, call);
         Member member;
@@ -570,7 +568,7 @@ final class ClusterMachines implements MachineOperations {
                 EnrolReply _ = RemoteMachineClient.send(channel, new EnrolRequest.Destroy());
                 throw CommandFailure.because(refused.reason());
             }
-            introduce(extended);
+            introduce(extended, List.of(member.name()));
             return member;
         } catch (GeneralSecurityException failed) {
             throw CommandFailure.because(String.valueOf(failed.getMessage()));
@@ -588,24 +586,42 @@ final class ClusterMachines implements MachineOperations {
             if (!NodeSubject.isName(join.node())) {
                 return Optional.of("'%s' is not a valid node name".formatted(join.node()));
             }
-            if (membership.find(join.node()).isPresent()) {
-                return Optional.of(
-                        ("node '%1$s' is already a member of this cluster; if it was"
-                                        + " reinstalled, first run: aplomb cluster node remove %1$s")
-                                .formatted(join.node()));
-            }
             if (join.addresses().size() != networks) {
                 return Optional.of(
                         "this cluster has %d networks: specify one addr=ADDRESS for each"
                                 .formatted(networks));
             }
-            return Optional.empty();
+            return membership.find(join.node()).isPresent()
+                    ? refusalToReplace(join.node())
+                    : Optional.empty();
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+            return Optional.of("the daemon is shutting down");
         } catch (CommandFailure failure) {
             return Optional.of(String.join(" ", failure.lines()).replaceFirst("^Error: ", ""));
         }
     }
 
-    /** Admits a machine whose request has passed {@link #refusal}. */
+    /** Waits until a member can be replaced, or returns why it cannot. */
+    private Optional<String> refusalToReplace(String name)
+            throws CommandFailure, InterruptedException {
+        if (name.equals(machine.name())) {
+            return Optional.of("the joining machine has the same name as this one: " + name);
+        }
+        Optional<String> refusal =
+                SessionEnd.await(running(), name, SessionEnd.TIMEOUT).map(Reply.Refused::reason);
+        return refusal.or(
+                () ->
+                        lifecycle
+                                .node()
+                                .flatMap(node -> node.view().lackOfQuorum())
+                                .map(reason -> "the cluster has no quorum: " + reason));
+    }
+
+    /**
+     * Admits a machine whose request has passed {@link #refusal}. If it replaces a member, it keeps
+     * that member's number and role.
+     */
     void admit(EnrolRequest.Join join, EnrolChannel channel)
             throws CommandFailure, InterruptedException {
         List<String> addresses = Networks.resolved(join.addresses());
@@ -615,11 +631,14 @@ final class ClusterMachines implements MachineOperations {
                         now ->
                                 new Member(
                                         join.node(),
-                                        nextNumber(now),
+                                        now.find(join.node())
+                                                .map(Member::number)
+                                                .orElse(nextNumber(now)),
                                         UUID.randomUUID().toString(),
-                                        now.voters() < MAX_VOTERS
-                                                ? Member.Kind.VOTER
-                                                : Member.Kind.LISTENER,
+                                        now.find(join.node())
+                                                .filter(Member::votes)
+                                                .map(Member::kind)
+                                                .orElse(MemberRoles.forNewNode(now.voters())),
                                         addresses,
                                         join.linkPort(),
                                         join.storePort()));
@@ -643,6 +662,7 @@ final class ClusterMachines implements MachineOperations {
 
     private static Membership withMember(Membership membership, Member member) {
         List<Member> members = new ArrayList<>(membership.members());
+        members.removeIf(old -> old.name().equals(member.name()));
         members.add(member);
         return new Membership(
                 membership.cluster(), membership.id(), membership.generation(), members);
@@ -685,11 +705,7 @@ final class ClusterMachines implements MachineOperations {
             }
             failures.put(name, unreachable);
         }
-        List<Member> rest = new ArrayList<>(membership.members());
-        rest.remove(member);
-        Membership reduced =
-                new Membership(
-                        membership.cluster(), membership.id(), membership.generation(), rest);
+        Membership reduced = MemberRoles.without(membership, name, node.state()::isUp);
         if (LiveCluster.await(node.changeMembership(membership, reduced))
                 instanceof Reply.Refused refused) {
             throw CommandFailure.because(refused.reason());
@@ -703,5 +719,10 @@ final class ClusterMachines implements MachineOperations {
                                     .formatted(name)));
         }
         call.print(name + ": removed from the cluster\n");
+        for (Member promoted : reduced.members()) {
+            if (!membership.members().contains(promoted)) {
+                call.print(promoted.name() + ": is now a voter\n");
+            }
+        }
     }
 }

@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The command {@code cluster join MEMBER [addr=ADDRESS]... [-p TOKEN] [--enable]}, with which this
- * machine asks a member to admit it as a node.
+ * The command {@code cluster join MEMBER [addr=ADDRESS]... [-p TOKEN] [--enable] [--force]}, with
+ * which this machine asks a member to admit it as a node. It replaces an offline member of the same
+ * name. With {@code --force}, a stopped node discards its cluster data, once it has been admitted.
  */
 final class JoinCommand implements Tool {
     private static final String ADDRESS = "addr=";
@@ -32,7 +33,8 @@ final class JoinCommand implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure {
-        Arguments arguments = Arguments.of(call.arguments(), Set.of("--enable"), Set.of("-p"));
+        Arguments arguments =
+                Arguments.of(call.arguments(), Set.of("--enable", "--force"), Set.of("-p"));
         List<String> addresses = new ArrayList<>();
         List<String> members = new ArrayList<>();
         for (String argument : arguments.operands()) {
@@ -49,14 +51,14 @@ final class JoinCommand implements Tool {
         }
         try {
             EnrolReply.Status status = machine.status();
-            if (!status.cluster().isEmpty()) {
+            if (!status.cluster().isEmpty() && (status.running() || !arguments.has("--force"))) {
                 throw CommandFailure.because(
                         "this machine is already a member of the cluster '%s'"
                                 .formatted(status.cluster()),
-                        "  remove it first: aplomb cluster destroy");
+                        "  to discard its cluster data and join: aplomb cluster stop, then use --force");
             }
             join(members.getFirst(), addresses, arguments.value("-p"), call);
-            if (arguments.has("--enable")) {
+            if (arguments.has("--enable") || status.enabled()) {
                 lifecycle.enable(true);
             }
             return 0;

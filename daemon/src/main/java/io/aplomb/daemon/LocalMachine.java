@@ -28,6 +28,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -102,10 +103,14 @@ final class LocalMachine implements EnrolHandler {
                     destroy();
                     yield new EnrolReply.Done();
                 }
-                case EnrolRequest.Introduce(Map<String, String> hosts) -> {
+                case EnrolRequest.Introduce(Map<String, String> hosts, List<String> replaced) -> {
                     Map<String, String> others = new HashMap<>(hosts);
                     others.remove(name);
-                    new KnownHosts(state.path()).addNew(others);
+                    KnownHosts known = new KnownHosts(state.path());
+                    for (String each : replaced) {
+                        boolean _ = known.remove(each);
+                    }
+                    known.addNew(others);
                     yield new EnrolReply.Done();
                 }
                 case EnrolRequest.Forward forward when forward.equals(EventsCommand.REQUEST) ->
@@ -168,6 +173,7 @@ final class LocalMachine implements EnrolHandler {
     /** Configures this machine as a node, after deleting the state of any previous cluster. */
     synchronized void configure(ClusterIdentity identity, Membership membership)
             throws IOException {
+        lifecycle.cancelRetries();
         deleteClusterState();
         identity.save(state.path());
         new NodeFiles(state.path()).write(membership);

@@ -2,11 +2,14 @@ package io.aplomb.daemon;
 
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNodeFactory;
+import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,9 +18,14 @@ import org.slf4j.LoggerFactory;
 final class NodeLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+
     private final StateDirectory state;
     private final ClusterNodeFactory nodes;
     private volatile @Nullable ClusterNode running;
+
+    /** Why the start at boot failed, or null if it is not being retried. Guarded by this. */
+    private @Nullable String startFailure;
 
     NodeLifecycle(StateDirectory state, ClusterNodeFactory nodes) {
         this.state = state;
@@ -40,11 +48,46 @@ final class NodeLifecycle {
     }
 
     /**
+     * Starts the node, and retries in the background until it starts or is stopped. After a power
+     * failure its address may not be configured yet, and with a damaged store the daemon must stay
+     * available for the repair.
+     */
+    synchronized void startOrRetry() {
+        try {
+            start();
+            startFailure = null;
+        } catch (IOException failed) {
+            String reason = String.valueOf(failed.getMessage());
+            if (!reason.equals(startFailure)) {
+                LOG.error("the node cannot start, retrying: {}", reason);
+            }
+            startFailure = reason;
+            CompletableFuture.delayedExecutor(
+                            RETRY_DELAY.toMillis(),
+                            TimeUnit.MILLISECONDS,
+                            Thread::startVirtualThread)
+                    .execute(this::retry);
+        }
+    }
+
+    private synchronized void retry() {
+        if (startFailure != null) {
+            startOrRetry();
+        }
+    }
+
+    /** Ends the retries of {@link #startOrRetry}. */
+    synchronized void cancelRetries() {
+        startFailure = null;
+    }
+
+    /**
      * Stops the node.
      *
      * @return true if it left gracefully or was not running
      */
     public synchronized boolean stop(Duration timeout) {
+        cancelRetries();
         ClusterNode node = running;
         if (node == null) {
             return true;
@@ -57,6 +100,7 @@ final class NodeLifecycle {
 
     /** Stops the node's components, and leaves its resources running for the next daemon. */
     synchronized void detach() {
+        cancelRetries();
         ClusterNode node = running;
         if (node != null) {
             node.detach();
@@ -73,9 +117,9 @@ final class NodeLifecycle {
     /** Sets whether the node starts with the daemon. */
     public synchronized void enable(boolean enabled) throws IOException {
         if (!enabled) {
-            boolean _ = Files.deleteIfExists(state.enabled());
+            AtomicFile.delete(state.enabled());
         } else if (!isEnabled()) {
-            Files.createFile(state.enabled());
+            AtomicFile.writeSecret(state.enabled(), new byte[0]);
         }
     }
 }

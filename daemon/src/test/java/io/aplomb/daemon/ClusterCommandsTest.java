@@ -21,6 +21,7 @@ import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.testkit.Polling;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -442,6 +444,32 @@ class ClusterCommandsTest {
             assertThat(run("top")).isZero();
             assertThat(text(out)).contains("leader node1", "vip", "node2 joined");
         }
+    }
+
+    @Test
+    void enabledNode_thatCannotStartAtBoot_isRetried() throws Exception {
+        AtomicBoolean addressIsUp = new AtomicBoolean();
+        NodeLifecycle lifecycle =
+                new NodeLifecycle(
+                        new StateDirectory(directory),
+                        new ClusterNodeFactory() {
+                            @Override
+                            public ClusterNode start(Path state) throws IOException {
+                                if (!addressIsUp.getAndSet(true)) {
+                                    throw new IOException("Cannot assign requested address");
+                                }
+                                return node;
+                            }
+
+                            @Override
+                            public void recover(Path state, Membership survivors) {
+                                throw new AssertionError("asked to recover " + survivors);
+                            }
+                        });
+
+        lifecycle.startOrRetry();
+
+        Polling.await("the second attempt", () -> lifecycle.node().isPresent(), () -> "");
     }
 
     private ClusterDaemon daemon() throws Exception {

@@ -123,6 +123,14 @@ public sealed interface AlertEvent {
             implements AlertEvent {}
 
     /**
+     * A node lost or regained the quorum. Without a quorum nothing can be committed, so this event
+     * is never in the alert log: the node sends it itself.
+     *
+     * @param detail the reason for the loss
+     */
+    record QuorumChanged(String node, boolean present, String detail) implements AlertEvent {}
+
+    /**
      * An incident changed state. Sent only to recipients that group alerts by cause.
      *
      * @param subject the affected node or resource

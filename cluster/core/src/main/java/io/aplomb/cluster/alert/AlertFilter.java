@@ -58,7 +58,8 @@ record AlertFilter(Set<Category> categories, Set<String> attributes) {
      */
     boolean matches(AlertEvent event) {
         return switch (event) {
-            case AlertEvent.NodeChanged _ -> categories.contains(Category.NODE);
+            case AlertEvent.NodeChanged _, AlertEvent.QuorumChanged _ ->
+                    categories.contains(Category.NODE);
             case AlertEvent.Fenced _ -> categories.contains(Category.FENCING);
             case AlertEvent.OperationFinished operated ->
                     categories.contains(Category.RESOURCE) && !operated.isRoutineProbe();

@@ -111,6 +111,10 @@ public final class AlertFormatter {
             case NodeChanged node -> node(node);
             case Fenced fenced -> fencing(fenced);
             case OperationFinished operated -> operation(operated);
+            case AlertEvent.QuorumChanged quorum ->
+                    quorum.present()
+                            ? messages.format("quorum.regained", quorum.node())
+                            : messages.format("quorum.lost", quorum.node(), quorum.detail());
             case AttributeChanged attribute ->
                     attribute.value().isEmpty()
                             ? messages.format(

@@ -53,6 +53,11 @@ public final class EventFields {
                 fields.put("target_rc", Integer.toString(operated.targetRc()));
                 fields.put("exec_time", Long.toString(operated.executedMs()));
             }
+            case AlertEvent.QuorumChanged quorum -> {
+                fields.put("kind", "node");
+                fields.put("node", quorum.node());
+                fields.put("desc", quorum.present() ? "quorum regained" : "quorum lost");
+            }
             case AttributeChanged attribute -> {
                 fields.put("kind", "attribute");
                 fields.put("node", attribute.node());

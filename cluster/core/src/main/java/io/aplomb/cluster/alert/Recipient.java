@@ -42,4 +42,9 @@ public record Recipient(
     public Optional<String> option(String name) {
         return Optional.ofNullable(options.get(name)).filter(value -> !value.isEmpty());
     }
+
+    /** Returns whether this recipient's filter selects an event. */
+    public boolean selects(AlertEvent event) {
+        return selection.matches(event);
+    }
 }

@@ -53,6 +53,8 @@ final class AlertLogCodec {
             case AlertEvent.NodeChanged it -> out.setNodeChanged(write(it));
             case AlertEvent.Fenced it -> out.setFenced(write(it));
             case AlertEvent.OperationFinished it -> out.setOperationFinished(write(it));
+            case AlertEvent.QuorumChanged it ->
+                    throw new IllegalArgumentException("not replicated: " + it);
             case AlertEvent.AttributeChanged it -> out.setAttributeChanged(write(it));
             case AlertEvent.IncidentTransition it -> out.setIncidentTransition(write(it));
         }

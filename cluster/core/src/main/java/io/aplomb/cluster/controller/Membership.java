@@ -18,6 +18,9 @@ public record Membership(String cluster, String id, long generation, List<Member
     /** The same limit as Corosync's. */
     private static final int MAX_NETWORKS = 8;
 
+    /** Every node exchanges heartbeats with every other, so the traffic grows with the square. */
+    private static final int MAX_MEMBERS = 32;
+
     /** Copies the list. */
     public Membership {
         members = List.copyOf(members);
@@ -42,6 +45,9 @@ public record Membership(String cluster, String id, long generation, List<Member
      * because a host name can resolve differently on another node or at another time.
      */
     public Optional<String> validationError() {
+        if (members.size() > MAX_MEMBERS) {
+            return Optional.of("a cluster can have at most %d nodes".formatted(MAX_MEMBERS));
+        }
         Set<String> names = new HashSet<>();
         for (Member member : members) {
             List<String> addresses = member.addresses();

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 final class ClusterSetup {
 
     /** The maximum number of nodes in a cluster. */
-    static final int MAX_NODES = 16;
+    static final int MAX_NODES = 32;
 
     private static final Set<String> KEYWORDS = Set.of("transport", "totem", "quorum");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,64}");

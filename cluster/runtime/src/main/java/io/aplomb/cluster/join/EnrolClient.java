@@ -62,8 +62,10 @@ public final class EnrolClient {
                         throw new EnrolException(
                                 Reason.OTHER_MACHINE,
                                 host
-                                        + " presents a different certificate than before; if it was"
-                                        + " reinstalled, run pcs host deauth "
+                                        + " presents a different certificate than before. If it is"
+                                        + " a node that was reinstalled or wiped, run there:"
+                                        + " aplomb cluster join MEMBER -p TOKEN --enable."
+                                        + " Otherwise run pcs host deauth "
                                         + host
                                         + ", then pcs host auth "
                                         + host);

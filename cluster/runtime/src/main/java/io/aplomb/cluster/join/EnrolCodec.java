@@ -34,7 +34,10 @@ final class EnrolCodec {
                     out.setForward(EnrolProto.Forward.newBuilder().addAllArguments(it.arguments()));
             case EnrolRequest.Join it -> out.setJoin(write(it));
             case EnrolRequest.Introduce it ->
-                    out.setIntroduce(EnrolProto.Introduce.newBuilder().putAllHosts(it.hosts()));
+                    out.setIntroduce(
+                            EnrolProto.Introduce.newBuilder()
+                                    .putAllHosts(it.hosts())
+                                    .addAllReplaced(it.replaced()));
         }
         return out.build().toByteArray();
     }
@@ -63,7 +66,9 @@ final class EnrolCodec {
             case DESTROY -> new EnrolRequest.Destroy();
             case FORWARD -> new EnrolRequest.Forward(it.getForward().getArgumentsList());
             case JOIN -> read(it.getJoin());
-            case INTRODUCE -> new EnrolRequest.Introduce(it.getIntroduce().getHostsMap());
+            case INTRODUCE ->
+                    new EnrolRequest.Introduce(
+                            it.getIntroduce().getHostsMap(), it.getIntroduce().getReplacedList());
             case BODY_NOT_SET -> throw new UnknownRequestException();
         };
     }

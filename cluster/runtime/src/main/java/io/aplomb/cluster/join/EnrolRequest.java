@@ -50,11 +50,14 @@ public sealed interface EnrolRequest {
     /**
      * Passes on the sender's known hosts, as fingerprints by name. The receiver keeps its existing
      * entries unchanged.
+     *
+     * @param replaced the hosts that have just joined, whose earlier fingerprints are obsolete
      */
-    record Introduce(Map<String, String> hosts) implements EnrolRequest {
+    record Introduce(Map<String, String> hosts, List<String> replaced) implements EnrolRequest {
         /** Makes an immutable copy. */
         public Introduce {
             hosts = Map.copyOf(hosts);
+            replaced = List.copyOf(replaced);
         }
     }
 

@@ -4,6 +4,7 @@ import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.AgentSpool;
 import io.aplomb.cluster.agent.Agents;
 import io.aplomb.cluster.agent.Executor;
+import io.aplomb.cluster.alert.AlertEvent;
 import io.aplomb.cluster.controller.ClusterEvent;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
@@ -218,7 +219,8 @@ final class LiveNode implements ClusterNode {
         if (files.membership().isEmpty()) {
             throw new IOException(
                     "this machine is not in a cluster: set one up with 'aplomb cluster"
-                            + " setup NAME NODE...'");
+                            + " setup NAME NODE...', or join one, also after a reinstallation,"
+                            + " with 'aplomb cluster join MEMBER -p TOKEN'");
         }
         ClusterIdentity identity =
                 ClusterIdentity.load(state)
@@ -588,6 +590,10 @@ final class LiveNode implements ClusterNode {
 
         @Override
         public void quorumChanged(boolean present, String description) {
+            alerts.sendLocal(
+                    new AlertEvent.QuorumChanged(self, present, description),
+                    stateMachine.state(),
+                    System.currentTimeMillis());
             degraded((present ? "quorum regained: " : "quorum lost: ") + description);
         }
 

@@ -103,11 +103,10 @@ final class LocalStore {
         } else if (files.initializedIdentity().equals(Optional.of(identity))) {
             throw new IOException(
                     ("%s is missing, so this node has lost committed data and must not"
-                                    + " vote. Remove it and add it again from another node: aplomb cluster"
-                                    + " node remove %s, then node add %s. If there is no other node: aplomb"
+                                    + " vote. Join again with an empty store: aplomb cluster join"
+                                    + " MEMBER -p TOKEN --force. If there is no other node: aplomb"
                                     + " cluster destroy, then setup")
-                            .formatted(
-                                    files.store(), settings.self().name(), settings.self().name()));
+                            .formatted(files.store()));
         } else if (identity.indexOf('/') >= 0) {
             store = Store.join(settings, membership.generation(), stateMachine, listener);
         } else {

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.node;
 
+import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
@@ -15,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 /**
  * Changes the cluster membership one node at a time, so that every majority before a step overlaps
  * every majority after it. A new member is committed first and then added to the store. A departing
- * member is removed from the store first.
+ * member is removed from the store first, after its session has ended.
  */
 final class MembershipSteps {
     /** Timeout of one step, long enough for a new node to catch up. */
@@ -42,18 +43,20 @@ final class MembershipSteps {
         for (Member member : known.members()) {
             boolean stays = target.find(member.name()).filter(it -> same(it, member)).isPresent();
             if (!stays && reply instanceof Reply.Accepted) {
-                Membership next = without(now, member);
-                store.setMembers(MembershipConversions.store(next))
-                        .get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
-                reply = commit(now, next);
+                Membership next = afterDeparture(now, member, target);
+                boolean rejoins =
+                        target.find(member.name())
+                                .filter(it -> isSameMachine(it, member))
+                                .isPresent();
+                reply = remove(member, !rejoins, now, next);
                 now = next;
             }
         }
         for (Member member : target.members()) {
-            boolean unchanged = now.find(member.name()).equals(Optional.of(member));
+            boolean unchanged = known.find(member.name()).equals(Optional.of(member));
             if (!unchanged && reply instanceof Reply.Accepted) {
                 Membership next = with(now, member);
-                reply = commit(now, next);
+                reply = next.equals(now) ? reply : commit(now, next);
                 if (reply instanceof Reply.Accepted) {
                     store.setMembers(MembershipConversions.store(next))
                             .get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
@@ -69,6 +72,45 @@ final class MembershipSteps {
                     .get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
         }
         return reply;
+    }
+
+    /**
+     * Returns the membership after a member has left. A reinstalled machine takes its place in the
+     * same commit, so that the node keeps its attributes.
+     */
+    private static Membership afterDeparture(Membership now, Member member, Membership target) {
+        return target.find(member.name())
+                .filter(successor -> !isSameMachine(successor, member))
+                .map(successor -> with(now, successor))
+                .orElseGet(() -> without(now, member));
+    }
+
+    /**
+     * Removes a member.
+     *
+     * @param mayRunResources false for a node that has stopped them to rejoin a new generation
+     */
+    private Reply remove(Member member, boolean mayRunResources, Membership now, Membership next)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        Optional<Reply.Refused> refusal =
+                mayRunResources ? awaitSessionEnd(member) : Optional.empty();
+        if (refusal.isEmpty()) {
+            store.setMembers(MembershipConversions.store(without(now, member)))
+                    .get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
+            // It may have started another session just before it was removed from the store.
+            refusal = mayRunResources ? awaitSessionEnd(member) : refusal;
+        }
+        return refusal.isPresent() ? refusal.get() : commit(now, next);
+    }
+
+    private Optional<Reply.Refused> awaitSessionEnd(Member member)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        ClusterState _ = node.currentState().get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
+        return SessionEnd.await(node, member.name(), SessionEnd.TIMEOUT);
+    }
+
+    private static boolean isSameMachine(Member one, Member other) {
+        return one.certificateId().equals(other.certificateId());
     }
 
     /** Returns whether two members are the same machine with the same data, regardless of role. */
@@ -90,8 +132,11 @@ final class MembershipSteps {
     }
 
     private static Membership with(Membership membership, Member added) {
-        List<Member> members = new ArrayList<>(without(membership, added).members());
-        members.add(added);
+        List<Member> members = new ArrayList<>(membership.members());
+        members.replaceAll(member -> member.name().equals(added.name()) ? added : member);
+        if (!members.contains(added)) {
+            members.add(added);
+        }
         return new Membership(
                 membership.cluster(), membership.id(), membership.generation(), members);
     }

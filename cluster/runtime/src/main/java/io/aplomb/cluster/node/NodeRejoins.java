@@ -2,6 +2,7 @@ package io.aplomb.cluster.node;
 
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.controller.MemberRoles;
 import io.aplomb.cluster.controller.Membership;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,19 +42,20 @@ final class NodeRejoins {
     }
 
     /**
-     * Checks whether a node has returned and, if so, makes it a voter again. Call this on the
-     * leader only.
+     * Checks whether a node has returned and, if so, admits it again, as a voter if there is room.
+     * Call this on the leader only.
      *
      * @param isBack whether a node is reachable and has reinitialized for the current generation
      */
     void poll(ClusterState state, Predicate<String> isBack) {
         Membership now = state.membership();
-        if (now.generation() < 2 || now.voters() > 1 || System.nanoTime() - notBeforeNs < 0) {
+        if (now.generation() < 2 || System.nanoTime() - notBeforeNs < 0) {
             return;
         }
         for (Member member : now.members()) {
             Member returning =
-                    member.withDataGeneration(now.generation()).withKind(Member.Kind.VOTER);
+                    member.withDataGeneration(now.generation())
+                            .withKind(MemberRoles.forNewNode(now.voters()));
             boolean leftBehind =
                     member.kind() == Member.Kind.LISTENER
                             && !member.identity().equals(returning.identity())

@@ -44,4 +44,9 @@ public record NodeSettings(
     NodeSettings withVersions(VersionRange range) {
         return new NodeSettings(links, store, fencing, program, eventSink, range);
     }
+
+    /** Returns a copy with other timeouts for the store. */
+    NodeSettings withStore(StoreTimings timings) {
+        return new NodeSettings(links, timings, fencing, program, eventSink, versions);
+    }
 }

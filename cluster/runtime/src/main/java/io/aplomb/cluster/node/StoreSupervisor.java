@@ -13,6 +13,7 @@ import io.aplomb.cluster.store.StoreListener;
 import io.aplomb.cluster.store.StoreStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -34,6 +35,12 @@ final class StoreSupervisor implements AutoCloseable {
 
     /** Short enough that a repaired node is back before its watchdog stops the resources. */
     private static final Duration MAX_REOPEN_DELAY = Duration.ofSeconds(8);
+
+    /** How often a closing store is checked for progress. */
+    private static final int SAMPLES_PER_TIMEOUT = 5;
+
+    /** Limit for a store that makes progress but does not close: a minute by default. */
+    private static final int MAX_CLOSE_SAMPLES = 12 * SAMPLES_PER_TIMEOUT;
 
     /** The node that uses the store. Methods are called on any thread, and must not block. */
     interface Owner {
@@ -269,7 +276,10 @@ final class StoreSupervisor implements AutoCloseable {
         }
     }
 
-    /** Runs an action that closes the store, and returns whether it ended in time. */
+    /**
+     * Runs an action that closes the store, and returns whether it ended. It is given up when it
+     * has waited at one place for two timeouts, so that an overloaded machine gets more time.
+     */
     private boolean closeStore(Runnable closing) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         Runnable task =
@@ -277,8 +287,20 @@ final class StoreSupervisor implements AutoCloseable {
                     closing.run();
                     done.complete(true);
                 };
-        Thread _ = Thread.ofPlatform().daemon().name("store-close").start(task);
-        return done.completeOnTimeout(false, 2 * timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+        Thread thread = Thread.ofPlatform().daemon().name("store-close").start(task);
+        StackTraceElement[] place = {};
+        int unchanged = 0;
+        for (int i = 0; i < MAX_CLOSE_SAMPLES && unchanged < 2 * SAMPLES_PER_TIMEOUT; i++) {
+            long intervalMs = timeout.toMillis() / SAMPLES_PER_TIMEOUT;
+            if (done.copy().completeOnTimeout(false, intervalMs, TimeUnit.MILLISECONDS).join()) {
+                return true;
+            }
+            StackTraceElement[] previous = place;
+            place = thread.getStackTrace();
+            unchanged = Arrays.equals(previous, place) ? unchanged + 1 : 0;
+        }
+        LOG.error("closing the store hangs at {}", Arrays.toString(place));
+        return false;
     }
 
     /** Transfers leadership if this node has it, and closes the store. */
@@ -294,9 +316,7 @@ final class StoreSupervisor implements AutoCloseable {
                         saveConfiguration();
                         store.close();
                     };
-            if (!closeStore(closing)) {
-                LOG.error("the store is stuck and cannot be closed");
-            }
+            boolean _ = closeStore(closing);
         } finally {
             replacing.unlock();
         }

@@ -4,8 +4,10 @@ import io.aplomb.api.notify.AlertTransports;
 import io.aplomb.api.notify.Notification;
 import io.aplomb.cluster.alert.AlertDispatcher;
 import io.aplomb.cluster.alert.AlertDispatcher.Delivery;
+import io.aplomb.cluster.alert.AlertEvent;
 import io.aplomb.cluster.alert.AlertLog;
 import io.aplomb.cluster.alert.AlertMessage;
+import io.aplomb.cluster.alert.AlertRecord;
 import io.aplomb.cluster.alert.Recipient;
 import io.aplomb.cluster.alert.Recipients;
 import io.aplomb.cluster.controller.ClusterState;
@@ -18,6 +20,7 @@ import io.aplomb.host.notify.UndeliveredException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +37,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Delivers cluster alerts to their recipients while this node is the leader. Delivery progress is
- * replicated, so the next leader resumes where this one stopped.
+ * replicated, so the next leader resumes where this one stopped. Any node sends the alerts about
+ * its own quorum.
  *
  * <p>{@link #update} must be called from one thread at a time, and never waits for a recipient.
  */
@@ -72,6 +76,12 @@ public final class AlertService implements AutoCloseable {
 
     /** This field and the following ones are confined to the alert thread. */
     private @Nullable ClusterState state;
+
+    /** The last quorum alert to each recipient, by key, which the next one must follow. */
+    private final Map<String, CompletableFuture<Void>> quorumDeliveries = new HashMap<>();
+
+    /** The number of the alert that reported the current loss of quorum. */
+    private long quorumIncident;
 
     private boolean committing;
     private long nextCommitNs;
@@ -113,6 +123,57 @@ public final class AlertService implements AutoCloseable {
         events.add(() -> state = current);
     }
 
+    /**
+     * Sends an alert about this node's quorum, which cannot be committed. Its number is its time in
+     * milliseconds, which is above all numbers in the alert log. Thread-safe; does not block.
+     *
+     * @param known the last state known to this node, which names the recipients
+     * @param atMs the time of the event, in milliseconds since the epoch
+     */
+    public void sendLocal(AlertEvent.QuorumChanged event, ClusterState known, long atMs) {
+        events.add(() -> dispatchLocal(event, known, atMs));
+    }
+
+    private void dispatchLocal(AlertEvent.QuorumChanged event, ClusterState known, long atMs) {
+        quorumIncident = event.present() ? quorumIncident : atMs;
+        AlertMessage message =
+                new AlertMessage(
+                        event.present() ? Notification.Status.RECOVERED : Notification.Status.ALARM,
+                        quorumIncident,
+                        List.of(new AlertRecord(atMs, atMs, event, quorumIncident)));
+        for (Recipient recipient : recipients(known)) {
+            if (recipient.selects(event)) {
+                quorumDeliveries.put(
+                        recipient.key(),
+                        quorumDeliveries
+                                .getOrDefault(
+                                        recipient.key(), CompletableFuture.completedFuture(null))
+                                .thenRunAsync(
+                                        () -> deliverLocal(recipient, message, sender(known)),
+                                        deliveries));
+            }
+        }
+    }
+
+    private void deliverLocal(Recipient recipient, AlertMessage message, AlertSender sender) {
+        try {
+            boolean _ = deliver(recipient, message, sender);
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException defect) {
+            LOG.error("internal error while sending an alert to {}", recipient.key(), defect);
+        }
+    }
+
+    private static List<Recipient> recipients(ClusterState state) {
+        return Recipients.of(
+                state.configuration(), RuleInput.at(OffsetDateTime.now(ZoneId.systemDefault())));
+    }
+
+    private AlertSender sender(ClusterState of) {
+        return new AlertSender(name(of), of.membership().id(), self, ZoneId.systemDefault());
+    }
+
     private void run() {
         try {
             while (true) {
@@ -151,13 +212,8 @@ public final class AlertService implements AutoCloseable {
         if (!isLeader || snapshot == null || !snapshot.alertLog().hasRecipients()) {
             return;
         }
-        List<Recipient> recipients =
-                Recipients.of(
-                        snapshot.configuration(),
-                        RuleInput.at(OffsetDateTime.now(ZoneId.systemDefault())));
-        AlertSender sender =
-                new AlertSender(
-                        name(snapshot), snapshot.membership().id(), self, ZoneId.systemDefault());
+        List<Recipient> recipients = recipients(snapshot);
+        AlertSender sender = sender(snapshot);
         for (Delivery delivery :
                 dispatcher.next(snapshot.alertLog(), recipients, System.nanoTime())) {
             var _ = deliveries.submit(() -> deliver(delivery, sender));
@@ -226,10 +282,11 @@ public final class AlertService implements AutoCloseable {
             return true;
         }
         Notification notification = sender.notification(recipient, message);
+        boolean local = message.mainRecord().event() instanceof AlertEvent.QuorumChanged;
         try {
             if (transport.isEmpty()) {
                 scripts.deliver(recipient, message, sender);
-            } else if (!send(transport.get(), recipient, notification)) {
+            } else if (!send(transport.get(), recipient, notification, local)) {
                 return false;
             }
             LOG.debug("alert {}: delivered {}", recipient.key(), message);
@@ -239,8 +296,12 @@ public final class AlertService implements AutoCloseable {
         return true;
     }
 
-    /** Returns false if this node stops or loses the leadership before a retry. */
-    private boolean send(String transport, Recipient recipient, Notification notification)
+    /**
+     * Returns false if this node stops before a retry, or loses the leadership that a replicated
+     * alert needs.
+     */
+    private boolean send(
+            String transport, Recipient recipient, Notification notification, boolean local)
             throws UndeliveredException, InterruptedException {
         Destination destination =
                 new Destination(
@@ -250,7 +311,8 @@ public final class AlertService implements AutoCloseable {
                 () -> notifications.send(destination, notification),
                 (failure, delay) -> {
                     logFailure(recipient, notification, failure, "trying again");
-                    return !ended.await(delay.toMillis(), TimeUnit.MILLISECONDS) && isLeader;
+                    return !ended.await(delay.toMillis(), TimeUnit.MILLISECONDS)
+                            && (local || isLeader);
                 });
     }
 

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /**
  * This node's replica of the replicated store.
  *
- * <p>A directory is initialized once: with {@link #bootstrap} on the initial voters of a cluster,
+ * <p>A directory is initialized once: with {@link #bootstrap} on the initial members of a cluster,
  * or with {@link #join} on a node that is then added through {@link #setMembers}. Later starts use
  * {@link #open}. The directory belongs to one member ID. If its data is lost or damaged, the node
  * must start over with a new ID.
@@ -116,7 +116,7 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Bootstraps a new cluster on this node. All initial voters must call this with the same
+     * Bootstraps a new cluster on this node. All initial members must call this with the same
      * members.
      *
      * @throws IOException if the directory is already initialized or the port is in use
@@ -127,9 +127,9 @@ public final class Store implements AutoCloseable {
             ReplicatedStateMachine machine,
             StoreListener listener)
             throws IOException {
-        if (!members.votes(settings.self().id())) {
+        if (members.find(settings.self().id()).isEmpty()) {
             throw new IllegalArgumentException(
-                    settings.self().id() + " is not among the initial voters");
+                    settings.self().id() + " is not among the initial members");
         }
         initialize(settings, new Marker(identity(settings, 1), members));
         return open(settings, machine, listener);

@@ -16,11 +16,9 @@ final class StoreDamagedException extends IOException {
                         + ": "
                         + problem
                         + ". This node may have lost acknowledged changes, so it must not vote"
-                        + " with this data. To replace it, run on another node `aplomb cluster"
-                        + " node remove "
+                        + " with this data. To give "
                         + identity.self().name()
-                        + "`, then add it again with `aplomb cluster node add "
-                        + identity.self().name()
-                        + "`, which starts it empty. The other nodes lose no data.");
+                        + " an empty store, run there: aplomb cluster join MEMBER -p TOKEN --force."
+                        + " The other nodes lose no data.");
     }
 }

@@ -331,7 +331,7 @@ class EnrolTest {
                         new EnrolRequest.Enable(true),
                         new EnrolRequest.Destroy(),
                         new EnrolRequest.Forward(List.of("status", "", "a b")),
-                        new EnrolRequest.Introduce(Map.of("n2", "ab", "n3", "cd")),
+                        new EnrolRequest.Introduce(Map.of("n2", "ab", "n3", "cd"), List.of("n3")),
                         new EnrolRequest.Join("n", List.of("::1"), 1, 2));
         for (EnrolRequest request : requests) {
             byte[] bytes = EnrolCodec.encode(request);

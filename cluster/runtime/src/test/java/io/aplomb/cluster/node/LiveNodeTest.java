@@ -28,7 +28,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -304,7 +306,52 @@ class LiveNodeTest {
 
         assertThatThrownBy(() -> start("node1"))
                 .hasMessageContaining("must not vote")
-                .hasMessageContaining("cluster node remove node1");
+                .hasMessageContaining("cluster join MEMBER -p TOKEN --force");
+    }
+
+    @Test
+    void wipedNode_replacesItsFormerSelf_onlyAfterTheSessionHasEnded() throws Exception {
+        List<ClusterNode> nodes = started(3);
+        ClusterNode first = nodes.getFirst();
+        await(first, now -> nodes.stream().allMatch(node -> now.isUp(node.self())));
+        Membership before = first.state().membership();
+        Member old = before.members().getLast();
+        UUID id = UUID.randomUUID();
+        Member wiped =
+                new Member(
+                        "node3",
+                        3,
+                        id + "/1",
+                        old.kind(),
+                        old.addresses(),
+                        old.linkPort(),
+                        old.storePort());
+        Membership after =
+                with(before, List.of(before.members().get(0), before.members().get(1), wiped));
+        Path state = directory.resolve("wiped");
+        new NodeFiles(state).write(after);
+        ClusterAuthority.load(directory.resolve("node1"))
+                .orElseThrow()
+                .identity(new NodeSubject("test", "node3", id), List.of(), Instant.now())
+                .save(state);
+
+        assertThat(SessionEnd.await(first, "node3", Duration.ZERO).orElseThrow().reason())
+                .contains("aplomb cluster stop node3");
+        CompletableFuture<Reply> change = first.changeMembership(before, after);
+        Reply _ = set(first, first.state(), Map.of("stonith-enabled", "false"));
+        assertThat(currentState(first).membership()).isEqualTo(before);
+        assertThat(nodes.getLast().stop(Duration.ofSeconds(60))).isTrue();
+        long rejoinedMs = System.currentTimeMillis();
+        ClusterNode rejoined = start("wiped");
+
+        assertThat(change.get(120, TimeUnit.SECONDS)).isInstanceOf(Reply.Accepted.class);
+        await(rejoined, now -> now.isUp("node3") && now.membership().equals(after));
+        assertThat(rejoined.view().events()).allMatch(event -> event.atMs() >= rejoinedMs);
+        assertThat(nodes.get(1).stop(Duration.ofSeconds(60))).isTrue();
+        assertThat(currentState(first).isUp("node3")).as("the new node votes").isTrue();
+        for (ClusterNode node : List.of(rejoined, first)) {
+            boolean _ = node.stop(Duration.ofSeconds(2));
+        }
     }
 
     @Test
@@ -367,14 +414,14 @@ class LiveNodeTest {
         Path process = startSleeper(first);
         String before = Files.readString(process);
         long session = first.state().sessionNumber("node1");
-        String incarnation = first.state().session("node1").incarnation();
+        String incarnation = incarnation(first.state());
         LiveNodeFactory machines = new LiveNodeFactory(NodeSettings.defaults(Path.of("aplomb")));
 
         first.detach();
 
         assertThat(machines.isDetached(directory.resolve("node1"))).isTrue();
         ClusterNode second = start("node1");
-        await(second, now -> !now.session("node1").incarnation().equals(incarnation));
+        await(second, now -> !incarnation(now).equals(incarnation));
         assertThat(second.awaitIdle(Duration.ofSeconds(60)).get(70, TimeUnit.SECONDS)).isTrue();
         assertThat(second.state().sessionNumber("node1")).isEqualTo(session);
         assertThat(process).hasContent(before);
@@ -415,6 +462,10 @@ class LiveNodeTest {
         Path process = directory.resolve("node1/run/aplomb-process/sleeper.pid");
         assertThat(process).exists();
         return process;
+    }
+
+    private static String incarnation(ClusterState state) {
+        return Objects.requireNonNull(state.session("node1")).incarnation();
     }
 
     private static Membership with(Membership of, List<Member> members) {

@@ -2,6 +2,7 @@ package io.aplomb.cluster.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.cluster.alert.AlertEvent;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
@@ -158,6 +159,12 @@ final class AlertClusterFixture implements AutoCloseable {
         assertThat(waiter.done().await(TIMEOUT_S, TimeUnit.SECONDS))
                 .as("alerts to %s were delivered up to %d", key, waiter.number())
                 .isTrue();
+    }
+
+    /** Reports a change of the quorum on a node that is not the leader. */
+    synchronized void quorum(boolean present, long atMs) {
+        alerts.update(state, false);
+        alerts.sendLocal(new AlertEvent.QuorumChanged("n1", present, "no majority"), state, atMs);
     }
 
     /** Simulates a change of leader. */

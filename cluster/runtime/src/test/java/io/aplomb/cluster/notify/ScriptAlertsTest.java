@@ -5,6 +5,7 @@ import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
 import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -172,5 +173,29 @@ class ScriptAlertsTest {
         assertThat(output())
                 .content()
                 .isEqualTo("notice node member\nalarm node lost\nrecovered node recovered\n");
+    }
+
+    @Test
+    void quorum_lostAndRegained_isSentInOrderByANodeThatDoesNotLead() throws Exception {
+        Path script =
+                script(
+                        "echo \"$CRM_alert_node $CRM_alert_desc $APLOMB_alert_status"
+                                + " $APLOMB_alert_incident\" >> \"$CRM_alert_recipient\"");
+        try (AlertClusterFixture cluster =
+                new AlertClusterFixture(
+                        alert(script.toString(), recipient("file", output().toString())))) {
+            cluster.quorum(false, 1_795_298_000_000L);
+            cluster.quorum(true, 1_795_298_060_000L);
+
+            Polling.await(
+                    "both alerts",
+                    () -> Files.exists(output()) && Files.readAllLines(output()).size() == 2,
+                    () -> "");
+        }
+
+        assertThat(Files.readAllLines(output()))
+                .containsExactly(
+                        "n1 quorum lost alarm 1795298000000",
+                        "n1 quorum regained recovered 1795298000000");
     }
 }

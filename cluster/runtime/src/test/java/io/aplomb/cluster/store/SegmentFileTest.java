@@ -126,6 +126,24 @@ class SegmentFileTest {
     }
 
     @Test
+    void sectorMissingFromTheLastEntry_isTorn_unlessAnEntryFollows() throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.writeBytes(segment);
+        out.writeBytes(frame(15, "x".repeat(2000)));
+        byte[] last = Arrays.copyOf(out.toByteArray(), PREALLOCATED);
+        out.writeBytes(frame(16, "next"));
+        byte[] followed = Arrays.copyOf(out.toByteArray(), PREALLOCATED);
+        for (int sector = starts[5] / 512; sector < starts[5] / 512 + 3; sector++) {
+            for (byte[] whole : List.of(last, followed)) {
+                byte[] bytes = whole.clone();
+                Arrays.fill(bytes, Math.max(starts[5], sector * 512), (sector + 1) * 512, (byte) 0);
+                assertThat(read(bytes).damage())
+                        .contains(new Damage(starts[5], Arrays.equals(whole, last)));
+            }
+        }
+    }
+
+    @Test
     void entryAfterZeros_isDamage() throws IOException {
         byte[] bytes = Arrays.copyOf(segment, PREALLOCATED);
         Arrays.fill(bytes, starts[2], starts[3], (byte) 0);
@@ -154,7 +172,7 @@ class SegmentFileTest {
                 .isInstanceOf(StoreDamagedException.class)
                 .hasMessageContaining("log_10-14")
                 .hasMessageContaining("byte " + starts[4])
-                .hasMessageContaining("aplomb cluster node remove n1");
+                .hasMessageContaining("aplomb cluster join MEMBER -p TOKEN --force");
     }
 
     @Test

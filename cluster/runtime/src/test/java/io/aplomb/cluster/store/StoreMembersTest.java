@@ -109,4 +109,39 @@ class StoreMembersTest {
             }
         }
     }
+
+    @Test
+    void nineMembers_replicate_andAListenerReplacesARemovedVoter(@TempDir Path root)
+            throws Exception {
+        try (StoreCluster cluster = new StoreCluster(root, null, StoreCluster.STEADY)) {
+            List<Member> all = new ArrayList<>();
+            for (int i = 1; i <= Integer.getInteger("aplomb.storeMembers", 9); i++) {
+                all.add(cluster.add("n" + i, "a", Member.ORDINARY).member());
+            }
+            for (StoreNode node : cluster.nodes()) {
+                node.bootstrap(new Members(all.subList(0, 5), all.subList(5, all.size())));
+            }
+            List<StoreNode> nodes = cluster.nodes();
+            for (StoreNode node : nodes) {
+                get(node.submit(node.name() + "=1"));
+                get(node.store().barrier());
+            }
+
+            get(
+                    nodes.getLast()
+                            .store()
+                            .setMembers(
+                                    new Members(all.subList(1, 6), all.subList(6, all.size()))));
+            // With three of the first five gone, a majority needs the vote of the former listener.
+            for (StoreNode node : nodes.subList(0, 3)) {
+                cluster.kill(node);
+                node.close();
+                cluster.reportDead(node);
+            }
+            get(nodes.getLast().submit("after=1"));
+
+            cluster.settle();
+            assertThat(nodes.getLast().machine().all()).hasSize(all.size() + 1);
+        }
+    }
 }

@@ -41,6 +41,9 @@ public record SegmentFile(
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
     private static final int CRC_LENGTH = 4;
 
+    /** The smallest unit that a disk writes atomically. */
+    private static final int SECTOR_BYTES = 512;
+
     /**
      * First byte of every entry body: the protobuf tag of its term (LogEntryProto in Ratis's
      * Raft.proto).
@@ -51,9 +54,9 @@ public record SegmentFile(
      * The position at which reading failed.
      *
      * @param offset the offset of the first byte that is not part of a valid entry
-     * @param torn whether this looks like an incomplete write: the entry is truncated and nothing
-     *     follows it. This node never acknowledged such an entry, because it acknowledges only what
-     *     is on disk.
+     * @param torn whether this looks like an incomplete write: the entry is truncated or lacks a
+     *     sector, and no entry follows it. This node never acknowledged such an entry, because it
+     *     acknowledges only what is on disk.
      */
     public record Damage(long offset, boolean torn) {}
 
@@ -97,7 +100,8 @@ public record SegmentFile(
         while (at < bytes.length && bytes[at] != 0) {
             Optional<Frame> frame = frameAt(bytes, at, OptionalLong.of(first + entries.size()));
             if (frame.isEmpty()) {
-                boolean torn = isTorn(bytes, at) && !hasLaterEntry(bytes, at);
+                boolean torn =
+                        (isTorn(bytes, at) || lacksSector(bytes, at)) && !hasLaterEntry(bytes, at);
                 Damage damage = new Damage(at, torn);
                 return new SegmentFile(
                         file, open, first, last, List.copyOf(entries), Optional.of(damage));
@@ -106,7 +110,11 @@ public record SegmentFile(
             at = frame.get().end();
         }
         Optional<Damage> garbage =
-                isZero(bytes, at) ? Optional.empty() : Optional.of(new Damage(at, false));
+                isZero(bytes, at)
+                        ? Optional.empty()
+                        : Optional.of(
+                                new Damage(
+                                        at, lacksSector(bytes, at) && !hasLaterEntry(bytes, at)));
         return new SegmentFile(file, open, first, last, List.copyOf(entries), garbage);
     }
 
@@ -172,6 +180,26 @@ public record SegmentFile(
         int bodyEnd = (int) extent.bodyEnd();
         byte[] expected = ByteBuffer.allocate(CRC_LENGTH).putInt(crc(bytes, at, bodyEnd)).array();
         return Arrays.equals(expected, 0, (int) written, bytes, bodyEnd, end);
+    }
+
+    /**
+     * Returns whether the entry at an offset has a sector that was never written, while its own
+     * later data was. A disk that loses power may have written the sectors in any order.
+     */
+    private static boolean lacksSector(byte[] bytes, int at) {
+        int from = at;
+        for (int to = (at / SECTOR_BYTES + 1) * SECTOR_BYTES;
+                to < bytes.length;
+                to += SECTOR_BYTES) {
+            if (Arrays.equals(bytes, from, to, new byte[to - from], 0, to - from)) {
+                // If the first sector is missing, so is the length; the rest must follow directly.
+                return from == at
+                        ? !isZero(Arrays.copyOfRange(bytes, to, to + SECTOR_BYTES), 0)
+                        : to < extent(bytes, at).bodyEnd() + CRC_LENGTH && !isZero(bytes, to);
+            }
+            from = to;
+        }
+        return false;
     }
 
     /**
