@@ -71,6 +71,7 @@ final class CommandLineProgram {
     private static final int OK = 0;
     private static final int FAILED = 1;
     static final String PROXY = "proxy";
+    static final String CACHE = "cache";
     static final String VRRP = "vrrp";
     static final String MON = "mon";
     static final String MONCMD = "moncmd";
@@ -336,6 +337,22 @@ final class CommandLineProgram {
                             "The service monitor: takes the command line, the configuration and"
                                     + " the scripts of Mon.",
                             MonUsage.optionNames());
+            case CACHE ->
+                    foreignSpec(
+                            name,
+                            "The HTTP cache: takes the command line and the VCL of Varnish.",
+                            List.of(
+                                    "-a",
+                                    "-b",
+                                    "-f",
+                                    "-s",
+                                    "-p",
+                                    "-t",
+                                    "-T",
+                                    "-S",
+                                    "-F",
+                                    "-C",
+                                    "--params"));
             case MONCMD -> foreignSpec(name, MoncmdRun.ABOUT, List.of("--state"));
             case SIMULATE -> foreignSpec(name, SimulateUsage.ABOUT, SimulateUsage.optionNames());
             default -> foreignSpec(name, ClusterUsage.description(name), List.of());

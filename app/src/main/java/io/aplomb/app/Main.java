@@ -2,6 +2,7 @@ package io.aplomb.app;
 
 import io.aplomb.balancer.service.HaproxyProgram;
 import io.aplomb.balancer.service.cli.ProxyRun;
+import io.aplomb.cache.varnishd.VarnishdRun;
 import io.aplomb.cluster.cli.client.ClusterRun;
 import io.aplomb.cluster.cli.command.ClusterUsage;
 import io.aplomb.cluster.cli.simulate.SimulateRun;
@@ -70,6 +71,16 @@ public final class Main {
                                                         environment),
                                         out,
                                         err)
+                                .run(arguments));
+        commands.put(
+                CommandLineProgram.CACHE,
+                arguments ->
+                        new VarnishdRun(
+                                        environment,
+                                        ProcessSignals::installForMon,
+                                        out,
+                                        err,
+                                        ProgramVersion.number())
                                 .run(arguments));
         commands.put(
                 CommandLineProgram.MON,

@@ -1,5 +1,7 @@
 package io.aplomb.balancer.model;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A {@code cache} section (manual 6.2.1).
  *
@@ -10,6 +12,7 @@ package io.aplomb.balancer.model;
  * @param staleWhileRevalidateSeconds the default for the directive of that name (RFC 5861)
  * @param staleIfErrorSeconds the default for the directive of that name (RFC 5861)
  * @param addsCacheStatus whether responses get a Cache-Status header (RFC 9211)
+ * @param program the VCL program that decides in place of the settings, or null
  */
 public record CacheSection(
         String name,
@@ -20,4 +23,24 @@ public record CacheSection(
         int maxVariants,
         int staleWhileRevalidateSeconds,
         int staleIfErrorSeconds,
-        boolean addsCacheStatus) {}
+        boolean addsCacheStatus,
+        @Nullable Program program) {
+
+    /** A compiled VCL program. Only the cache module knows its content. */
+    public interface Program {}
+
+    /** Returns a copy with another size and program. */
+    public CacheSection with(long sizeBytes, long objectBytes, @Nullable Program other) {
+        return new CacheSection(
+                name,
+                sizeBytes,
+                objectBytes,
+                maxAgeSeconds,
+                processesVary,
+                maxVariants,
+                staleWhileRevalidateSeconds,
+                staleIfErrorSeconds,
+                addsCacheStatus,
+                other);
+    }
+}

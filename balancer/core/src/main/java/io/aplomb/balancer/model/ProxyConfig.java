@@ -44,6 +44,23 @@ public record ProxyConfig(
         acmeCertificates = List.copyOf(acmeCertificates);
     }
 
+    /** Returns a copy with other cache sections. */
+    public ProxyConfig withCaches(List<CacheSection> others) {
+        return new ProxyConfig(
+                global,
+                proxies,
+                peers,
+                userLists,
+                others,
+                logs,
+                resolvers,
+                httpClient,
+                environment,
+                patterns,
+                acmeCertificates,
+                parser);
+    }
+
     /** Returns the backend or listen section with this name. */
     public Optional<Proxy> backend(String name) {
         return proxies.stream()

@@ -3,7 +3,7 @@ package io.aplomb.balancer.service;
 import io.aplomb.base.Clock;
 
 /** The system's monotonic and wall clocks. */
-enum SystemClock implements Clock {
+public enum SystemClock implements Clock {
     INSTANCE;
 
     @Override

@@ -69,6 +69,12 @@ public final class BackendFetch {
     /** Set by the policy: whether the body contains ESI markup. */
     public boolean esi;
 
+    /** Set by the policy: whether a body without a content coding is compressed for storage. */
+    public boolean gzip;
+
+    /** Set by the policy: whether a gzip body is decompressed for storage. */
+    public boolean gunzip;
+
     /** Set by the policy: the tags by which the object can be purged. */
     public Set<String> tags = Set.of();
 

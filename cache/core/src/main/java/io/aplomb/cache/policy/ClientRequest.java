@@ -45,6 +45,9 @@ public final class ClientRequest {
     /** Set by the policy: whether any variant matches. */
     public boolean ignoreVary;
 
+    /** Set by the policy: whether ESI markup is delivered unprocessed. */
+    public boolean skipEsi;
+
     /** Set by the policy in {@code synth}. Also replaces the body if set in {@code deliver}. */
     public byte @Nullable [] syntheticBody;
 
@@ -85,6 +88,11 @@ public final class ClientRequest {
         this.context = context;
         this.cache = cache;
         this.parent = parent;
+    }
+
+    /** Returns the number of requests that include this one, directly or not. */
+    public int depth() {
+        return parent == null ? 0 : parent.depth() + 1;
     }
 
     /** Returns the time in milliseconds since the epoch. */

@@ -6,6 +6,8 @@ import io.aplomb.balancer.routing.cache.CacheTransaction;
 import io.aplomb.balancer.routing.cache.Caches;
 import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
+import io.aplomb.cache.engine.Cache;
+import io.aplomb.cache.host.VclCache;
 import io.aplomb.cache.rules.Variant;
 import io.aplomb.cache.store.CachedObject;
 import io.aplomb.cache.store.Store;
@@ -18,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The stores of a configuration's {@code cache} sections. Thread-safe. */
-final class ConfiguredCaches implements Caches {
+public final class ConfiguredCaches implements Caches {
     private static final Logger LOG = LoggerFactory.getLogger(ConfiguredCaches.class);
 
     /** The unit of {@code show cache}. */
@@ -31,7 +33,7 @@ final class ConfiguredCaches implements Caches {
     private static final int HEAP_DIVISOR = 2;
 
     /** A section with its store. */
-    record Section(CacheSection settings, Store store) {}
+    public record Section(CacheSection settings, Store store) {}
 
     private final List<CacheSection> settings;
     private final Clock clock;
@@ -73,13 +75,20 @@ final class ConfiguredCaches implements Caches {
     }
 
     /** Returns the sections in the order of the file. */
-    List<Section> sections() {
+    public List<Section> sections() {
         return settings.stream().map(section -> named(section.name())).toList();
     }
 
     @Override
     public CacheTransaction use(
             String name, SampleContext stream, @Nullable CacheTransaction earlier) {
+        Section section = named(name);
+        if (section.settings().program() instanceof VclCache vcl) {
+            if (earlier != null) {
+                earlier.close();
+            }
+            return new Cache(section.store(), vcl.policy(), vcl.filters()).begin(name, stream);
+        }
         return new SectionTransaction(
                 this,
                 name,
@@ -95,16 +104,28 @@ final class ConfiguredCaches implements Caches {
                         Section old = before.byName.get(name);
                         boolean unchanged =
                                 old != null
-                                        && old.settings().equals(fresh.settings())
+                                        && sameContents(old.settings(), fresh.settings())
                                         && old.store().limits().equals(fresh.store().limits());
-                        return old != null && unchanged ? old : fresh;
+                        return old != null && unchanged
+                                ? new Section(fresh.settings(), old.store())
+                                : fresh;
                     });
             byName.values().forEach(section -> before.takenOver.add(section.store()));
         }
     }
 
+    /** The objects of a VCL program stay valid when it changes. */
+    private static boolean sameContents(CacheSection before, CacheSection after) {
+        return before.equals(after) || (before.program() != null && after.program() != null);
+    }
+
     @Override
     public void close() {
+        for (CacheSection section : settings) {
+            if (section.program() instanceof VclCache vcl) {
+                vcl.onClose().run();
+            }
+        }
         byName.values().stream()
                 .map(Section::store)
                 .filter(store -> !takenOver.contains(store))

@@ -7,6 +7,7 @@ import io.aplomb.balancer.model.CacheSection;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ final class CacheReader {
                     draft.objectBytes = line.integer("a number of bytes", 0, Integer.MAX_VALUE);
                     draft.objectBytesAt = line.last();
                 });
+        registry.on("vcl", (line, draft) -> draft.program = program(line));
         registry.on("max-age", (line, draft) -> draft.maxAgeSeconds = seconds(line));
         registry.on("stale-while-revalidate", (line, draft) -> draft.graceSeconds = seconds(line));
         registry.on("stale-if-error", (line, draft) -> draft.errorSeconds = seconds(line));
@@ -67,6 +69,18 @@ final class CacheReader {
             throw line.unknown(name, "cache", known);
         }
         return name.text();
+    }
+
+    private CacheSection.@Nullable Program program(Line line) throws InvalidLineException {
+        load.paths().file(line, null, "a VCL file");
+        VclCompiler compiler =
+                ServiceLoader.load(VclCompiler.class, VclCompiler.class.getClassLoader())
+                        .findFirst()
+                        .orElse(null);
+        if (compiler == null) {
+            throw line.error(line.last(), "this program was built without the cache module");
+        }
+        return compiler.compile(line.last().text(), load.paths().resolver(), load.diagnostics());
     }
 
     Set<String> keywords() {
@@ -101,7 +115,8 @@ final class CacheReader {
                         draft.variants,
                         draft.graceSeconds,
                         draft.errorSeconds,
-                        draft.status);
+                        draft.status,
+                        draft.program);
         directives.checkUnique(section, load.shared().caches.put(section.name(), cache) != null);
     }
 
@@ -128,5 +143,6 @@ final class CacheReader {
         private int graceSeconds;
         private int errorSeconds = 60;
         private boolean status;
+        private CacheSection.@Nullable Program program;
     }
 }

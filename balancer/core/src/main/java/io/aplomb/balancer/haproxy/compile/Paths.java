@@ -73,6 +73,10 @@ final class Paths {
         }
     }
 
+    FileResolver resolver() {
+        return files;
+    }
+
     boolean exists(String path) {
         return files.kindAt(path) != FileResolver.Kind.ABSENT;
     }

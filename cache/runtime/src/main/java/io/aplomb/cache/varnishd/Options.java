@@ -1,0 +1,156 @@
+package io.aplomb.cache.varnishd;
+
+import io.aplomb.cache.vcl.Numbers;
+import io.aplomb.cache.vcl.Parameters;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The command line of {@code aplomb cache}, which is that of varnishd(1). Read-only once parsed.
+ */
+final class Options {
+    static final String USAGE =
+            """
+            Usage: aplomb cache [options]    (or a link named varnishd)
+              -a [name=][address][:port][,PROXY][,crt=FILE]  listen here (default :80); repeatable
+              -b host[:port] | path   the only backend, with the built-in VCL
+              -f file                 the VCL program
+              -s [name=]malloc,size   the size of the cache (default 100m)
+              -p name=value           set a parameter
+              -t seconds              set default_ttl
+              -r name[,name...]       make parameters read-only
+              -T address:port         listen for varnishadm
+              -S file | none          the secret of -T
+              -I file                 run management commands before serving
+              -n directory            the working directory
+              -i identity             server.identity
+              -j none | unix[,user=U] the user to change to
+              -P file                 write the process ID
+              -F                      stay in the foreground
+              -C                      check the VCL program and exit
+              -V                      print the version and exit
+              --params file           take the options from a varnish.params file""";
+
+    private static final String FLAGS = "FCV";
+    private static final String SINGLE = "bfTSInijP";
+    private static final long DEFAULT_SIZE_BYTES = 100 << 20;
+
+    final List<Listen> listeners = new ArrayList<>();
+    final Set<String> readOnly = new HashSet<>();
+    final List<String> notices = new ArrayList<>();
+    Parameters parameters = Parameters.DEFAULT;
+    long sizeBytes;
+    private final Map<Character, String> values = new HashMap<>();
+
+    private Options() {}
+
+    static Options parse(List<String> arguments) throws CommandException {
+        Options options = new Options();
+        Deque<String> rest = new ArrayDeque<>(arguments);
+        while (!rest.isEmpty()) {
+            options.next(rest);
+        }
+        if (!options.has('V') && options.has('b') == options.has('f')) {
+            throw new CommandException("give either -f FILE or -b HOST:PORT");
+        }
+        if (options.listeners.isEmpty()) {
+            options.listeners.add(Listen.parse(":80", 0));
+        }
+        options.sizeBytes = options.sizeBytes == 0 ? DEFAULT_SIZE_BYTES : options.sizeBytes;
+        return options;
+    }
+
+    boolean has(char option) {
+        return values.containsKey(option);
+    }
+
+    Optional<String> value(char option) {
+        return Optional.ofNullable(values.get(option));
+    }
+
+    private void next(Deque<String> rest) throws CommandException {
+        String word = rest.removeFirst();
+        if (word.equals("--params") && !rest.isEmpty()) {
+            ParamsFile.arguments(rest.removeFirst()).reversed().forEach(rest::addFirst);
+            return;
+        }
+        if (word.length() < 2 || word.charAt(0) != '-') {
+            throw new CommandException("unexpected argument '" + word + "'");
+        }
+        char option = word.charAt(1);
+        if (FLAGS.indexOf(option) >= 0) {
+            values.put(option, "");
+            if (word.length() > 2) {
+                rest.addFirst("-" + word.substring(2));
+            }
+        } else if ((SINGLE + "asptrlhW").indexOf(option) < 0) {
+            throw new CommandException("the option " + word + " is not supported");
+        } else if (word.length() == 2 && rest.isEmpty()) {
+            throw new CommandException(word + " needs an argument");
+        } else {
+            apply(option, word.length() > 2 ? word.substring(2) : rest.removeFirst());
+        }
+    }
+
+    private void apply(char option, String value) throws CommandException {
+        switch (option) {
+            case 'a' -> listeners.add(Listen.parse(value, listeners.size()));
+            case 's' -> storage(value);
+            case 'p' -> parameter(value);
+            case 't' -> parameter("default_ttl=" + value);
+            case 'r' -> readOnly.addAll(List.of(value.split(",")));
+            case 'l', 'h', 'W' ->
+                    notices.add("-" + option + " tunes Varnish's internals and has no effect");
+            default -> {
+                if (values.put(option, value) != null) {
+                    throw new CommandException("-" + option + " may be given only once");
+                }
+            }
+        }
+    }
+
+    private void parameter(String assignment) throws CommandException {
+        String[] pair = assignment.split("=", 2);
+        if (pair.length < 2) {
+            throw new CommandException("-p " + assignment + ": expected name=value");
+        }
+        try {
+            parameters = parameters.with(pair[0], pair[1]);
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandException("-p " + assignment + ": " + invalid.getMessage(), invalid);
+        }
+        if (Parameters.isTuning(pair[0])) {
+            notices.add(
+                    "the parameter " + pair[0] + " tunes Varnish's internals and has no effect");
+        }
+    }
+
+    /** There is one store, whose size is the sum of all. */
+    private void storage(String text) throws CommandException {
+        String[] fields = text.substring(text.indexOf('=') + 1).split(",", -1);
+        if (!Set.of("malloc", "default", "umem").contains(fields[0])) {
+            throw new CommandException(
+                    "-s "
+                            + text
+                            + ": the storage '"
+                            + fields[0]
+                            + "' is not supported; use malloc,SIZE");
+        }
+        if (fields.length == 1 && text.startsWith("Transient=")) {
+            return;
+        }
+        Long size = fields.length == 2 ? Numbers.bytes(fields[1]) : null;
+        if (size == null || size < 1 << 20) {
+            throw new CommandException(
+                    "-s " + text + ": expected a size of at least 1m, as in malloc,256m");
+        }
+        sizeBytes += size;
+    }
+}

@@ -1,0 +1,240 @@
+package io.aplomb.cache.varnishd;
+
+import static java.util.Objects.requireNonNull;
+
+import io.aplomb.balancer.service.DiskFiles;
+import io.aplomb.base.Diagnostics;
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.cache.host.ProcessHost;
+import io.aplomb.cache.policy.ClientRequest;
+import io.aplomb.cache.policy.Policy;
+import io.aplomb.cache.vcl.Backend;
+import io.aplomb.cache.vcl.BackendSpec;
+import io.aplomb.cache.vcl.Parameters;
+import io.aplomb.cache.vcl.VclProgram;
+import io.aplomb.cache.vcl.syntax.SourceFile;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The loaded VCL programs and their labels, of which one is active. This is the policy of the
+ * cache, and the host of the programs.
+ *
+ * <p>Requests read it without locks. Changes must come from one thread at a time.
+ */
+final class Programs extends ProcessHost implements Policy {
+    /** A loaded program, or a label and the name of the program that it refers to. */
+    record Entry(VclProgram program, @Nullable String target) {}
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]*");
+
+    private final Options options;
+    private final boolean servesTls;
+    private volatile Map<String, Entry> entries = Map.of();
+    private volatile String activeName = "";
+    private volatile @Nullable VclProgram active;
+    private volatile Parameters parameters;
+
+    Programs(Options options, Map<String, String> environment) {
+        super(environment, new DiskFiles(Path.of("").toAbsolutePath()));
+        this.options = options;
+        parameters = options.parameters;
+        servesTls = options.listeners.stream().anyMatch(listen -> listen.options().contains("ssl"));
+    }
+
+    /** Compiles and adds a program, and returns the compiler's warnings. */
+    String load(String name, SourceFile file) throws CommandException {
+        checkName(name);
+        if (entries.containsKey(name)) {
+            throw new CommandException("Already a VCL named " + name);
+        }
+        Diagnostics diagnostics = new Diagnostics();
+        VclProgram program = VclProgram.load(file, this, diagnostics);
+        if (program == null) {
+            throw new CommandException(diagnostics.render() + "VCL compilation failed");
+        }
+        for (Backend backend : program.backends()) {
+            checkNotSelf(backend.spec());
+        }
+        put(name, new Entry(program, null));
+        return diagnostics.render();
+    }
+
+    private void checkNotSelf(BackendSpec spec) throws CommandException {
+        for (Listen listen : options.listeners) {
+            String host = requireNonNull(spec.host());
+            if (listen.isUnix()
+                    || listen.port() != spec.port()
+                    || (options.has('C') && listen.endpoint().equals(":80"))) {
+                continue;
+            }
+            boolean everywhere = listen.host().isEmpty() || listen.host().equals("0.0.0.0");
+            List<IpAddress> own = everywhere ? List.of() : resolve(listen.host());
+            if (resolve(host).stream()
+                    .anyMatch(
+                            address -> everywhere ? address.isLoopback() : own.contains(address))) {
+                throw new CommandException(
+                        "the backend '%s' (%s:%d) is the cache's own address %s, so requests would loop; change the port of -a (VARNISH_LISTEN_PORT) or that of the backend"
+                                .formatted(spec.name(), host, spec.port(), listen.endpoint()));
+            }
+        }
+    }
+
+    void use(String name) throws CommandException {
+        active = entry(name).program();
+        activeName = name;
+    }
+
+    void setLabel(String label, String target) throws CommandException {
+        checkName(label);
+        Entry program = entry(target);
+        if (program.target() != null) {
+            throw new CommandException("VCL labels cannot point to labels");
+        }
+        Entry before = entries.get(label);
+        if (before != null && before.target() == null) {
+            throw new CommandException(label + " is not a label");
+        }
+        put(label, new Entry(program.program(), target));
+        if (label.equals(activeName)) {
+            use(label);
+        }
+    }
+
+    void discard(String name) throws CommandException {
+        Entry entry = entry(name);
+        if (name.equals(activeName)) {
+            throw new CommandException(
+                    CommandException.CANNOT, "Cannot discard active VCL " + name);
+        }
+        if (entries.values().stream()
+                .anyMatch(
+                        other ->
+                                name.equals(other.target())
+                                        || other.program().labels().contains(name))) {
+            throw new CommandException(
+                    CommandException.CANNOT,
+                    "Cannot discard " + name + ": a label or another VCL depends on it");
+        }
+        Map<String, Entry> rest = new LinkedHashMap<>(entries);
+        rest.remove(name);
+        entries = rest;
+        if (entry.target() == null) {
+            entry.program().discard();
+        }
+    }
+
+    Entry entry(String name) throws CommandException {
+        Entry entry = entries.get(name);
+        if (entry == null) {
+            throw new CommandException("No VCL named " + name + " known.");
+        }
+        return entry;
+    }
+
+    Map<String, Entry> entries() {
+        return Collections.unmodifiableMap(entries);
+    }
+
+    String activeName() {
+        return activeName;
+    }
+
+    /** Returns the backends of all programs by their routes. */
+    Map<String, BackendSpec> backends() {
+        Map<String, BackendSpec> all = new TreeMap<>();
+        entries.values()
+                .forEach(
+                        entry ->
+                                entry.program()
+                                        .backends()
+                                        .forEach(
+                                                backend ->
+                                                        all.put(backend.route(), backend.spec())));
+        return all;
+    }
+
+    void setParameters(Parameters changed) {
+        parameters = changed;
+    }
+
+    private void put(String name, Entry entry) {
+        Map<String, Entry> more = new LinkedHashMap<>(entries);
+        more.put(name, entry);
+        entries = more;
+    }
+
+    private static void checkName(String name) throws CommandException {
+        if (!NAME.matcher(name).matches()) {
+            throw new CommandException(
+                    "Illegal VCL name '" + name + "': use a letter, then letters, digits, _ and -");
+        }
+    }
+
+    @Override
+    public Policy.Client client(ClientRequest request) {
+        return requireNonNull(active).client(request);
+    }
+
+    @Override
+    public int maxRestarts() {
+        return parameters.integer("max_restarts");
+    }
+
+    @Override
+    public int maxRetries() {
+        return parameters.integer("max_retries");
+    }
+
+    @Override
+    public int bufferedBodyBytes() {
+        VclProgram program = requireNonNull(active);
+        return program.labels().isEmpty()
+                ? program.bufferedBodyBytes()
+                : entries.values().stream()
+                        .mapToInt(entry -> entry.program().bufferedBodyBytes())
+                        .max()
+                        .orElse(0);
+    }
+
+    @Override
+    public Parameters parameters() {
+        return parameters;
+    }
+
+    @Override
+    public @Nullable String route(BackendSpec backend) {
+        return backend.host() == null ? null : BalancerText.route(backend);
+    }
+
+    @Override
+    public @Nullable VclProgram label(String name) {
+        Entry entry = entries.get(name);
+        return entry != null && entry.target() != null ? entry.program() : null;
+    }
+
+    @Override
+    public String identity() {
+        return options.value('i').orElse(hostname());
+    }
+
+    @Override
+    public @Nullable String endpoint(String listener) {
+        return options.listeners.stream()
+                .filter(listen -> listen.name().equals(listener))
+                .findFirst()
+                .map(Listen::endpoint)
+                .orElse(null);
+    }
+
+    @Override
+    public boolean servesTls() {
+        return servesTls;
+    }
+}
