@@ -51,7 +51,7 @@ final class MachineActions {
     }
 
     void kill(List<StopStep.Target> processes) {
-        if (!runner.kill(processes)) {
+        if (!StepRunner.kill(processes)) {
             report("some processes could not be killed");
         }
     }

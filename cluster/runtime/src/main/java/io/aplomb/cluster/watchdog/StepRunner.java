@@ -131,7 +131,7 @@ final class StepRunner implements Closeable {
      *
      * @return false if some processes could not be looked up or signalled
      */
-    boolean kill(List<StopStep.Target> targets) {
+    static boolean kill(List<StopStep.Target> targets) {
         try {
             for (int round = 0; round < KILL_PASSES; round++) {
                 for (int pid : TargetProcesses.of(targets)) {

@@ -175,7 +175,23 @@ final class WatchdogOutbox {
                 && configuration.policy() != LeaseExpiryPolicy.FREEZE;
     }
 
-    /** Reports the end of the lease if it has run out. Only for use while there is no process. */
+    /**
+     * Returns the guarded resources if the lease has run out. Under the policy {@code demote}, some
+     * must keep running, so none is returned.
+     */
+    synchronized List<LeasedResource> toKill(long nowNs) {
+        if (!hasRunOut(nowNs) || configuration.policy() == LeaseExpiryPolicy.DEMOTE) {
+            return List.of();
+        }
+        return resources.values().stream()
+                .filter(each -> !configuration.unguarded().contains(each.id()))
+                .toList();
+    }
+
+    /**
+     * Reports the end of the lease if it has run out. No peer counts as heard then, so the node
+     * does not join again before it has a watchdog. Only for use while there is no process.
+     */
     synchronized void expireIfRunOut(long nowNs) {
         if (hasRunOut(nowNs)) {
             LeaseStatus.OwnLease own =
@@ -192,7 +208,7 @@ final class WatchdogOutbox {
                             own,
                             Map.of(),
                             Map.of(),
-                            status.peers());
+                            Map.of());
             deviceFed = false;
             statusListener.accept(status);
         }

@@ -205,7 +205,9 @@ final class WatchdogSupervisor {
     }
 
     private void awaitPoll() throws InterruptedException {
-        outbox.expireIfRunOut(BootClock.nowNs());
+        long nowNs = BootClock.nowNs();
+        FallbackStop.run(outbox.toKill(nowNs));
+        outbox.expireIfRunOut(nowNs);
         boolean _ = wakeups.tryAcquire(START_POLL_MS, TimeUnit.MILLISECONDS);
     }
 

@@ -58,7 +58,7 @@ final class WatchdogWarmup {
             decide(state);
             removals.remove(resource.removals());
         }
-        boolean _ = runner.kill(resource.processes());
+        boolean _ = StepRunner.kill(resource.processes());
         runner.start(0, command, 0, rc -> new WatchdogEvent.StepEnded(0, rc));
         runner.start(1, kill, 0, rc -> new WatchdogEvent.StepEnded(1, rc));
         int ends = 0;
