@@ -204,6 +204,12 @@ public final class LabMachine {
 
     /** Kills all processes and waits until they have exited. */
     public synchronized void terminate() throws IOException {
+        if (frozen && sandbox.entersByChild()) {
+            // The namespace ends only when the suspended launchers have reaped their children.
+            Signal.KILL.send(processes());
+            Signal.CONT.send(
+                    launchers.stream().filter(Process::isAlive).map(Process::pid).toList());
+        }
         init = 0;
         frozen = false;
         sandbox.close();

@@ -3,6 +3,7 @@ package io.aplomb.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.testkit.RequiredTool;
@@ -169,6 +170,21 @@ class ClusterLabTest {
     private static long secondsAhead(ClusterLab lab) throws Exception {
         long first = Long.parseLong(lab.machine("n1").runChecked("date", "+%s").strip());
         return first - Long.parseLong(lab.machine("n2").runChecked("date", "+%s").strip());
+    }
+
+    @Test
+    void frozenMachine_canLosePower() throws Exception {
+        try (ClusterLab lab = lab()) {
+            LabMachine n1 = lab.machine("n1");
+            LabProcess program = n1.start("sleep", "600");
+            lab.await("the program runs", () -> program.pid().isPresent());
+            n1.signalAll(Signal.STOP);
+            lab.await("the program is suspended", program::isStopped);
+
+            n1.powerOff();
+
+            assertThat(program.isAlive()).isFalse();
+        }
     }
 
     @Test
