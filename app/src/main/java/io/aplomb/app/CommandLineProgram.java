@@ -340,7 +340,8 @@ final class CommandLineProgram {
             case CACHE ->
                     foreignSpec(
                             name,
-                            "The HTTP cache: takes the command line and the VCL of Varnish.",
+                            "The HTTP cache: takes the command line and the VCL of Varnish."
+                                    + " Also: stat, list, explain, purge, ban.",
                             List.of(
                                     "-a",
                                     "-b",

@@ -2,6 +2,7 @@ package io.aplomb.app;
 
 import io.aplomb.balancer.service.HaproxyProgram;
 import io.aplomb.balancer.service.cli.ProxyRun;
+import io.aplomb.cache.service.CacheCommand;
 import io.aplomb.cache.varnishd.VarnishdRun;
 import io.aplomb.cluster.cli.client.ClusterRun;
 import io.aplomb.cluster.cli.command.ClusterUsage;
@@ -75,13 +76,15 @@ public final class Main {
         commands.put(
                 CommandLineProgram.CACHE,
                 arguments ->
-                        new VarnishdRun(
-                                        environment,
-                                        ProcessSignals::installForMon,
-                                        out,
-                                        err,
-                                        ProgramVersion.number())
-                                .run(arguments));
+                        CacheCommand.accepts(arguments)
+                                ? new CacheCommand(environment, out, err).run(arguments)
+                                : new VarnishdRun(
+                                                environment,
+                                                ProcessSignals::installForMon,
+                                                out,
+                                                err,
+                                                ProgramVersion.number())
+                                        .run(arguments));
         commands.put(
                 CommandLineProgram.MON,
                 arguments ->

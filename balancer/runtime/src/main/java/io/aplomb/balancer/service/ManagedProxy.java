@@ -101,6 +101,11 @@ final class ManagedProxy implements ManagedService {
     }
 
     @Override
+    public Optional<ActionOutcome> cache(List<String> arguments) {
+        return server.engine().proxies().caches().command(arguments);
+    }
+
+    @Override
     public ActionOutcome check(Path file, byte[] content) {
         return outcome(files.check(file, content), "");
     }

@@ -1,5 +1,6 @@
 package io.aplomb.cache.service;
 
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.balancer.model.CacheSection;
 import io.aplomb.balancer.routing.cache.CacheTransaction;
@@ -13,6 +14,7 @@ import io.aplomb.cache.store.CachedObject;
 import io.aplomb.cache.store.Store;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -130,6 +132,16 @@ public final class ConfiguredCaches implements Caches {
                 .map(Section::store)
                 .filter(store -> !takenOver.contains(store))
                 .forEach(Store::close);
+    }
+
+    @Override
+    public String metrics() {
+        return CacheMetrics.prometheus(sections());
+    }
+
+    @Override
+    public Optional<ActionOutcome> command(List<String> arguments) {
+        return Optional.of(new CacheAdministration(sections(), clock.wallMs()).run(arguments));
     }
 
     /** Follows the management guide, section 9.3, with identity hashes in place of addresses. */

@@ -42,6 +42,9 @@ public final class ControlSocket implements AutoCloseable {
     /** Requests the recent log lines. The response is an array of {@link LogLine}. */
     static final String LOG_LINES = "log";
 
+    /** Runs a cache command. The response is as for {@link #ACT}. */
+    static final String CACHE = "cache";
+
     static final int OK = 0;
     static final int FAILED = 1;
 
@@ -114,6 +117,10 @@ public final class ControlSocket implements AutoCloseable {
                                         Path.of(arguments.get(1)),
                                         arguments.get(2).getBytes(StandardCharsets.ISO_8859_1));
                         case LOG_LINES -> service.log().toArray(LogLine[]::new);
+                        case CACHE ->
+                                service.cache(arguments.subList(1, arguments.size()))
+                                        .<Object>map(outcome -> outcome)
+                                        .orElse(NOT_APPLICABLE);
                         case ACT -> {
                             Action action = PlatformJson.read(arguments.get(1), Action.class);
                             Optional<ActionOutcome> outcome = service.act(action, arguments.get(2));

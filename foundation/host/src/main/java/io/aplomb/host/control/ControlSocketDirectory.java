@@ -27,6 +27,8 @@ public final class ControlSocketDirectory {
     /** Long enough for a virtual IP handover or a reload. */
     private static final Duration ACTION_TIMEOUT = Duration.ofSeconds(30);
 
+    private static final List<String> CACHING_COMPONENTS = List.of("proxy", "cache");
+
     private final Supplier<List<Path>> directories;
 
     /**
@@ -91,6 +93,35 @@ public final class ControlSocketDirectory {
                         .flatMap(Optional::stream)
                         .flatMap(Optional::stream)
                         .toList());
+    }
+
+    /**
+     * Sends a cache command to every load balancer, and returns the results by process id. A
+     * process without a cache is omitted; one that does not answer has a failed outcome.
+     */
+    public Map<Long, ActionOutcome> cache(List<String> command) {
+        List<String> arguments = new ArrayList<>(List.of(ControlSocket.CACHE));
+        arguments.addAll(command);
+        List<Path> sockets =
+                sockets().stream()
+                        .filter(
+                                socket ->
+                                        CACHING_COMPONENTS.contains(
+                                                        ControlSocketFiles.component(socket))
+                                                && !ControlSocketFiles.isStale(socket))
+                        .toList();
+        List<Callable<Optional<ActionOutcome>>> calls = new ArrayList<>();
+        sockets.forEach(socket -> calls.add(() -> outcome(socket, arguments)));
+        List<Optional<Optional<ActionOutcome>>> results =
+                ParallelCalls.invokeAll(calls, ACTION_TIMEOUT);
+        Map<Long, ActionOutcome> byProcess = new TreeMap<>();
+        for (int i = 0; i < sockets.size(); i++) {
+            long processId = ControlSocketFiles.pid(sockets.get(i));
+            results.get(i)
+                    .orElse(Optional.of(new ActionOutcome(false, "no answer")))
+                    .ifPresent(outcome -> byProcess.put(processId, outcome));
+        }
+        return byProcess;
     }
 
     /** Combines outcomes into one that is done only if all are; empty if there are none. */

@@ -44,4 +44,9 @@ public interface ManagedService {
     default List<LogLine> log() {
         return RecentLines.all();
     }
+
+    /** Runs a subcommand of {@code aplomb cache}. Returns empty if this process has no cache. */
+    default Optional<ActionOutcome> cache(List<String> arguments) {
+        return Optional.empty();
+    }
 }

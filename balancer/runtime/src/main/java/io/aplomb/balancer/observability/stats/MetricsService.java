@@ -32,7 +32,9 @@ public final class MetricsService {
             return StatsResponse.text(400, "text/plain", "Unknown scope\n");
         }
         String text = new PrometheusText(reader.read(proxies), wanted).write(tables);
-        return StatsResponse.text(200, CONTENT_TYPE, text);
+        // The caches belong to none of HAProxy's scopes.
+        String caches = query.contains("scope=") ? "" : proxies.caches().metrics();
+        return StatsResponse.text(200, CONTENT_TYPE, text + caches);
     }
 
     /**

@@ -1,8 +1,11 @@
 package io.aplomb.balancer.routing.cache;
 
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.base.Clock;
+import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +44,14 @@ public interface Caches extends AutoCloseable {
 
     /** Returns the output of {@code show cache}. */
     String describe();
+
+    /** Returns the metrics of the caches in Prometheus's text format. */
+    String metrics();
+
+    /**
+     * Runs a subcommand of {@code aplomb cache}, which may block. Returns empty without a cache.
+     */
+    Optional<ActionOutcome> command(List<String> arguments);
 
     /** Frees the contents that no later configuration has taken over. */
     @Override

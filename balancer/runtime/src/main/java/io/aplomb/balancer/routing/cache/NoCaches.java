@@ -1,6 +1,9 @@
 package io.aplomb.balancer.routing.cache;
 
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.balancer.expr.SampleContext;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The caches of a configuration without any. */
@@ -19,6 +22,16 @@ enum NoCaches implements Caches {
     @Override
     public String describe() {
         return "";
+    }
+
+    @Override
+    public String metrics() {
+        return "";
+    }
+
+    @Override
+    public Optional<ActionOutcome> command(List<String> arguments) {
+        return Optional.empty();
     }
 
     @Override

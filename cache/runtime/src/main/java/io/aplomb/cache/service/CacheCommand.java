@@ -1,0 +1,64 @@
+package io.aplomb.cache.service;
+
+import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.host.control.ControlSocketDirectory;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The subcommands of {@code aplomb cache} that inspect and invalidate this machine's caches. */
+public final class CacheCommand {
+    static final String USAGE =
+            """
+            Usage: aplomb cache stat
+                   aplomb cache list [--tag TAG]
+                   aplomb cache explain URL
+                   aplomb cache purge [--soft] URL...
+                   aplomb cache purge [--soft] --tag TAG...
+                   aplomb cache ban EXPRESSION""";
+
+    private static final Set<String> NAMES = Set.of("stat", "list", "explain", "purge", "ban");
+
+    private final Map<String, String> environment;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    public CacheCommand(Map<String, String> environment, PrintStream out, PrintStream err) {
+        this.environment = environment;
+        this.out = out;
+        this.err = err;
+    }
+
+    /** Returns whether the arguments start with one of the subcommands. */
+    public static boolean accepts(List<String> arguments) {
+        return !arguments.isEmpty() && NAMES.contains(arguments.getFirst());
+    }
+
+    /** Runs a subcommand in every process that has a cache. Returns 0 if it succeeded in all. */
+    public int run(List<String> arguments) {
+        if (arguments.contains("--help") || arguments.contains("-h")) {
+            out.println(USAGE);
+            return 0;
+        } else if (!accepts(arguments)) {
+            err.println(USAGE);
+            return 1;
+        }
+        Map<Long, ActionOutcome> outcomes =
+                new ControlSocketDirectory(environment).cache(arguments);
+        if (outcomes.isEmpty()) {
+            err.println(
+                    "Error: no load balancer with a cache runs on this machine, or it belongs to another user");
+            return 1;
+        }
+        outcomes.forEach(
+                (processId, outcome) -> {
+                    PrintStream to = outcome.done() ? out : err;
+                    if (outcomes.size() > 1) {
+                        to.println("process " + processId + ":");
+                    }
+                    outcome.text().lines().forEach(to::println);
+                });
+        return outcomes.values().stream().allMatch(ActionOutcome::done) ? 0 : 1;
+    }
+}

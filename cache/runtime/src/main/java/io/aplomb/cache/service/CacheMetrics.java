@@ -1,0 +1,89 @@
+package io.aplomb.cache.service;
+
+import io.aplomb.cache.store.Statistic;
+import io.aplomb.cache.store.Store;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The gauges and counters of the stores, for {@code aplomb cache stat} and for Prometheus. */
+final class CacheMetrics {
+    private record Metric(
+            String name,
+            boolean counter,
+            String description,
+            java.util.function.ToLongFunction<Store> value) {}
+
+    private static final List<Metric> ALL = all();
+
+    private CacheMetrics() {}
+
+    private static List<Metric> all() {
+        List<Metric> metrics = new ArrayList<>();
+        metrics.add(
+                new Metric(
+                        "size_bytes",
+                        false,
+                        "The size limit.",
+                        store -> store.limits().sizeBytes()));
+        metrics.add(
+                new Metric(
+                        "used_bytes",
+                        false,
+                        "Memory that counts against the size limit.",
+                        Store::usedBytes));
+        metrics.add(
+                new Metric("objects", false, "Stored responses and marks.", Store::objectCount));
+        metrics.add(
+                new Metric(
+                        "pending_bans",
+                        false,
+                        "Bans that some object has not been tested against.",
+                        store -> store.bans().size()));
+        for (Statistic statistic : Statistic.values()) {
+            metrics.add(
+                    new Metric(
+                            statistic.name().toLowerCase(Locale.ROOT),
+                            true,
+                            statistic.description(),
+                            store -> store.total(statistic)));
+        }
+        return List.copyOf(metrics);
+    }
+
+    /** Returns one line for each metric of a cache: its name, value and description. */
+    static List<String> table(ConfiguredCaches.Section section) {
+        return ALL.stream()
+                .map(
+                        metric ->
+                                "%-28s %12d  %s"
+                                        .formatted(
+                                                section.settings().name() + "." + metric.name(),
+                                                metric.value().applyAsLong(section.store()),
+                                                metric.description()))
+                .toList();
+    }
+
+    static String prometheus(List<ConfiguredCaches.Section> sections) {
+        StringBuilder out = new StringBuilder();
+        for (Metric metric : ALL) {
+            String name = "aplomb_cache_" + metric.name() + (metric.counter() ? "_total" : "");
+            out.append(
+                    "# HELP %s %s\n# TYPE %s %s\n"
+                            .formatted(
+                                    name,
+                                    metric.description(),
+                                    name,
+                                    metric.counter() ? "counter" : "gauge"));
+            for (ConfiguredCaches.Section section : sections) {
+                out.append(
+                        "%s{cache=\"%s\"} %s\n"
+                                .formatted(
+                                        name,
+                                        section.settings().name(),
+                                        metric.value().applyAsLong(section.store())));
+            }
+        }
+        return out.toString();
+    }
+}
