@@ -159,7 +159,7 @@ final class Generations {
                 .formatted(
                         String.join(", ", awaited),
                         awaited.stream()
-                                .map(name -> "aplomb stonith confirm " + name)
+                                .map(name -> "aplomb stonith confirm " + name + " --force")
                                 .collect(Collectors.joining("; ")));
     }
 }

@@ -182,7 +182,7 @@ final class QuorumLossHandler {
         if (QuorumPolicy.canFence(state) && QuorumPolicy.inMaintenanceMode(state)) {
             warnOnce(
                     ("%1$s is not responding, and is not fenced in maintenance mode; if you know"
-                                    + " that it is down: aplomb stonith confirm %1$s")
+                                    + " that it is down: aplomb stonith confirm %1$s --force")
                             .formatted(other),
                     now,
                     effects);
@@ -197,7 +197,7 @@ final class QuorumLossHandler {
                                     + " whether the peer is down: local resources keep running, nothing is"
                                     + " taken over. To avoid this, add a third small machine: aplomb quorum"
                                     + " witness add HOST; or a fence device: aplomb stonith create ...; if"
-                                    + " you know that %s is down: aplomb stonith confirm %s")
+                                    + " you know that %s is down: aplomb stonith confirm %s --force")
                             .formatted(other, other, other),
                     now,
                     effects);

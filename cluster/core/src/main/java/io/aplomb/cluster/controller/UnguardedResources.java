@@ -50,7 +50,7 @@ public record UnguardedResources(Map<String, Set<String>> byNode) {
     public String explain(String node) {
         return ("%s may still be running on %s, which is offline and was not going to stop them:"
                         + " they start nowhere else until %s is back; if you know that they are"
-                        + " stopped there: aplomb stonith confirm %s")
+                        + " stopped there: aplomb stonith confirm %s --force")
                 .formatted(
                         String.join(", ", byNode.getOrDefault(node, Set.of())), node, node, node);
     }

@@ -116,11 +116,9 @@ final class Grants {
     private void retireVoters(long nowNs) {
         if (!formerVoters.isEmpty()) {
             long currentNs = majorityUntilNs(configuration.voters());
-            // The grants of one round of heartbeats expire at slightly different times.
-            long renewedNs =
-                    nowNs
-                            + configuration.timing().leaseNs()
-                            - 2L * configuration.timing().heartbeatMs() * NS_PER_MS;
+            // A fresh grant is as old as a round trip, and a former sole voter's lease has no end.
+            LeaseTiming timing = configuration.timing();
+            long renewedNs = nowNs + timing.leaseNs() - timing.suspicionNs() / 2;
             formerVoters.removeIf(
                     voters -> currentNs >= Math.min(renewedNs, majorityUntilNs(voters)));
         }
