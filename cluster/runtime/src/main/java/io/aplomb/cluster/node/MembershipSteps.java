@@ -75,12 +75,11 @@ final class MembershipSteps {
     }
 
     /**
-     * Returns the membership after a member has left. A reinstalled machine takes its place in the
-     * same commit, so that the node keeps its attributes.
+     * Returns the membership after a member has left. A reinstalled or rejoining machine takes its
+     * place in the same commit, so that the node keeps its attributes and unguarded resources.
      */
     private static Membership afterDeparture(Membership now, Member member, Membership target) {
         return target.find(member.name())
-                .filter(successor -> !isSameMachine(successor, member))
                 .map(successor -> with(now, successor))
                 .orElseGet(() -> without(now, member));
     }

@@ -373,6 +373,37 @@ class LiveNodeTest {
     }
 
     @Test
+    void oneOfTwoNodes_thatStopsAndReturns_keepsItsAttributes() throws Exception {
+        List<ClusterNode> nodes = started(2);
+        ClusterNode survivor = nodes.getFirst();
+        await(survivor, now -> now.isUp("node1") && now.isUp("node2"));
+        Element pair = element("nvpair", Map.of("id", "m", "name", "maintenance", "value", "true"));
+        Element attributes = element("instance_attributes", Map.of("id", "attributes"), pair);
+        Element configuration = currentState(survivor).configuration();
+        Element before =
+                configuration
+                        .childOrEmpty("nodes")
+                        .withChanged(
+                                node -> "node2".equals(node.attribute("uname")),
+                                attributes,
+                                node -> node.withChild(attributes));
+        Element changed = configuration.withChanged(each -> each.is("nodes"), before, _ -> before);
+        Reply _ =
+                survivor.submit(new Command.ReplaceConfiguration(changed, null, "test", "", 0))
+                        .get(60, TimeUnit.SECONDS);
+        assertThat(nodes.getLast().stop(Duration.ofSeconds(60))).isTrue();
+        await(survivor, now -> now.membership().voters() == 1);
+
+        ClusterNode returned = start("node2");
+        await(survivor, now -> now.membership().voters() == 2 && now.isUp("node2"));
+
+        Element after = currentState(survivor).configuration().childOrEmpty("nodes");
+        boolean _ = returned.stop(Duration.ofSeconds(60));
+        boolean _ = survivor.stop(Duration.ofSeconds(60));
+        assertThat(after.children("node").getLast().children("instance_attributes")).hasSize(1);
+    }
+
+    @Test
     void stop_whileTheStoreIsRebuilt_waitsForItAndClosesIt() throws Exception {
         List<ClusterNode> nodes = started(2);
         ClusterNode survivor = nodes.getFirst();
