@@ -32,7 +32,7 @@ public final class Scheduling {
      * @throws SystemCallException with EPERM if neither CAP_SYS_NICE nor RLIMIT_RTPRIO permits it
      */
     public static void realTime(int priority) throws SystemCallException {
-        realTime(CALLING_THREAD, priority);
+        setPolicy(CALLING_THREAD, SCHED_RR | SCHED_RESET_ON_FORK, priority);
     }
 
     /**
@@ -43,10 +43,26 @@ public final class Scheduling {
      *     not permitted
      */
     public static void allRealTime(int priority) throws IOException {
-        try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {
+        setPolicy(THREADS, SCHED_RR | SCHED_RESET_ON_FORK, priority);
+    }
+
+    /**
+     * Gives real-time priority to all threads of another process. Its future threads and child
+     * processes inherit it.
+     *
+     * @param priority 1 to 99
+     * @throws IOException if the process does not exist, or a {@link SystemCallException} with
+     *     EPERM if not permitted
+     */
+    public static void inheritedRealTime(int pid, int priority) throws IOException {
+        setPolicy(Path.of("/proc/" + pid + "/task"), SCHED_RR, priority);
+    }
+
+    private static void setPolicy(Path tasks, int policy, int priority) throws IOException {
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(tasks)) {
             for (Path thread : threads) {
                 try {
-                    realTime(Integer.parseInt(thread.getFileName().toString()), priority);
+                    setPolicy(Integer.parseInt(thread.getFileName().toString()), policy, priority);
                 } catch (SystemCallException e) {
                     if (e.errno() != SystemCallException.ESRCH) {
                         throw e;
@@ -56,7 +72,7 @@ public final class Scheduling {
         }
     }
 
-    private static void realTime(int thread, int priority) throws SystemCallException {
+    private static void setPolicy(int thread, int policy, int priority) throws SystemCallException {
         int _ =
                 Libc.call(
                         "sched_setscheduler",
@@ -65,7 +81,7 @@ public final class Scheduling {
                                         SET_SCHEDULER.invokeExact(
                                                 state,
                                                 thread,
-                                                SCHED_RR | SCHED_RESET_ON_FORK,
+                                                policy,
                                                 arena.allocateFrom(JAVA_INT, priority)));
     }
 }

@@ -95,11 +95,11 @@ public final class LeaseWatchdogProcess {
         }
         // A process that has lost a thread must be replaced, not keep running without it.
         Thread.setDefaultUncaughtExceptionHandler(LeaseWatchdogProcess::halt);
-        String notes = ProcessHardening.apply();
         Poller poller = Poller.open();
         NetworkRemover removals = NetworkRemover.open();
         StepRunner runner = StepRunner.open();
         WatchdogWarmup.run(removals, runner, poller);
+        String notes = ProcessHardening.apply();
         LeaseWatchdogProcess process =
                 new LeaseWatchdogProcess(
                         poller, removals, runner, Path.of(arguments[0]), arguments[1], notes);

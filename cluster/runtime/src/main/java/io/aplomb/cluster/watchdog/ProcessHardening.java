@@ -22,7 +22,10 @@ final class ProcessHardening {
         void run() throws IOException;
     }
 
-    /** Requests the protections, and returns a description of those that were denied. */
+    /**
+     * Requests the protections, and returns a description of those that were denied. Call this
+     * after the warm-up, which must not take processors from other programs when a node starts.
+     */
     static String apply() {
         StringJoiner notes = new StringJoiner("; ");
         attempt(notes, "real-time priority", () -> Scheduling.allRealTime(REAL_TIME_PRIORITY));
@@ -33,6 +36,18 @@ final class ProcessHardening {
                 () -> write("/proc/self/oom_score_adj", "-1000"));
         attempt(notes, "locked in memory", MemoryLock::onFault);
         return notes.toString();
+    }
+
+    /**
+     * Lets a watchdog process that was just started run with real-time priority before it can
+     * request that itself. The priority is below that of a working watchdog.
+     */
+    static void expedite(int pid) {
+        try {
+            Scheduling.inheritedRealTime(pid, REAL_TIME_PRIORITY - 1);
+        } catch (IOException denied) {
+            // The process reports this once it is running.
+        }
     }
 
     /** Returns a factory of daemon threads with real-time priority, which is not inherited. */

@@ -33,20 +33,24 @@ record WatchdogLauncher(Path directory, String build) {
 
     /**
      * Options for a small JVM: a serial collector, one compiler thread, no performance counters and
-     * a heap that is never filled. The heap starts at 16 MB, because the JVM exits if the objects
-     * of an AOT cache do not fit.
+     * a small heap, which grows only with very many resources. It starts at 16 MB, because the JVM
+     * exits if the objects of an AOT cache do not fit.
      */
     private static final List<String> JVM_OPTIONS =
             List.of(
                     "-Xms16m",
-                    "-Xmx16m",
+                    "-Xmx64m",
+                    // keeps young collections at a millisecond or two
+                    "-Xmn5m",
                     "-Xss512k",
                     "-XX:+UseSerialGC",
                     // must match the launcher, or its AOT cache is incompatible
                     "-XX:+UseCompactObjectHeaders",
                     "-XX:TieredStopAtLevel=1",
                     "-XX:CICompilerCount=1",
-                    "-XX:ReservedCodeCacheSize=8m",
+                    // A code cache that fills up causes full collections.
+                    "-XX:ReservedCodeCacheSize=32m",
+                    "-XX:SweeperThreshold=50",
                     "-XX:-UsePerfData",
                     "-XX:+ExitOnOutOfMemoryError",
                     // for protobuf

@@ -216,6 +216,8 @@ final class WatchdogSupervisor {
         try {
             if (successor == null) {
                 successor = launcher.spawn();
+                // A lease may be running out, and the machine may be overloaded.
+                ProcessHardening.expedite(successor.pid());
             }
             if (!successor.awaitExit(0)) {
                 return successor.tryConnect();
