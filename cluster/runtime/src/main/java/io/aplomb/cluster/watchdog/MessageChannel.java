@@ -71,6 +71,20 @@ final class MessageChannel implements Closeable {
         }
     }
 
+    /** Returns whether all queued messages have been written to the socket. */
+    synchronized boolean isFlushed() {
+        return !writing && unwritten.isEmpty();
+    }
+
+    /** Returns whether the socket holds data that the reading thread has not fetched yet. */
+    boolean hasUnreadInput() {
+        try {
+            return Channels.newInputStream(socket).available() > 0;
+        } catch (IOException ended) {
+            return false;
+        }
+    }
+
     private <T> void read(Parser<T> parser, Consumer<T> receiver, Runnable onEnd) {
         try {
             InputStream in = new BufferedInputStream(Channels.newInputStream(socket));

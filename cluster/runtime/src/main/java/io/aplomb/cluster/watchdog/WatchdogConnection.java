@@ -159,6 +159,16 @@ final class WatchdogConnection {
         Check.present(channel, "the connection").send(WatchdogCommandCodec.toProto(command));
     }
 
+    /** Returns whether the process has been given all commands. */
+    boolean isFlushed() {
+        return Check.present(channel, "the connection").isFlushed();
+    }
+
+    /** Returns whether the process has sent messages that this daemon has not read yet. */
+    boolean hasUnreadInput() {
+        return Check.present(channel, "the connection").hasUnreadInput();
+    }
+
     /** Returns whether the process exits within the timeout, which closes all its descriptors. */
     boolean awaitExit(long timeoutMs) {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);

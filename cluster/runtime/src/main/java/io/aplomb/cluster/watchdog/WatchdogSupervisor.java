@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
  * running if it is ready before that expires.
  *
  * <p>Checks are counted instead of measuring time, so that a pause of the daemon or of the whole
- * machine is not blamed on the watchdog.
+ * machine is not blamed on the watchdog. Neither is a delay of the daemon's own I/O threads on an
+ * overloaded machine: a check is missed only if the request was written and no input is waiting.
  */
 final class WatchdogSupervisor {
 
@@ -29,7 +30,10 @@ final class WatchdogSupervisor {
     /** Unanswered checks after which a process counts as hung, if a successor is ready. */
     private static final int HUNG_CHECKS = 10;
 
-    /** The same without a successor, and for a process that is starting or stopping resources. */
+    /**
+     * The same without a successor, and for a process that is starting, is stopping resources, or
+     * has not been given all commands.
+     */
     private static final int BUSY_HUNG_CHECKS = 50;
 
     /** Unanswered checks after which a successor is started, in case the process is hung. */
@@ -128,6 +132,7 @@ final class WatchdogSupervisor {
         var _ = ended.thenRun(wakeups::release);
         boolean answered = false;
         int missed = 0;
+        int silent = 0;
         while (!stopped) {
             long before = outbox.acknowledged();
             outbox.ping();
@@ -135,17 +140,21 @@ final class WatchdogSupervisor {
             if (ended.isDone()) {
                 return Optional.of("it has exited");
             }
-            missed = outbox.acknowledged() == before ? missed + 1 : 0;
-            if (missed == 0) {
-                answered = true;
+            if (connection.hasUnreadInput() || outbox.acknowledged() != before) {
+                answered |= outbox.acknowledged() != before;
                 failedStarts = 0;
+                missed = 0;
+                silent = 0;
+            } else {
+                missed += connection.isFlushed() ? 1 : 0;
+                silent++;
             }
             boolean busy = !answered || outbox.isStopping();
-            if (isHung(missed, busy)) {
+            if (silent >= BUSY_HUNG_CHECKS || (!busy && isHung(missed))) {
                 return Optional.of("it does not answer");
             }
             if (!busy && (otherBuild || missed >= SUSPECT_CHECKS)) {
-                if (prepareSuccessor() && otherBuild && missed == 0) {
+                if (prepareSuccessor() && otherBuild && silent == 0) {
                     return Optional.of("it is of another build");
                 }
             } else {
@@ -155,10 +164,7 @@ final class WatchdogSupervisor {
         return Optional.empty();
     }
 
-    private boolean isHung(int missed, boolean busy) {
-        if (busy || missed >= BUSY_HUNG_CHECKS) {
-            return missed >= BUSY_HUNG_CHECKS;
-        }
+    private boolean isHung(int missed) {
         // On an overloaded machine, the process may recover before its successor has started.
         return (missed >= HUNG_CHECKS && prepareSuccessor())
                 || (missed >= SUSPECT_CHECKS && outbox.hasRunOut(BootClock.nowNs()));
