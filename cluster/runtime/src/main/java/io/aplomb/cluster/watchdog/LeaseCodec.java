@@ -28,7 +28,13 @@ final class LeaseCodec {
     }
 
     static HeartbeatProto.Phase toProto(LeasePhase phase) {
-        return HeartbeatProto.Phase.valueOf(phase.name());
+        return switch (phase) {
+            case NONE -> HeartbeatProto.Phase.NONE;
+            case ACTIVE -> HeartbeatProto.Phase.ACTIVE;
+            case RELEASING -> HeartbeatProto.Phase.RELEASING;
+            case EXPIRED -> HeartbeatProto.Phase.EXPIRED;
+            case STOPPED -> HeartbeatProto.Phase.STOPPED;
+        };
     }
 
     static LeasePhase fromProto(HeartbeatProto.Phase phase) {
@@ -36,7 +42,12 @@ final class LeaseCodec {
     }
 
     static WatchdogProto.Policy toProto(LeaseExpiryPolicy policy) {
-        return WatchdogProto.Policy.valueOf(policy.name());
+        return switch (policy) {
+            case STOP -> WatchdogProto.Policy.STOP;
+            case FREEZE -> WatchdogProto.Policy.FREEZE;
+            case DEMOTE -> WatchdogProto.Policy.DEMOTE;
+            case SUICIDE -> WatchdogProto.Policy.SUICIDE;
+        };
     }
 
     static LeaseExpiryPolicy fromProto(WatchdogProto.Policy policy) {
@@ -46,7 +57,13 @@ final class LeaseCodec {
     static HeartbeatProto.Suspicion toProto(Suspicion suspicion) {
         return HeartbeatProto.Suspicion.newBuilder()
                 .setSession(suspicion.session())
-                .setLevel(HeartbeatProto.Suspicion.Level.valueOf(suspicion.level().name()))
+                .setLevel(
+                        switch (suspicion.level()) {
+                            case SUSPECT -> HeartbeatProto.Suspicion.Level.SUSPECT;
+                            case SILENT -> HeartbeatProto.Suspicion.Level.SILENT;
+                            case EXPIRED -> HeartbeatProto.Suspicion.Level.EXPIRED;
+                            case STOPPED -> HeartbeatProto.Suspicion.Level.STOPPED;
+                        })
                 .build();
     }
 
