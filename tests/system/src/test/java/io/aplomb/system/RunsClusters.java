@@ -6,6 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -13,11 +14,13 @@ import org.junit.jupiter.api.parallel.ResourceLocksProvider;
 
 /**
  * Marks a system test class that runs clusters in its own labs. Such classes mostly wait, so they
- * run concurrently. The methods of one class run one after the other.
+ * run concurrently. The methods of one class run one after the other. Starting their daemons keeps
+ * the processors busy, so CI runs them apart from the other system tests.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @SystemTest
+@Tag("cluster")
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(providers = RunsClusters.ClassLock.class)
 @interface RunsClusters {

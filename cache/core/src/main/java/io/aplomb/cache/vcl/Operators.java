@@ -130,7 +130,7 @@ final class Operators {
     }
 
     private static boolean same(@Nullable Object left, @Nullable Object right) {
-        return left instanceof Ip a && right instanceof Ip b
+        return (left instanceof Ip a && right instanceof Ip b)
                 ? a.address().equals(b.address())
                 : Objects.equals(left, right);
     }

@@ -45,7 +45,11 @@ class StoreSupervisorTest {
 
     @TempDir Path directory;
     private final List<Node> nodes = new ArrayList<>();
+
+    @SuppressWarnings("NullAway.Init") // set by start
     private ClusterAuthority authority;
+
+    @SuppressWarnings("NullAway.Init") // set by start
     private Membership membership;
 
     @AfterEach

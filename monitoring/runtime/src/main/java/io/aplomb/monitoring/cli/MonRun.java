@@ -180,7 +180,7 @@ public final class MonRun {
                 case RELOAD -> {
                     var _ = reload.reload();
                 }
-                case DRAIN, PAUSE, RESUME, WRITE_DATA, WRITE_STATISTICS -> {
+                case DETACH, DRAIN, PAUSE, RESUME, WRITE_DATA, WRITE_STATISTICS -> {
                     // These requests do not apply to monitoring.
                 }
             }

@@ -288,7 +288,7 @@ public final class ProxyRun {
                         case RESUME -> running.accept(true);
                         case RELOAD -> reloads.reload();
                         // No signal maps to these for a proxy.
-                        case WRITE_DATA, WRITE_STATISTICS -> {}
+                        case DETACH, WRITE_DATA, WRITE_STATISTICS -> {}
                         case ENDED -> {
                             return running.exitStatus();
                         }
