@@ -33,7 +33,7 @@ public final class Strings {
         char first = upper ? 'a' : 'A';
         for (int i = 0; i < chars.length; i++) {
             if (chars[i] >= first && chars[i] < first + 26) {
-                chars[i] ^= 0x20;
+                chars[i] = (char) (chars[i] ^ 0x20);
             }
         }
         return new String(chars);
