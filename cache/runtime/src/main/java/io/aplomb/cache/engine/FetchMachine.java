@@ -430,7 +430,7 @@ final class FetchMachine implements Fetch.Listener {
         private final Fill target;
         private final BodySource source;
         private final Runnable pump = this::pump;
-        private final Runnable pumpLater = () -> loop.execute(pump);
+        private final Runnable pumpLater = this::schedulePump;
 
         /** The requester's reader, until it is handed over. */
         private @Nullable OpenObject pending;
@@ -441,6 +441,10 @@ final class FetchMachine implements Fetch.Listener {
             this.target = target;
             this.source = source;
             this.pending = own;
+        }
+
+        private void schedulePump() {
+            loop.execute(pump);
         }
 
         void start() {

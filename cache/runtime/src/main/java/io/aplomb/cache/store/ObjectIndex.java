@@ -197,7 +197,7 @@ final class ObjectIndex {
 
     private static int weight(String key, List<CachedObject> variants) {
         // Each variant may hold its own copy of the key.
-        long bytes = KEY_OVERHEAD_BYTES + key.length();
+        long bytes = KEY_OVERHEAD_BYTES + (long) key.length();
         for (CachedObject object : variants) {
             bytes += object.sizeBytes() + key.length();
         }

@@ -1,6 +1,5 @@
 package io.aplomb.cache.service;
 
-
 import io.aplomb.balancer.engine.EngineOptions;
 import io.aplomb.balancer.engine.ProxyEngine;
 import io.aplomb.balancer.expr.facts.LogFacts;
