@@ -167,7 +167,13 @@ final class FencingCoordinator {
         }
     }
 
-    private static long timeoutMs(ClusterState state) {
+    /** Returns the action that {@code stonith-action} selects. */
+    static String action(ClusterState state) {
+        String wanted = state.property("stonith-action");
+        return "off".equals(wanted) || "poweroff".equals(wanted) ? "off" : "reboot";
+    }
+
+    static long timeoutMs(ClusterState state) {
         String wanted = state.property("stonith-timeout");
         long millis = wanted == null ? -1 : Intervals.millis(wanted);
         return millis > 0 ? millis : TIMEOUT_MS;

@@ -20,8 +20,6 @@ final class QuorumLossHandler {
     /** Delay before fencing is tried again. */
     private static final long FENCING_RETRY_NS = 1_000_000_000;
 
-    private static final long FENCING_TIMEOUT_MS = 60_000;
-
     private final String self;
 
     /** Whether this process has been in a cluster with a leader, so that its state is current. */
@@ -189,7 +187,12 @@ final class QuorumLossHandler {
         } else if (QuorumPolicy.canFence(state)) {
             if (!fencing && now.monotonicNs() >= fencingRetryNs) {
                 fencing = true;
-                effects.add(new Effect.Fence(other, "off", FENCING_TIMEOUT_MS, 0));
+                effects.add(
+                        new Effect.Fence(
+                                other,
+                                FencingCoordinator.action(state),
+                                FencingCoordinator.timeoutMs(state),
+                                0));
             }
         } else {
             warnOnce(
