@@ -71,11 +71,33 @@ final class Compiler {
         each(
                 declarations,
                 Declaration.Backend.class,
-                backend -> symbols.declareBackend(backend.name(), backend(backend, symbols)));
+                backend ->
+                        symbols.declareBackend(
+                                backend.name(), backend(backend, declarations, symbols)));
     }
 
-    private @Nullable Backend backend(Declaration.Backend declaration, Symbols symbols) {
-        BackendSpec spec = Attributes.backend(declaration, symbols::probe, symbols.defaultProbe());
+    /**
+     * Returns the probe that a backend names. Unlike other symbols, it must be declared earlier.
+     */
+    private static BackendSpec.Probe probe(Token name, List<Declaration> later, Symbols symbols) {
+        for (Declaration each : later) {
+            if (each instanceof Declaration.Probe probe
+                    && probe.name().is(name.text())
+                    && !name.is("default")) {
+                throw name.error(
+                        "the probe '" + name.text() + "' is declared after this backend",
+                        "move the probe before the backend");
+            }
+        }
+        return symbols.probe(name);
+    }
+
+    private @Nullable Backend backend(
+            Declaration.Backend declaration, List<Declaration> all, Symbols symbols) {
+        List<Declaration> later = all.subList(all.indexOf(declaration), all.size());
+        BackendSpec spec =
+                Attributes.backend(
+                        declaration, name -> probe(name, later, symbols), symbols.defaultProbe());
         try {
             String route = host.route(spec);
             return route == null ? null : new Backend(spec, route);
