@@ -50,6 +50,13 @@ public final class RequiredTool {
                 : missing(program + " is not there; ./mvnw verify makes it", System.getenv());
     }
 
+    /** Returns a program that {@code .ci/setup} unpacks without installing it. */
+    static Path unpacked(Path program) {
+        return Files.isExecutable(program)
+                ? program
+                : missing(program + " is missing; .ci/setup unpacks it", System.getenv());
+    }
+
     private static Path missing(String reason, Map<String, String> environment) {
         if (Boolean.parseBoolean(environment.get("CI"))) {
             throw new AssertionError(reason);
