@@ -1,17 +1,4 @@
-# Builds app/target/aplomb.jar for the launcher, and the start-up cache beside it. Sourced by ./aplomb; plain sh.
-
-# JVM options of the program. The start-up cache is valid only if it was created with the same options. The JDK's own
-# methods (java.*, jdk.*) are compiled later than usual: most that are hot during start-up are never needed again, and
-# those on the data path are inlined into their callers.
-jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
-  -XX:+UseCompactObjectHeaders -Xms16m -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8
-  -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,j*.*,5.0
-  -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false'
-
-# The serial collector uses the least memory, but collects old objects only when the heap is full, in one long pause. The
-# proxy's connections do become old, so the proxy uses G1, which collects them concurrently (docs/reference/performance.md).
-usual_collector='-XX:+UseSerialGC'
-proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX:GCTimeRatio=4'
+# Builds app/target/aplomb.jar for the launcher, and the start-up cache beside it. Sourced after launch.sh; plain sh.
 
 # jar_is_old HOME JAR: succeeds if the jar is missing or one of its sources is newer.
 jar_is_old() {

@@ -167,7 +167,7 @@ class LauncherTest {
     void launcher_withoutAnyJdk_explainsWhatToInstall() throws Exception {
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Path copy = Files.createDirectories(directory.resolve("copy/build-tools"));
-        for (String script : List.of("find-jdk.sh", "build-jar.sh")) {
+        for (String script : List.of("find-jdk.sh", "launch.sh", "build-jar.sh")) {
             String text =
                     Files.readString(ProjectDirectory.root().resolve("build-tools/" + script));
             var _ =

@@ -1,0 +1,63 @@
+# Starts the JVM. Sourced by ./aplomb and by the launcher of the packages (packaging/files/aplomb); plain sh.
+
+# JVM options of the program. The start-up cache is valid only if it was created with the same options. The JDK's own
+# methods (java.*, jdk.*) are compiled later than usual: most that are hot during start-up are never needed again, and
+# those on the data path are inlined into their callers.
+jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
+  -XX:+UseCompactObjectHeaders -Xms16m -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8
+  -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,j*.*,5.0
+  -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false'
+
+# The serial collector uses the least memory, but collects old objects only when the heap is full, in one long pause. The
+# proxy's connections do become old, so the proxy uses G1, which collects them concurrently (docs/reference/performance.md).
+usual_collector='-XX:+UseSerialGC'
+proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX:GCTimeRatio=4'
+
+# launch NAME PROGRAM JAVA_HOME JAR ARGUMENT...: replaces this shell with java, which therefore keeps the file descriptors
+# and the process ID. NAME is the name by which the launcher was called, and selects the command of a drop-in replacement.
+# PROGRAM is the path of the launcher.
+launch() {
+  name=$1 program=$2 java_home=$3 jar=$4
+  shift 4
+  cache=${jar%.jar}.aot
+  case $name in
+    haproxy) set -- proxy "$@" ;;
+    varnishd) set -- cache "$@" ;;
+    keepalived) set -- vrrp "$@" ;;
+    crm_simulate) set -- simulate "$@" ;;
+    pcs | crm_* | cibadmin | stonith_admin | attrd_updater | corosync-*) set -- "$name" "$@" ;;
+  esac
+  case ${APLOMB_JAVA_OPTS:-}:${1:-} in
+    *+UseSerialGC* | *+UseParallelGC* | *+UseG1GC* | *+UseZGC* | *+UseShenandoahGC*) ;; # the JVM rejects two collectors
+    *:proxy | *:cache) jvm_options="$jvm_options $proxy_collector" ;;
+    *) jvm_options="$jvm_options $usual_collector" ;;
+  esac
+  # `proxy -m MEGABYTES`: JVM limits can only be set at start-up. Half goes to the heap, half to direct buffers.
+  if [ "${1:-}" = proxy ]; then
+    before=
+    for argument; do
+      case $before:$argument in
+        *:--) break ;;
+        -m:*[!0-9]* | -m:??????????*) ;; # invalid: the program reports it
+        -m:[1-9]*)
+          half=$((argument < 64 ? 32 : argument / 2))
+          jvm_options="$jvm_options -Xmx${half}m -XX:MaxDirectMemorySize=${half}m"
+          ;;
+      esac
+      before=$argument
+    done
+  fi
+  set -- "-Daplomb.name=$name" "-Daplomb.program=$program" -jar "$jar" "$@"
+  if [ -n "${APLOMB_JAVA_OPTS:-}" ]; then
+    # shellcheck disable=SC2086 # a list of options, split at spaces
+    set -- $APLOMB_JAVA_OPTS "$@"
+  fi
+  if [ -f "$cache" ]; then
+    # A cache that does not match (another jar or JDK, or ZGC) is ignored silently: the start is only slower.
+    set -- "-XX:AOTCache=$cache" -Xlog:aot=off -Xlog:cds=off "$@"
+  fi
+  # In another locale, Java cannot open every file name. Nothing else in the program depends on the locale.
+  export LC_ALL=C.UTF-8
+  # shellcheck disable=SC2086 # a list of options
+  exec "$java_home/bin/java" $jvm_options "$@"
+}
