@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,14 +95,11 @@ class StoreElectionTest {
             long term = dead.store().status().term();
             cluster.kill(dead);
             cluster.reportDead(dead);
+            // A message that was already received can make it follow the dead leader once more,
+            // and the outcome of a command that is sent to that leader is unknown.
             cluster.await(
-                    "the survivor to lose its leader",
-                    () -> survivor.store().status().leader().isEmpty());
-            assertThat(
-                            failure(
-                                    survivor.store()
-                                            .submit(new byte[] {'a', '='}, Duration.ofMillis(800))))
-                    .containsInstanceOf(StoreException.NoLeader.class);
+                    "the survivor to refuse a command for lack of a leader",
+                    () -> refusalOfCommand(survivor) instanceof StoreException.NoLeader);
 
             survivor.close();
             RegisterMachine machine = new RegisterMachine();
@@ -123,8 +121,7 @@ class StoreElectionTest {
                     "the returning node to be notified",
                     () -> dead.events().contains("superseded " + next.generation()));
             assertThat(dead.store().newestGeneration()).isEqualTo(next.generation());
-            assertThat(failure(dead.store().submit(new byte[] {'a', '='}, Duration.ofMillis(800))))
-                    .isPresent();
+            assertThat(refusalOfCommand(dead)).isInstanceOf(StoreException.class);
             dead.close();
 
             StoreNode again = cluster.add(dead.name(), "b", Member.ORDINARY);
@@ -141,5 +138,14 @@ class StoreElectionTest {
             cluster.settle();
             assertThat(again.machine().all()).containsKeys("kept", "alone", "together");
         }
+    }
+
+    /** Submits a command that must fail, and returns the reason. */
+    private static Throwable refusalOfCommand(StoreNode node) {
+        return node.store()
+                .submit(new byte[] {'a', '='}, Duration.ofMillis(800))
+                .handle((_, failure) -> Optional.ofNullable(failure).map(Throwable::getCause))
+                .join()
+                .orElseThrow(() -> new AssertionError("committed without a majority"));
     }
 }
