@@ -163,7 +163,7 @@ final class RemoteMachineClient {
                     CommandFailure.because(
                             "%s: no daemon is listening there: %s"
                                     .formatted(host, failed.getMessage()),
-                            "  start it there: systemctl start aplomb-cluster, or: aplomb daemon");
+                            "  start it there: systemctl start aplomb, or: aplomb daemon");
             default -> CommandFailure.because("%s: %s".formatted(host, failed.getMessage()));
         };
     }

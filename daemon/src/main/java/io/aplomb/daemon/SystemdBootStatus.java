@@ -14,7 +14,7 @@ final class SystemdBootStatus {
     /** The directory that contains the links. */
     static final Path SYSTEM = Path.of("/etc/systemd/system");
 
-    private static final String UNIT = "aplomb-cluster.service";
+    private static final String UNIT = "aplomb.service";
 
     private SystemdBootStatus() {}
 

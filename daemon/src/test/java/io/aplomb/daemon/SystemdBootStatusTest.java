@@ -15,10 +15,10 @@ class SystemdBootStatusTest {
     void unit_startsWithTheMachine_whenATargetWantsIt() throws IOException {
         assertThat(SystemdBootStatus.isEnabled(units.resolve("none"))).isFalse();
         Path wants = Files.createDirectory(units.resolve("multi-user.target.wants"));
-        Path unit = Files.createFile(units.resolve("aplomb-cluster.service"));
+        Path unit = Files.createFile(units.resolve("aplomb.service"));
         assertThat(SystemdBootStatus.isEnabled(units)).isFalse();
 
-        Files.createSymbolicLink(wants.resolve("aplomb-cluster.service"), unit);
+        Files.createSymbolicLink(wants.resolve("aplomb.service"), unit);
         assertThat(SystemdBootStatus.isEnabled(units)).isTrue();
     }
 }

@@ -70,7 +70,7 @@ final class ClusterActions {
         } catch (NotListeningException noDaemon) {
             return new ActionOutcome(
                     false,
-                    "no cluster daemon runs on this machine: systemctl start aplomb-cluster, or:"
+                    "no cluster daemon runs on this machine: systemctl start aplomb, or:"
                             + " aplomb daemon");
         }
     }

@@ -97,9 +97,7 @@ public final class ClusterRun {
             }
             throw CommandFailure.because(
                     "no daemon runs here: cluster is not currently running on this node",
-                    "  start it: systemctl start aplomb-cluster, or: aplomb daemon"
-                            + option(state)
-                            + " &");
+                    "  start it: systemctl start aplomb, or: aplomb daemon" + option(state) + " &");
         } catch (IOException disconnected) {
             throw CommandFailure.because(String.valueOf(disconnected.getMessage()));
         }
