@@ -45,6 +45,19 @@ final class DoctorMessages {
                 part(found, "fix"));
     }
 
+    /** Replaces a parser's message, which may quote a configuration, and keeps its position. */
+    Finding withoutQuotation(Finding finding) {
+        return finding.id().equals(Problem.CONFIGURATION.id())
+                ? new Finding(
+                        finding.machine(),
+                        finding.id(),
+                        finding.severity(),
+                        raw("withheld.title"),
+                        finding.detail(),
+                        raw("withheld.fix"))
+                : finding;
+    }
+
     private String part(DetectedProblem found, String part) {
         return format(key(found.problem(), part), found.values());
     }

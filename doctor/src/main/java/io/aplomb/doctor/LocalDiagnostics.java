@@ -53,10 +53,15 @@ public final class LocalDiagnostics {
     }
 
     /**
-     * Converts the machines' responses to the JSON array that {@code aplomb doctor --json} prints.
+     * Converts the machines' responses to the JSON array that {@code aplomb doctor --json} prints,
+     * for the console's viewers. They may not read configurations, so the parsers' messages are
+     * withheld.
      */
     public String json(List<Doctor.MachineResponse> responses, boolean french) {
-        return json(new Doctor(gatherer, french).platform(responses));
+        DoctorMessages messages = new DoctorMessages(french);
+        return json(
+                new Doctor(gatherer, french)
+                        .platform(responses).stream().map(messages::withoutQuotation).toList());
     }
 
     static String json(List<Finding> findings) {

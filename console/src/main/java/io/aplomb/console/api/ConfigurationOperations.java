@@ -81,7 +81,7 @@ final class ConfigurationOperations {
                         List.of(),
                         Optional.of(Text.class),
                         ActionOutcome.class,
-                        AuditMode.NEVER,
+                        AuditMode.BEFORE,
                         call ->
                                 JsonResponses.outcome(
                                         platform.check(

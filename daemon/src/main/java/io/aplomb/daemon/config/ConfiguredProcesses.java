@@ -2,6 +2,7 @@ package io.aplomb.daemon.config;
 
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.host.control.ControlSocketDirectory;
+import io.aplomb.host.control.ProcessRegistry;
 import io.aplomb.host.control.ProcessStatusReport;
 import io.aplomb.host.process.StateLocation;
 import java.io.IOException;
@@ -46,13 +47,15 @@ public final class ConfiguredProcesses {
         return new LocalDocuments(
                 name,
                 state.resolve("documents"),
-                () -> find(sockets),
+                () -> find(sockets, ProcessRegistry.entries(environment)),
                 CompletableFuture.delayedExecutor(
                         FileDocument.TIME_TO_CONFIRM.toMillis(), TimeUnit.MILLISECONDS),
                 InstantSource.system());
     }
 
-    private static List<ConfiguredProcess> find(ControlSocketDirectory sockets) {
+    /** A process that has dropped privileges may be compromised: only registered files count. */
+    private static List<ConfiguredProcess> find(
+            ControlSocketDirectory sockets, List<ProcessRegistry.Entry> registered) {
         List<ConfiguredProcess> found = new ArrayList<>();
         for (ProcessStatusReport process : sockets.statuses()) {
             String language = LANGUAGES.get(process.component());
@@ -60,7 +63,15 @@ public final class ConfiguredProcesses {
                 found.add(
                         new ConfiguredProcess(
                                 language,
-                                process.configuration().stream().map(Path::of).toList(),
+                                process.configuration().stream()
+                                        .map(Path::of)
+                                        .filter(
+                                                file ->
+                                                        registered.stream()
+                                                                .anyMatch(
+                                                                        entry ->
+                                                                                entry.covers(file)))
+                                        .toList(),
                                 new ControlSocketProcess(
                                         sockets, process.component(), process.processId())));
             }

@@ -79,7 +79,19 @@ final class FindingsCache {
 
     private CompletableFuture<MachineResponse> startExamination(String name) {
         CompletableFuture<MachineResponse> answer = new CompletableFuture<>();
-        Thread.ofVirtual().name("doctor-" + name).start(() -> answer.complete(ask(name)));
+        Thread.ofVirtual()
+                .name("doctor-" + name)
+                .start(
+                        () -> {
+                            try {
+                                answer.complete(ask(name));
+                            } finally {
+                                // After an Error, the next call must be able to start another
+                                // examination.
+                                answer.complete(
+                                        new MachineResponse.Unreachable(name, "internal error"));
+                            }
+                        });
         return answer;
     }
 

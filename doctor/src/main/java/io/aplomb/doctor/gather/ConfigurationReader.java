@@ -16,6 +16,7 @@ import io.aplomb.doctor.facts.ProcessInfo;
 import io.aplomb.doctor.facts.ProcessInfo.Part;
 import io.aplomb.doctor.facts.ProxyFile;
 import io.aplomb.doctor.facts.RouterFile;
+import io.aplomb.host.file.NamedFiles;
 import io.aplomb.vip.cli.KeepalivedDisk;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import io.aplomb.vip.keepalived.compile.KeepalivedConfig;
@@ -201,7 +202,7 @@ public final class ConfigurationReader {
         environment.putAll(variables);
         try {
             for (Path file : ConfigurationFiles.expand(names, Path.of("").toAbsolutePath())) {
-                String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+                String text = new String(NamedFiles.read(file), StandardCharsets.ISO_8859_1);
                 sources.add(new ConfigSource(displayName(file, names), text));
             }
         } catch (ConfigurationFiles.MissingException | IOException unreadable) {

@@ -2,7 +2,9 @@ package io.aplomb.doctor.gather;
 
 import io.aplomb.doctor.facts.ProcessInfo;
 import io.aplomb.doctor.facts.ProcessInfo.Part;
+import io.aplomb.host.control.ProcessRegistry;
 import io.aplomb.linux.ProcessTable;
+import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +16,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Lists the running processes of Aplomb and of competing products. */
+/**
+ * Lists the running processes of Aplomb and of competing products.
+ *
+ * <p>Any user can choose the name and the command line of a process. They are therefore used only
+ * if the process belongs to this user; other users' Aplomb processes must be in the {@link
+ * ProcessRegistry}.
+ */
 final class ProgramTable {
     private static final Path PROC = Path.of("/proc");
     private static final Set<String> FOREIGN =
@@ -28,13 +36,17 @@ final class ProgramTable {
 
     private static final String UNLIMITED = "unlimited";
     private static final long KIB = 1024;
+    private static final int ROOT = 0;
 
     private ProgramTable() {}
 
     static List<ProcessInfo> read() throws IOException {
+        List<ProcessRegistry.Entry> registered = ProcessRegistry.entries(System.getenv());
         List<ProcessInfo> programs = new ArrayList<>();
         for (int pid : ProcessTable.pids()) {
-            ProcessTable.find(pid).flatMap(ProgramTable::local).ifPresent(programs::add);
+            ProcessTable.find(pid)
+                    .flatMap(process -> local(process, registered))
+                    .ifPresent(programs::add);
         }
         return programs;
     }
@@ -45,8 +57,14 @@ final class ProgramTable {
      * <p>Locality is checked last, so that a process that exits during the examination, and whose
      * files can no longer be resolved, is omitted.
      */
-    static Optional<ProcessInfo> local(RunningProcess process) {
-        return program(process).filter(each -> isLocal(each.pid()));
+    static Optional<ProcessInfo> local(
+            RunningProcess process, List<ProcessRegistry.Entry> registered) {
+        return registered.stream()
+                .filter(entry -> entry.pid() == process.pid() && entry.isRunningHere())
+                .findFirst()
+                .map(entry -> program(process, part(entry.component()), entry.names()))
+                .or(() -> program(process))
+                .filter(each -> isLocal(each.pid()));
     }
 
     /**
@@ -71,20 +89,59 @@ final class ProgramTable {
         int jar = arguments.indexOf("-jar");
         boolean own =
                 arguments.stream().anyMatch(argument -> argument.startsWith(LAUNCHER_PROPERTY));
-        if (own && jar > 0 && jar + 2 < arguments.size()) {
+        if (own && jar > 0 && jar + 2 < arguments.size() && isOwnJvm(process.pid())) {
             List<String> rest = arguments.subList(jar + 2, arguments.size());
-            Part part =
-                    switch (rest.getFirst()) {
-                        case "proxy" -> Part.PROXY;
-                        case "vrrp" -> Part.VRRP;
-                        case "daemon" -> Part.DAEMON;
-                        default -> Part.OTHER;
-                    };
+            Part part = part(rest.getFirst());
             return Optional.of(program(process, part, files(process.pid(), part, rest)));
         }
-        return FOREIGN.contains(process.name())
+        return FOREIGN.contains(process.name()) && hasTrustedName(process)
                 ? Optional.of(program(process, Part.FOREIGN, List.of()))
                 : Optional.empty();
+    }
+
+    private static Part part(String command) {
+        return switch (command) {
+            case "proxy" -> Part.PROXY;
+            case "vrrp" -> Part.VRRP;
+            case "daemon" -> Part.DAEMON;
+            default -> Part.OTHER;
+        };
+    }
+
+    /** The executable counts too: any user can choose the arguments of a set-user-ID program. */
+    private static boolean isOwnJvm(int pid) {
+        return runsAs(pid, Processes.getuid())
+                && executable(pid).filter("java"::equals).isPresent();
+    }
+
+    /**
+     * A product that has dropped privileges is recognized by its executable, which root installed.
+     */
+    private static boolean hasTrustedName(RunningProcess process) {
+        int pid = process.pid();
+        try {
+            return runsAs(pid, ROOT)
+                    || runsAs(pid, Processes.getuid())
+                    || (executable(pid).filter(process.name()::equals).isPresent()
+                            && Files.getAttribute(PROC.resolve(pid + "/exe"), "unix:uid")
+                                    .equals(ROOT));
+        } catch (IOException ended) {
+            return false;
+        }
+    }
+
+    /** Returns whether the real, effective, saved and file system UIDs all equal the given one. */
+    private static boolean runsAs(int pid, int uid) {
+        return text(pid, "status").lines().anyMatch(("Uid:" + ("\t" + uid).repeat(4))::equals);
+    }
+
+    private static Optional<String> executable(int pid) {
+        try {
+            Path file = Files.readSymbolicLink(PROC.resolve(pid + "/exe"));
+            return Optional.of(String.valueOf(file.getFileName()).replace(" (deleted)", ""));
+        } catch (IOException inaccessible) {
+            return Optional.empty();
+        }
     }
 
     private static ProcessInfo program(RunningProcess process, Part part, List<String> files) {

@@ -29,7 +29,7 @@ final class ChunkedDecoder {
         SIZE,
         /** Whitespace after the size. */
         SIZE_BLANK,
-        /** Inside a chunk extension, which is skipped. */
+        /** Inside the chunk extensions, which are validated and otherwise ignored. */
         EXTENSION,
         /** The LF after a size line's CR. */
         SIZE_LF,
@@ -73,6 +73,7 @@ final class ChunkedDecoder {
     private static final int MAX_TRAILER_BYTES = 8192;
 
     private State state = State.FINISHED;
+    private ChunkExtension extension = ChunkExtension.BEFORE_NAME;
     private Compliance compliance = Compliance.STRICT;
     private @Nullable Violation violation;
     private long remaining;
@@ -280,12 +281,17 @@ final class ChunkedDecoder {
         return acceptAfterSize(b);
     }
 
-    /** Skips a chunk extension, {@code chunk-ext = *( BWS ";" ... )} (RFC 9112 section 7.1.1). */
+    /**
+     * Validates chunk extensions, {@code chunk-ext = *( BWS ";" ... )} (RFC 9112 section 7.1.1).
+     */
     private @Nullable Violation acceptAfterSize(byte b) {
         if (++lineBytes + excessBytes > MAX_EXCESS_BYTES) {
             return Violation.CHUNK_EXTENSION_TOO_LARGE;
         }
         if (b == '\r') {
+            if (state == State.EXTENSION && !extension.mayEndLine()) {
+                return Violation.CHUNK_EXTENSION_INVALID;
+            }
             boolean padded = state == State.SIZE_BLANK;
             state = State.SIZE_LF;
             return padded && Violation.CHUNK_SIZE_TRAILING_SPACE.isRefusedBy(compliance)
@@ -296,12 +302,12 @@ final class ChunkedDecoder {
             return Violation.CHUNK_LINE_END_INVALID;
         }
         if (state == State.EXTENSION) {
-            return (b >= 0 && b < ' ' && b != '\t') || b == 0x7f
-                    ? Violation.CHUNK_EXTENSION_INVALID
-                    : null;
+            extension = extension.next(b);
+            return extension == ChunkExtension.INVALID ? Violation.CHUNK_EXTENSION_INVALID : null;
         }
         if (b == ';') {
             state = State.EXTENSION;
+            extension = ChunkExtension.BEFORE_NAME;
             return null;
         }
         if (HttpChars.isBlank(b)) {

@@ -204,7 +204,7 @@ public enum Violation {
             "Whitespace follows a chunk size that has no extension.",
             Rule.RELAXED),
     CHUNK_EXTENSION_INVALID(
-            Scope.BOTH, "RFC 9112 7.1.1", "A chunk extension has a control character.", Rule.NEVER),
+            Scope.BOTH, "RFC 9112 7.1.1", "A chunk extension is malformed.", Rule.NEVER),
     CHUNK_EXTENSION_TOO_LARGE(
             Scope.BOTH,
             "RFC 9112 7.1.1",

@@ -20,7 +20,8 @@ class ChunkedDecoderTest {
     @Test
     void scan_wholeBody_stopsAfterIt() {
         decoder.start(Compliance.STRICT);
-        String body = "5;x=\"y\"\r\nhello\r\n1\r\n!\r\n0\r\nTrailer: v\r\n\r\n";
+        String body =
+                "5;x=\"y\"\r\nhello\r\n1 ; a ; b = \"\\\";\" ;c=d\r\n!\r\n0\r\nTrailer: v\r\n\r\n";
 
         int count = decoder.scan(bytes(body + "GET / HTTP/1.1\r\n"));
 

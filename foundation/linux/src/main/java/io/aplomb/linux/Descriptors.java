@@ -35,6 +35,7 @@ public final class Descriptors {
     private static final int O_NONBLOCK = 04000;
     private static final int FD_CLOEXEC = 1;
     private static final int O_CLOEXEC = 02000000;
+    private static final int O_PATH = 010000000;
     private static final int O_RDONLY = 0;
     private static final int O_WRONLY = 1;
     private static final int O_RDWR = 2;
@@ -159,6 +160,14 @@ public final class Descriptors {
     /** Opens an existing file read-only and close-on-exec. */
     static int openRead(String path) throws SystemCallException {
         return open(path, O_RDONLY);
+    }
+
+    /**
+     * Returns a close-on-exec descriptor that refers to a file without opening it (O_PATH), so that
+     * a device or FIFO is not affected.
+     */
+    public static int openPath(String path) throws SystemCallException {
+        return open(path, O_PATH);
     }
 
     private static int open(String path, int direction) throws SystemCallException {

@@ -30,6 +30,7 @@ import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Severity;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.host.control.ControlSocket;
+import io.aplomb.host.control.ProcessRegistry;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.Privileges;
 import io.aplomb.linux.ProcessFlags;
@@ -361,6 +362,7 @@ public final class HaproxyProgram implements ProxyProgram {
             this.events = events;
             this.root = root;
             this.programs = new ProgramSupervisor(setup.directory(), this::programFailed);
+            ProcessRegistry.register(setup.environment(), "proxy", setup.files());
             this.controlSocket =
                     ControlSocket.open(
                             setup.environment(), "proxy", new ManagedProxy(server, this));

@@ -9,6 +9,7 @@ import io.aplomb.balancer.service.cli.ProxyProgram.Reload;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.host.control.ManagedService;
 import io.aplomb.host.control.ProcessStatusReport;
+import io.aplomb.host.file.ConfigurationCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +108,9 @@ final class ManagedProxy implements ManagedService {
 
     @Override
     public ActionOutcome check(Path file, byte[] content) {
-        return outcome(files.check(file, content), "");
+        return ConfigurationCheck.run(
+                files.names().stream().map(Path::of).toList(),
+                () -> outcome(files.check(file, content), ""));
     }
 
     private static ActionOutcome outcome(Reload result, String defaultMessage) {

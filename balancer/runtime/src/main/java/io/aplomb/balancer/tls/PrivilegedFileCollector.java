@@ -1,6 +1,7 @@
 package io.aplomb.balancer.tls;
 
 import io.aplomb.base.Bytes;
+import io.aplomb.host.file.NamedFiles;
 import io.aplomb.linux.PathTrustCheck;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,7 +113,7 @@ public final class PrivilegedFileCollector {
         }
         FileStamp stamp = FileStamp.of(real);
         try {
-            byte[] content = Files.readAllBytes(real);
+            byte[] content = NamedFiles.read(real);
             found.put(file.toAbsolutePath(), new PrivilegedFileSet.File(stamp, Bytes.of(content)));
             return content;
         } catch (IOException unreadable) {

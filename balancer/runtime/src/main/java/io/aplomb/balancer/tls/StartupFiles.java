@@ -1,6 +1,7 @@
 package io.aplomb.balancer.tls;
 
 import io.aplomb.base.Bytes;
+import io.aplomb.host.file.NamedFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
@@ -220,7 +221,7 @@ public final class StartupFiles {
             return PrivilegedFileCollector.CURRENT.get().bytes(file);
         }
         try {
-            return Files.readAllBytes(file);
+            return NamedFiles.read(file);
         } catch (AccessDeniedException denied) {
             requestIfStale(file);
             if (Files.exists(file) || isConfirmed(file)) {

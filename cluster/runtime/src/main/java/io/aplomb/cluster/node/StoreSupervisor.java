@@ -180,7 +180,11 @@ final class StoreSupervisor implements AutoCloseable {
                                 (_, failed) -> {
                                     if (failed != null) {
                                         String reason = failed.toString();
-                                        LOG.debug("{} was not committed: {}", command, reason);
+                                        // The command itself may contain passwords.
+                                        LOG.debug(
+                                                "{} was not committed: {}",
+                                                command.getClass().getSimpleName(),
+                                                reason);
                                         owner.submit(new Input.NotCommitted(command, reason));
                                     }
                                 });

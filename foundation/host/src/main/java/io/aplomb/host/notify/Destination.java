@@ -1,9 +1,9 @@
 package io.aplomb.host.notify;
 
 import io.aplomb.api.notify.AlertTransports;
+import io.aplomb.host.file.NamedFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -44,7 +44,7 @@ public record Destination(
             return Optional.empty();
         }
         try {
-            String text = Files.readString(Path.of(file.get()), StandardCharsets.UTF_8);
+            String text = new String(NamedFiles.read(Path.of(file.get())), StandardCharsets.UTF_8);
             return Optional.of(text.lines().findFirst().orElse(""));
         } catch (IOException unreadable) {
             throw new UndeliveredException(

@@ -1,8 +1,9 @@
 package io.aplomb.host.notify;
 
+import io.aplomb.host.file.NamedFiles;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -34,7 +35,7 @@ final class TrustFile {
         if (file.isEmpty()) {
             return Optional.empty();
         }
-        try (InputStream in = Files.newInputStream(Path.of(file.get()))) {
+        try (InputStream in = new ByteArrayInputStream(NamedFiles.read(Path.of(file.get())))) {
             return Optional.of(context(in));
         } catch (IOException unreadable) {
             throw new UndeliveredException(

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -114,5 +115,19 @@ class EventJournalTest {
             }
         }
         assertThat(read()).isEmpty();
+    }
+
+    @Test
+    void files_arePrivateEvenIfTheyWereNot(@TempDir Path events) throws Exception {
+        Path old = Files.createFile(events.resolve("proxy.1" + EventFile.SUFFIX));
+        Files.setPosixFilePermissions(old, PosixFilePermissions.fromString("rw-r--r--"));
+
+        EventFile.open(events, "proxy").close();
+
+        for (String name :
+                List.of("proxy.1" + EventFile.SUFFIX, "proxy.2" + EventFile.SUFFIX, "proxy.lock")) {
+            assertThat(Files.getPosixFilePermissions(events.resolve(name)))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.aplomb.monitoring.cli;
 
 import io.aplomb.api.event.EventKind;
 import io.aplomb.host.control.ControlSocket;
+import io.aplomb.host.control.ProcessRegistry;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.logging.Logging;
 import io.aplomb.host.logging.Syslog;
@@ -150,6 +151,7 @@ public final class MonRun {
                 LOG.info("{}", node.execute(new Input.Run(false)).text());
             }
             MonReload reload = new MonReload(loader, node);
+            ProcessRegistry.register(environment, "mon", List.of(file));
             try (var _ =
                             ControlSocket.open(
                                     environment, "mon", new MonManagedService(node, reload, file));

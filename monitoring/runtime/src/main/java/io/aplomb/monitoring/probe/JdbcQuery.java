@@ -1,11 +1,13 @@
 package io.aplomb.monitoring.probe;
 
+import io.aplomb.host.file.NamedFiles;
 import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -71,7 +73,10 @@ record JdbcQuery(
             return text;
         }
         try {
-            return Files.readString(Path.of(text)).lines().findFirst().orElse("");
+            return new String(NamedFiles.read(Path.of(text)), StandardCharsets.UTF_8)
+                    .lines()
+                    .findFirst()
+                    .orElse("");
         } catch (IOException unreadable) {
             throw new InvalidArgumentsException(
                     "--password: cannot read " + unreadable.getMessage());

@@ -1,6 +1,7 @@
 package io.aplomb.vip.cli;
 
 import io.aplomb.base.Bytes;
+import io.aplomb.host.file.NamedFiles;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -30,7 +31,7 @@ public record KeepalivedDisk(Map<String, byte[]> overrides) implements Keepalive
             return new Content.Data(Bytes.of(override));
         }
         try {
-            return new Content.Data(Bytes.of(Files.readAllBytes(Path.of(path))));
+            return new Content.Data(Bytes.of(NamedFiles.read(Path.of(path))));
         } catch (NoSuchFileException absent) {
             return new Content.Unreadable("No such file or directory");
         } catch (AccessDeniedException e) {

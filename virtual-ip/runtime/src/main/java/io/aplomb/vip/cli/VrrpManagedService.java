@@ -4,6 +4,7 @@ import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.host.control.ManagedService;
 import io.aplomb.host.control.ProcessStatusReport;
+import io.aplomb.host.file.ConfigurationCheck;
 import io.aplomb.vip.node.HandOver;
 import io.aplomb.vip.node.VrrpNode;
 import io.aplomb.vip.report.VirtualIpStatuses;
@@ -80,6 +81,6 @@ final class VrrpManagedService implements ManagedService {
 
     @Override
     public ActionOutcome check(Path file, byte[] bytes) {
-        return controller.check(file, bytes);
+        return ConfigurationCheck.run(List.of(file), () -> controller.check(file, bytes));
     }
 }

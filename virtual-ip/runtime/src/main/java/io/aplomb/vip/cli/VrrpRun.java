@@ -2,6 +2,7 @@ package io.aplomb.vip.cli;
 
 import io.aplomb.api.event.EventKind;
 import io.aplomb.host.control.ControlSocket;
+import io.aplomb.host.control.ProcessRegistry;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.Daemon;
 import io.aplomb.host.process.PidFile;
@@ -180,6 +181,7 @@ public final class VrrpRun {
                 VrrpNode node = VrrpNode.start(config, arguments.watchedProxy(), events)) {
             VrrpReports reports = new VrrpReports(node, layer4, temporaryDirectory());
             VrrpController controller = new VrrpController(node, layer4, loader, requests, reports);
+            ProcessRegistry.register(environment, "vrrp", List.of(arguments.file()));
             VrrpManagedService service = new VrrpManagedService(node, controller, arguments.file());
             try (var _ = openSocket(arguments, reports);
                     var _ = ControlSocket.open(environment, "vrrp", service);

@@ -210,7 +210,7 @@ public final class AttributeTools {
         }
         change(
                 call,
-                "crm_attribute " + String.join(" ", call.arguments()),
+                CommandSummary.of("crm_attribute", call.arguments()),
                 configuration ->
                         withProperty(
                                 configuration,
@@ -247,7 +247,7 @@ public final class AttributeTools {
         }
         change(
                 call,
-                "crm_attribute " + String.join(" ", call.arguments()),
+                CommandSummary.of("crm_attribute", call.arguments()),
                 configuration ->
                         configuration.withChanged(
                                 child -> child.is("nodes"),

@@ -114,7 +114,7 @@ final class CibAdminTool {
     private void edit(CibChange change) throws CommandFailure, InterruptedException {
         CibChange.commit(
                 call,
-                "cibadmin " + String.join(" ", call.arguments()),
+                CommandSummary.of("cibadmin", call.arguments()),
                 cib -> validated(cib, change.apply(cib)));
     }
 

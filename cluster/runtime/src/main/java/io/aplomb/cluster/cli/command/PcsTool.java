@@ -224,6 +224,6 @@ final class PcsTool implements Tool {
     }
 
     static String comment(ToolCall call) {
-        return "pcs " + String.join(" ", call.arguments());
+        return CommandSummary.of("pcs", call.arguments());
     }
 }
