@@ -30,9 +30,10 @@ import java.util.function.Consumer;
  */
 public final class FakeNode implements ClusterNode {
     private final List<Consumer<NodeEvent>> listeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<ClusterState>> stateListeners = new CopyOnWriteArrayList<>();
     private final List<Command> submitted = new ArrayList<>();
     private final List<AgentDebugRequest> debugged = new ArrayList<>();
-    private ClusterState state;
+    private volatile ClusterState state;
     private Optional<String> lackOfQuorum = Optional.empty();
     private boolean idle = true;
     private int waits;
@@ -89,9 +90,10 @@ public final class FakeNode implements ClusterNode {
     }
 
     /** Applies a command as if the cluster had issued it. */
-    public Reply apply(Command command) {
+    public synchronized Reply apply(Command command) {
         StateMachine.Applied applied = StateMachine.apply(state, command);
         state = applied.state();
+        stateListeners.forEach(listener -> listener.accept(state));
         return applied.reply();
     }
 
@@ -137,6 +139,13 @@ public final class FakeNode implements ClusterNode {
     /** Returns the debug requests received. */
     public List<AgentDebugRequest> debugged() {
         return debugged;
+    }
+
+    @Override
+    public synchronized Subscription subscribeState(Consumer<ClusterState> listener) {
+        stateListeners.add(listener);
+        listener.accept(state);
+        return () -> stateListeners.remove(listener);
     }
 
     @Override

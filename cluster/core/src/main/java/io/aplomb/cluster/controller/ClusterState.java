@@ -1,6 +1,7 @@
 package io.aplomb.cluster.controller;
 
 import io.aplomb.cluster.alert.AlertLog;
+import io.aplomb.cluster.document.Documents;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.schedule.NodeStates;
 import java.util.Collections;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -27,11 +29,13 @@ import org.jspecify.annotations.Nullable;
  * @param history the configuration versions, oldest first
  * @param fencings the fencing history, oldest first
  * @param beingFenced the nodes that a device is fencing, which cannot rejoin meanwhile
- * @param documents the configuration files of other components, by name
+ * @param documents the configuration files of other components
  * @param leader the leader's name; empty before the first election
  * @param term the term in which it became leader
  * @param alertLog the undelivered alerts
  * @param departed the certificate ids of former members
+ * @param routes where each resource serves
+ * @param secrets the encrypted secrets, by name
  */
 public record ClusterState(
         Element cib,
@@ -42,11 +46,13 @@ public record ClusterState(
         List<ConfigurationVersion> history,
         List<FencingRecord> fencings,
         Set<String> beingFenced,
-        Map<String, StoredDocument> documents,
+        Documents documents,
         String leader,
         long term,
         AlertLog alertLog,
-        Set<String> departed) {
+        Set<String> departed,
+        RouteTable routes,
+        Map<String, StoredSecret> secrets) {
 
     /** Number of configuration versions kept. */
     static final int MAX_HISTORY = 100;
@@ -61,7 +67,7 @@ public record ClusterState(
         history = List.copyOf(history);
         fencings = List.copyOf(fencings);
         beingFenced = Collections.unmodifiableSet(new TreeSet<>(beingFenced));
-        documents = Collections.unmodifiableMap(new LinkedHashMap<>(documents));
+        secrets = Collections.unmodifiableMap(new TreeMap<>(secrets));
         departed = Collections.unmodifiableSet(new TreeSet<>(departed));
     }
 
@@ -76,11 +82,13 @@ public record ClusterState(
                 List.of(),
                 List.of(),
                 Set.of(),
-                Map.of(),
+                Documents.EMPTY,
                 "",
                 0,
                 AlertLog.EMPTY,
-                Set.of());
+                Set.of(),
+                RouteTable.EMPTY,
+                Map.of());
     }
 
     /** Returns the configuration version: {@code admin_epoch.epoch}. */
@@ -146,11 +154,13 @@ public record ClusterState(
         private List<ConfigurationVersion> history;
         private List<FencingRecord> fencings;
         private Set<String> beingFenced;
-        private Map<String, StoredDocument> documents;
+        private Documents documents;
         private String leader;
         private long term;
         private AlertLog alertLog;
         private Set<String> departed;
+        private RouteTable routes;
+        private Map<String, StoredSecret> secrets;
 
         Draft(ClusterState from) {
             cib = from.cib;
@@ -166,6 +176,8 @@ public record ClusterState(
             term = from.term;
             alertLog = from.alertLog;
             departed = from.departed;
+            routes = from.routes;
+            secrets = from.secrets;
         }
 
         ClusterState state() {
@@ -182,7 +194,9 @@ public record ClusterState(
                     leader,
                     term,
                     alertLog,
-                    departed);
+                    departed,
+                    routes,
+                    secrets);
         }
     }
 
@@ -242,8 +256,16 @@ public record ClusterState(
         return changed(draft -> draft.beingFenced = nodes);
     }
 
-    ClusterState withDocument(StoredDocument document) {
-        return changed(draft -> draft.documents = with(documents, document.name(), document));
+    ClusterState with(Documents changed) {
+        return changed(draft -> draft.documents = changed);
+    }
+
+    ClusterState with(RouteTable changed) {
+        return changed(draft -> draft.routes = changed);
+    }
+
+    ClusterState withSecrets(Map<String, StoredSecret> changed) {
+        return changed(draft -> draft.secrets = changed);
     }
 
     ClusterState withLeader(String node, long since) {

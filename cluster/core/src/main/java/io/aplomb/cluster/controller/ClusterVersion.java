@@ -16,6 +16,9 @@ public record ClusterVersion(int number, Map<String, VersionRange> announced) {
     /** The version with which every cluster starts. */
     public static final int FIRST = 1;
 
+    /** The version that adds routes, documents and secrets. */
+    public static final int SHARED_STATE = 2;
+
     static final ClusterVersion INITIAL = new ClusterVersion(FIRST, Map.of());
 
     /** Copies the map. */

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.controller;
 
+import io.aplomb.cluster.document.DocumentCommand;
 import io.aplomb.cluster.model.Element;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -192,20 +193,35 @@ public sealed interface Command {
     /** Grants or revokes a ticket, or puts it in standby. */
     record SetTicket(String ticket, String attribute, String value) implements Command {}
 
+    /** Changes the state of a configuration file. */
+    record ChangeDocument(String name, DocumentCommand command) implements Command {
+        @Override
+        public int requiredVersion() {
+            return ClusterVersion.SHARED_STATE;
+        }
+    }
+
     /**
-     * Stores the configuration file of another component.
+     * Stores a secret.
      *
-     * @param expectedVersion the command is refused if the current version differs; -1 to replace
-     *     unconditionally
+     * @param expected the command is refused if the current ciphertext differs; null to store the
+     *     secret unconditionally
      */
-    record PutDocument(
-            String name,
-            String content,
-            long expectedVersion,
-            String author,
-            String comment,
-            long atMs)
-            implements Command {}
+    record SetSecret(String name, StoredSecret secret, @Nullable String expected)
+            implements Command {
+        @Override
+        public int requiredVersion() {
+            return ClusterVersion.SHARED_STATE;
+        }
+    }
+
+    /** Removes a secret. Refused while the configuration refers to it. */
+    record RemoveSecret(String name) implements Command {
+        @Override
+        public int requiredVersion() {
+            return ClusterVersion.SHARED_STATE;
+        }
+    }
 
     /**
      * Records that alerts were delivered.

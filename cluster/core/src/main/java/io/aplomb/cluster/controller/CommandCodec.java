@@ -1,6 +1,8 @@
 package io.aplomb.cluster.controller;
 
+import com.google.protobuf.ByteString;
 import io.aplomb.cluster.controller.proto.CommandProto;
+import io.aplomb.cluster.document.DocumentCodec;
 
 /**
  * Protobuf codec for the commands and replies of the replicated log ({@code command.proto}). Pure.
@@ -107,7 +109,9 @@ public final class CommandCodec {
             case Command.CancelFencing it -> out.setCancelFencing(write(it));
             case Command.RecordFencing it -> out.setRecordFencing(write(it));
             case Command.SetTicket it -> out.setSetTicket(write(it));
-            case Command.PutDocument it -> out.setPutDocument(write(it));
+            case Command.ChangeDocument it -> out.setChangeDocument(write(it));
+            case Command.SetSecret it -> out.setSetSecret(write(it));
+            case Command.RemoveSecret it -> out.setRemoveSecret(it.name());
             case Command.AlertsDelivered it -> out.setAlertsDelivered(write(it));
         };
     }
@@ -135,7 +139,9 @@ public final class CommandCodec {
             case CANCEL_FENCING -> read(entry.getCancelFencing());
             case RECORD_FENCING -> read(entry.getRecordFencing());
             case SET_TICKET -> read(entry.getSetTicket());
-            case PUT_DOCUMENT -> read(entry.getPutDocument());
+            case CHANGE_DOCUMENT -> read(entry.getChangeDocument());
+            case SET_SECRET -> read(entry.getSetSecret());
+            case REMOVE_SECRET -> new Command.RemoveSecret(entry.getRemoveSecret());
             case ALERTS_DELIVERED -> read(entry.getAlertsDelivered());
             case COMMAND_NOT_SET -> throw new IllegalArgumentException("unknown command");
         };
@@ -441,25 +447,33 @@ public final class CommandCodec {
         return new Command.SetTicket(it.getTicket(), it.getAttribute(), it.getValue());
     }
 
-    private static CommandProto.PutDocument write(Command.PutDocument it) {
-        return CommandProto.PutDocument.newBuilder()
+    private static CommandProto.ChangeDocument write(Command.ChangeDocument it) {
+        return CommandProto.ChangeDocument.newBuilder()
                 .setName(it.name())
-                .setContent(it.content())
-                .setExpectedVersion(it.expectedVersion())
-                .setAuthor(it.author())
-                .setComment(it.comment())
-                .setAtMs(it.atMs())
+                .setCommand(ByteString.copyFrom(DocumentCodec.encode(it.command())))
                 .build();
     }
 
-    private static Command.PutDocument read(CommandProto.PutDocument it) {
-        return new Command.PutDocument(
-                it.getName(),
-                it.getContent(),
-                it.getExpectedVersion(),
-                it.getAuthor(),
-                it.getComment(),
-                it.getAtMs());
+    private static Command.ChangeDocument read(CommandProto.ChangeDocument it) {
+        return new Command.ChangeDocument(
+                it.getName(), DocumentCodec.decodeCommand(it.getCommand().toByteArray()));
+    }
+
+    private static CommandProto.SetSecret write(Command.SetSecret it) {
+        CommandProto.SetSecret.Builder out =
+                CommandProto.SetSecret.newBuilder()
+                        .setSecret(RecordCodec.write(it.name(), it.secret()));
+        if (it.expected() != null) {
+            out.setExpected(it.expected());
+        }
+        return out.build();
+    }
+
+    private static Command.SetSecret read(CommandProto.SetSecret it) {
+        return new Command.SetSecret(
+                it.getSecret().getName(),
+                RecordCodec.read(it.getSecret()),
+                it.hasExpected() ? it.getExpected() : null);
     }
 
     private static CommandProto.AlertsDelivered write(Command.AlertsDelivered it) {

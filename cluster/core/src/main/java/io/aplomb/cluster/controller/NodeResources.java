@@ -44,7 +44,7 @@ record NodeResources(Set<String> active, Set<String> stopped) {
     }
 
     /** Orders operations by call id. One that never returned a result counts as the latest. */
-    private static long order(Element operation) {
+    static long order(Element operation) {
         long id = Cibs.number(operation.attribute("call-id"));
         return id < 0 ? Long.MAX_VALUE : id;
     }

@@ -220,4 +220,17 @@ final class RecordCodec {
                 it.getMarginMs(),
                 Set.copyOf(it.getUnguardedList()));
     }
+
+    static RecordProto.Secret write(String name, StoredSecret it) {
+        return RecordProto.Secret.newBuilder()
+                .setName(name)
+                .setCiphertext(it.ciphertext())
+                .setAuthor(it.author())
+                .setAtMs(it.atMs())
+                .build();
+    }
+
+    static StoredSecret read(RecordProto.Secret it) {
+        return new StoredSecret(it.getCiphertext(), it.getAuthor(), it.getAtMs());
+    }
 }

@@ -1,6 +1,9 @@
 package io.aplomb.cluster.controller;
 
+import com.google.protobuf.ByteString;
+import io.aplomb.api.route.Route;
 import io.aplomb.cluster.controller.proto.StateProto;
+import io.aplomb.cluster.document.DocumentCodec;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -20,12 +23,17 @@ public final class StateCodec {
                         .setLeader(state.leader())
                         .setTerm(state.term())
                         .setAlertLog(AlertLogCodec.write(state.alertLog()))
-                        .addAllDeparted(state.departed());
+                        .addAllDeparted(state.departed())
+                        .setDocuments(ByteString.copyFrom(DocumentCodec.encode(state.documents())))
+                        .setLastRouteEpoch(state.routes().lastEpoch());
         state.sessions().forEach((node, session) -> out.addSessions(named(node, session)));
         state.pending().forEach(pending -> out.addPending(RecordCodec.write(pending)));
         state.history().forEach(version -> out.addHistory(write(version)));
         state.fencings().forEach(fencing -> out.addFencings(RecordCodec.write(fencing)));
-        state.documents().values().forEach(document -> out.addDocuments(write(document)));
+        state.routes()
+                .resources()
+                .forEach((resource, entry) -> out.addRoutes(write(resource, entry)));
+        state.secrets().forEach((name, secret) -> out.addSecrets(RecordCodec.write(name, secret)));
         return out.build().toByteArray();
     }
 
@@ -47,8 +55,10 @@ public final class StateCodec {
         supported.require(it.getClusterVersion().getNumber());
         Map<String, NodeSession> sessions = new LinkedHashMap<>();
         it.getSessionsList().forEach(each -> sessions.put(each.getNode(), read(each.getSession())));
-        Map<String, StoredDocument> documents = new LinkedHashMap<>();
-        it.getDocumentsList().forEach(each -> documents.put(each.getName(), read(each)));
+        Map<String, RouteTable.Entry> routes = new LinkedHashMap<>();
+        it.getRoutesList().forEach(each -> routes.put(each.getResource(), read(each)));
+        Map<String, StoredSecret> secrets = new LinkedHashMap<>();
+        it.getSecretsList().forEach(each -> secrets.put(each.getName(), RecordCodec.read(each)));
         return new ClusterState(
                 ElementCodec.read(it.getCib()),
                 read(it.getClusterVersion()),
@@ -58,11 +68,13 @@ public final class StateCodec {
                 it.getHistoryList().stream().map(StateCodec::read).toList(),
                 it.getFencingsList().stream().map(RecordCodec::read).toList(),
                 Set.copyOf(it.getBeingFencedList()),
-                documents,
+                DocumentCodec.decode(it.getDocuments().toByteArray()),
                 it.getLeader(),
                 it.getTerm(),
                 AlertLogCodec.read(it.getAlertLog()),
-                Set.copyOf(it.getDepartedList()));
+                Set.copyOf(it.getDepartedList()),
+                new RouteTable(it.getLastRouteEpoch(), routes),
+                secrets);
     }
 
     private static StateProto.ClusterVersion write(ClusterVersion it) {
@@ -136,24 +148,42 @@ public final class StateCodec {
                 ElementCodec.read(it.getConfiguration()));
     }
 
-    private static StateProto.StoredDocument write(StoredDocument it) {
-        return StateProto.StoredDocument.newBuilder()
-                .setName(it.name())
-                .setVersion(it.version())
-                .setContent(it.content())
-                .setAuthor(it.author())
-                .setComment(it.comment())
-                .setAtMs(it.atMs())
-                .build();
+    private static StateProto.Routes write(String resource, RouteTable.Entry it) {
+        StateProto.Routes.Builder out = StateProto.Routes.newBuilder();
+        for (RouteTable.Instance each : it.instances()) {
+            out.addInstances(
+                    StateProto.Routes.Instance.newBuilder()
+                            .setNode(each.node())
+                            .setAddress(each.address())
+                            .setRole(write(each.role())));
+        }
+        return out.setResource(resource).setEpoch(it.epoch()).build();
     }
 
-    private static StoredDocument read(StateProto.StoredDocument it) {
-        return new StoredDocument(
-                it.getName(),
-                it.getVersion(),
-                it.getContent(),
-                it.getAuthor(),
-                it.getComment(),
-                it.getAtMs());
+    private static RouteTable.Entry read(StateProto.Routes it) {
+        return new RouteTable.Entry(
+                it.getEpoch(), it.getInstancesList().stream().map(StateCodec::read).toList());
+    }
+
+    private static RouteTable.Instance read(StateProto.Routes.Instance it) {
+        return new RouteTable.Instance(it.getNode(), it.getAddress(), read(it.getRole()));
+    }
+
+    private static StateProto.Routes.Role write(Route.Role role) {
+        return switch (role) {
+            case STARTED -> StateProto.Routes.Role.STARTED;
+            case PROMOTED -> StateProto.Routes.Role.PROMOTED;
+            case UNPROMOTED -> StateProto.Routes.Role.UNPROMOTED;
+            case STOPPED -> throw new IllegalStateException("a stopped instance does not serve");
+        };
+    }
+
+    private static Route.Role read(StateProto.Routes.Role role) {
+        return switch (role) {
+            case STARTED -> Route.Role.STARTED;
+            case PROMOTED -> Route.Role.PROMOTED;
+            case UNPROMOTED -> Route.Role.UNPROMOTED;
+            case UNRECOGNIZED -> throw new IllegalArgumentException("unknown role");
+        };
     }
 }

@@ -2,6 +2,7 @@ package io.aplomb.cluster.controller;
 
 import static io.aplomb.cluster.controller.Cibs.element;
 
+import io.aplomb.cluster.document.Documents;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.schedule.NodeStates;
@@ -44,7 +45,7 @@ public final class StateMachine {
         return applied.reply() instanceof Reply.Refused
                 ? new Applied(changed, applied.reply())
                 : new Applied(
-                        AlertRecorder.record(state, command, changed, submittedMs),
+                        withRoutes(AlertRecorder.record(state, command, changed, submittedMs)),
                         applied.reply());
     }
 
@@ -109,7 +110,9 @@ public final class StateMachine {
             case Command.RecordFencing record -> recordFencing(state, record);
             case Command.AnnounceVersions versions -> ClusterVersion.apply(state, versions);
             case Command.SetTicket ticket -> accepted(ticket(state, ticket));
-            case Command.PutDocument document -> document(state, document);
+            case Command.ChangeDocument change -> document(state, change);
+            case Command.SetSecret set -> Secrets.set(state, set);
+            case Command.RemoveSecret remove -> Secrets.remove(state, remove.name());
             case Command.AlertsDelivered _ -> accepted(state);
         };
     }
@@ -312,23 +315,16 @@ public final class StateMachine {
         return state.with(Cibs.withNextUpdate(cib));
     }
 
-    private static Applied document(ClusterState state, Command.PutDocument put) {
-        StoredDocument known = state.documents().get(put.name());
-        long version = known == null ? 0 : known.version();
-        if (put.expectedVersion() >= 0 && put.expectedVersion() != version) {
-            return refused(
-                    state,
-                    "'%s' was changed concurrently: its version is %d, not %d"
-                            .formatted(put.name(), version, put.expectedVersion()));
-        }
-        return accepted(
-                state.withDocument(
-                        new StoredDocument(
-                                put.name(),
-                                version + 1,
-                                put.content(),
-                                put.author(),
-                                put.comment(),
-                                put.atMs())));
+    private static Applied document(ClusterState state, Command.ChangeDocument change) {
+        return switch (state.documents().apply(change.name(), change.command())) {
+            case Documents.Result.Accepted(Documents next) -> accepted(state.with(next));
+            case Documents.Result.Refused(String reason) -> refused(state, reason);
+        };
+    }
+
+    private static ClusterState withRoutes(ClusterState state) {
+        return state.clusterVersion().number() < ClusterVersion.SHARED_STATE
+                ? state
+                : ServingInstances.withRoutes(state);
     }
 }

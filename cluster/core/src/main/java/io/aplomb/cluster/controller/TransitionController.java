@@ -122,7 +122,9 @@ final class TransitionController {
             }
             case Command.BecomeLeader _,
                     Command.CancelFencing _,
-                    Command.PutDocument _,
+                    Command.ChangeDocument _,
+                    Command.SetSecret _,
+                    Command.RemoveSecret _,
                     Command.RevokeSession _,
                     Command.ResumeSession _,
                     Command.SetLeaseTerms _,

@@ -1,5 +1,7 @@
 package io.aplomb.cluster.controller;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.aplomb.cluster.controller.SimulatedCluster.Shape;
 import io.aplomb.cluster.model.TimingProfile;
 import java.util.Random;
@@ -58,9 +60,12 @@ class ClusterSimulationTest {
         SimulatedCluster cluster = SimulatedCluster.started(seed, shape);
         cluster.log(shape.toString());
         SimulatedFaults faults = new SimulatedFaults(cluster, shape);
+        cluster.assertRouted();
+        RouteTable routes = cluster.state().routes();
         for (int i = 0; i < TOLERABLE_FAULTS; i++) {
             faults.tolerable();
             cluster.assertUndisturbed();
+            assertThat(cluster.state().routes()).as(cluster::tail).isEqualTo(routes);
         }
         cluster.setUnreliable(true);
         for (int i = 0; i < OTHER_FAULTS; i++) {
@@ -77,5 +82,6 @@ class ClusterSimulationTest {
                     }
                     return cluster.isAtRest();
                 });
+        cluster.assertRouted();
     }
 }

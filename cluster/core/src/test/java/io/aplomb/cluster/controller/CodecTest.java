@@ -8,6 +8,9 @@ import io.aplomb.cluster.alert.AlertEvent;
 import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
 import io.aplomb.cluster.alert.AlertLog;
 import io.aplomb.cluster.alert.CorrelationContext;
+import io.aplomb.cluster.document.DocumentCommand;
+import io.aplomb.cluster.document.Revision;
+import io.aplomb.cluster.document.Rollout;
 import io.aplomb.cluster.model.Element;
 import java.util.Arrays;
 import java.util.List;
@@ -59,6 +62,14 @@ class CodecTest {
     private static final FencingRecord FENCING =
             new FencingRecord("n1", "reboot", "d", "n2", false, 12, "why");
 
+    private static final Rollout.Change CHANGE =
+            new Rollout.Change(
+                    "c",
+                    new Revision(2, 4, "me", "words", Map.of("n1", "new")),
+                    List.of("n1"),
+                    true,
+                    5);
+
     static Stream<Command> commands() {
         Element configuration = Cibs.empty(MEMBERSHIP).childOrEmpty("configuration");
         return Stream.of(
@@ -95,7 +106,15 @@ class CodecTest {
                 new Command.CancelFencing("n1"),
                 new Command.BeginFencing("w", 0),
                 new Command.SetTicket("t", "granted", "true"),
-                new Command.PutDocument("haproxy.cfg", "text", -1, "me", "words", 3),
+                new Command.ChangeDocument("mon.cf", new DocumentCommand.Import("n1", "old", 3)),
+                new Command.ChangeDocument("mon.cf", new DocumentCommand.SetDeviation("n1", "why")),
+                new Command.ChangeDocument("mon.cf", new DocumentCommand.Begin(CHANGE)),
+                new Command.ChangeDocument(
+                        "mon.cf",
+                        new DocumentCommand.Report("c", Rollout.Phase.CHECK, "n1", true, "note")),
+                new Command.SetSecret("a", new StoredSecret("cipher", "me", 3), null),
+                new Command.SetSecret("a", new StoredSecret("other", "me", 4), "cipher"),
+                new Command.RemoveSecret("b"),
                 new Command.AlertsDelivered(Map.of("alert/recipient", 3L)));
     }
 
@@ -145,10 +164,10 @@ class CodecTest {
         assertThat(StateCodec.decode(StateCodec.encode(state))).isEqualTo(state);
     }
 
-    /** Returns a state in which every component has content. */
+    /** Returns a state in which every component of version 1 has content. */
     static ClusterState fullState() {
         ClusterState state = ClusterState.initial(MEMBERSHIP);
-        for (Command command : commands().toList()) {
+        for (Command command : commands().filter(each -> each.requiredVersion() == 1).toList()) {
             state = StateMachine.apply(state, command).state();
         }
         Membership reduced = new Membership("name", "id", 2, MEMBERSHIP.members().subList(0, 1));

@@ -24,6 +24,7 @@ class FormatVersion1Test {
             ProjectDirectory.root()
                     .resolve(
                             "cluster/core/src/test/resources/io/aplomb/cluster/controller/version-1");
+    private static final List<String> ADDED_LATER = List.of("documents", "routes", "secrets");
     private static final long SUBMITTED_MS = 1_800_000_000_000L;
 
     @Test
@@ -51,9 +52,11 @@ class FormatVersion1Test {
     void snapshot_keepsItsBytes() throws IOException, ReflectiveOperationException {
         ClusterState state = CodecTest.fullState();
         for (RecordComponent part : ClusterState.class.getRecordComponents()) {
-            assertThat(String.valueOf(part.getAccessor().invoke(state)))
-                    .as(part.getName())
-                    .isNotIn("", "0", "[]", "{}");
+            if (!ADDED_LATER.contains(part.getName())) {
+                assertThat(String.valueOf(part.getAccessor().invoke(state)))
+                        .as(part.getName())
+                        .isNotIn("", "0", "[]", "{}");
+            }
         }
         assertPinned("snapshot.hex", List.of(state), StateCodec::encode, StateCodec::decode);
     }
@@ -69,17 +72,17 @@ class FormatVersion1Test {
         assertPinned("messages.hex", messages, NodeMessage::encode, NodeMessage::decode);
     }
 
-    private static void assertCovers(List<?> samples, Class<?> sealed) {
+    static void assertCovers(List<?> samples, Class<?> sealed) {
         assertThat(samples.stream().<Class<?>>map(Object::getClass))
                 .as("every kind needs a sample")
                 .contains(sealed.getPermittedSubclasses());
     }
 
-    private interface Decoder {
+    interface Decoder {
         @Nullable Object decode(byte[] bytes);
     }
 
-    private static <T> void assertPinned(
+    static <T> void assertPinned(
             String name, List<T> samples, Function<T, byte[]> encoder, Decoder decoder)
             throws IOException {
         HexFormat hex = HexFormat.of();

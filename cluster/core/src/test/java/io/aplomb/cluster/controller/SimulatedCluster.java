@@ -110,6 +110,13 @@ final class SimulatedCluster {
         SimulatedCluster cluster = new SimulatedCluster(seed, shape.membership());
         cluster.nodes().forEach(SimulatedNode::boot);
         cluster.await("all join", 5_000, () -> cluster.state().sessions().size() == shape.nodes());
+        cluster.names()
+                .forEach(
+                        node ->
+                                cluster.store()
+                                        .commit(
+                                                new Command.AnnounceVersions(
+                                                        node, VersionRange.SUPPORTED)));
         cluster.configure(configuration(cluster.state(), shape));
         cluster.awaitRest();
         return cluster;
@@ -259,6 +266,18 @@ final class SimulatedCluster {
     /** Asserts that nothing has started, stopped or been fenced since the cluster was at rest. */
     void assertUndisturbed() {
         assertThat(disturbances).as(this::tail).isEmpty();
+    }
+
+    /** Asserts that the routes lead to the nodes on which the resources really run. */
+    void assertRouted() {
+        locations()
+                .forEach(
+                        (resource, where) ->
+                                assertThat(
+                                                state().routes().instances(resource).stream()
+                                                        .map(RouteTable.Instance::node))
+                                        .as(this::tail)
+                                        .isEqualTo(where));
     }
 
     void isolate(SimulatedNode node) {

@@ -212,11 +212,24 @@ final class SimulatedStore {
         // Log entries go through the codec.
         Command read = CommandCodec.decode(CommandCodec.encode(command));
         StateMachine.Applied result = StateMachine.apply(state, read);
+        assertEpochsRise(state.routes(), result.state().routes());
         state = result.state();
         committedNs = cluster.events().nowNs();
         log.add(read);
         applied.add(result);
         notifyNodes();
+    }
+
+    private static void assertEpochsRise(RouteTable before, RouteTable after) {
+        after.resources()
+                .forEach(
+                        (resource, entry) -> {
+                            if (!entry.equals(before.resources().get(resource))
+                                    && entry.epoch() <= before.lastEpoch()) {
+                                throw new AssertionError(
+                                        resource + " changed without a higher epoch");
+                            }
+                        });
     }
 
     /** Returns whether the last commit may still be on its way, although the leader has failed. */

@@ -1,12 +1,15 @@
 package io.aplomb.cluster.node;
 
+import io.aplomb.api.route.Route;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.Reply;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -64,6 +67,28 @@ public interface ClusterNode {
 
     /** Delivers all future events to a listener, in order, until the subscription is closed. */
     Subscription subscribe(Consumer<NodeEvent> listener);
+
+    /**
+     * Delivers the state to a listener once this node has caught up with the cluster, at once if it
+     * already has, and after every later commit. Calls are in order and one at a time, usually on
+     * the store's thread, so the listener must not block.
+     */
+    Subscription subscribeState(Consumer<ClusterState> listener);
+
+    /**
+     * Like {@link #subscribeState}, but delivers the routes of all resources, and only after the
+     * commits that change them. Nothing is delivered until the cluster has had a route.
+     */
+    default Subscription subscribeRoutes(Consumer<List<Route>> listener) {
+        AtomicLong delivered = new AtomicLong();
+        return subscribeState(
+                state -> {
+                    long epoch = state.routes().lastEpoch();
+                    if (delivered.getAndSet(epoch) != epoch) {
+                        listener.accept(state.routes().routes());
+                    }
+                });
+    }
 
     /**
      * Leaves the cluster. Requests a shutdown, so that resources move to other nodes first, and

@@ -358,6 +358,11 @@ final class LiveNode implements ClusterNode {
         return events.subscribe(listener);
     }
 
+    @Override
+    public Subscription subscribeState(Consumer<ClusterState> listener) {
+        return stateMachine.feed().subscribe(listener);
+    }
+
     /**
      * Runs to completion even if the caller is interrupted, because a partial stop would leave
      * resources unsupervised.

@@ -32,6 +32,7 @@ final class ReplicatedClusterState {
     private final ClusterState initial;
     private final CompletableFuture<Void> bootstrapped = new CompletableFuture<>();
     private final AtomicBoolean reconfigured = new AtomicBoolean();
+    private final StateFeed feed = new StateFeed();
     private volatile ClusterState state;
     private volatile long index;
 
@@ -55,6 +56,11 @@ final class ReplicatedClusterState {
 
     ClusterState state() {
         return state;
+    }
+
+    /** Returns the feed of the states that are not older than the start of this node. */
+    StateFeed feed() {
+        return feed;
     }
 
     /**
@@ -86,7 +92,8 @@ final class ReplicatedClusterState {
         index = Math.max(index, nextIndex);
         if (!(change instanceof Input.Applied applied)
                 || applied.command() instanceof Command.ChangeMembership
-                || applied.command() instanceof Command.ReplaceConfiguration) {
+                || applied.command() instanceof Command.ReplaceConfiguration
+                || applied.command() instanceof Command.SetSecret) {
             reconfigured.set(true);
         }
         listener.accept(change);
@@ -116,6 +123,7 @@ final class ReplicatedClusterState {
             synchronized (ReplicatedClusterState.this) {
                 if (!current && newest == this) {
                     publish(replicated, appliedIndex, new Input.Restored(replicated));
+                    feed.publish(replicated);
                     current = true;
                 }
             }
@@ -137,6 +145,7 @@ final class ReplicatedClusterState {
                                     outcome.reply(),
                                     replicated,
                                     decoded.atMs()));
+                    feed.publish(replicated);
                 }
             }
             return new Applied(CommandCodec.encode(outcome.reply()));
@@ -157,6 +166,9 @@ final class ReplicatedClusterState {
                         state.term() == 0 && restored.membership().equals(initial.membership());
                 if (newest == this && (current || isFirst)) {
                     publish(restored, appliedIndex, new Input.Restored(restored));
+                }
+                if (newest == this && current) {
+                    feed.publish(restored);
                 }
             }
         }

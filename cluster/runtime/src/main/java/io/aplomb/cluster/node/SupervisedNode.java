@@ -31,13 +31,23 @@ final class SupervisedNode implements ClusterNode {
     private final Path state;
     private final NodeSettings settings;
     private final ReentrantLock lock = new ReentrantLock();
+
+    /** Keeps the subscriptions when the node is replaced. */
+    private final StateFeed feed = new StateFeed();
+
     private volatile LiveNode node;
     private boolean stopped;
 
     SupervisedNode(Path state, NodeSettings settings) throws IOException {
         this.state = state;
         this.settings = settings;
-        this.node = LiveNode.start(state, settings, this::reinitialize);
+        this.node = start();
+    }
+
+    private LiveNode start() throws IOException {
+        LiveNode started = LiveNode.start(state, settings, this::reinitialize);
+        Subscription _ = started.subscribeState(feed::publish);
+        return started;
     }
 
     /**
@@ -94,7 +104,7 @@ final class SupervisedNode implements ClusterNode {
         lock.lock();
         try {
             if (!stopped) {
-                node = LiveNode.start(state, settings, this::reinitialize);
+                node = start();
             }
         } finally {
             lock.unlock();
@@ -165,6 +175,11 @@ final class SupervisedNode implements ClusterNode {
     @Override
     public Subscription subscribe(Consumer<NodeEvent> listener) {
         return node.subscribe(listener);
+    }
+
+    @Override
+    public Subscription subscribeState(Consumer<ClusterState> listener) {
+        return feed.subscribe(listener);
     }
 
     @Override

@@ -243,6 +243,11 @@ class AgentRequestHandlerTest {
         }
 
         @Override
+        public Subscription subscribeState(Consumer<ClusterState> listener) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public void detach() {
             throw new UnsupportedOperationException();
         }

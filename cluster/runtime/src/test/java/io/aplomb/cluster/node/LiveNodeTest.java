@@ -3,6 +3,7 @@ package io.aplomb.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.api.route.Route;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
@@ -134,6 +135,18 @@ class LiveNodeTest {
                         .get(60, TimeUnit.SECONDS);
         assertThat(reply).isInstanceOf(Reply.Accepted.class);
         assertThat(first.awaitIdle(Duration.ofSeconds(60)).get(70, TimeUnit.SECONDS)).isTrue();
+        for (ClusterNode node : nodes) {
+            CompletableFuture<Route> started = new CompletableFuture<>();
+            var _ =
+                    node.subscribeRoutes(
+                            routes ->
+                                    routes.stream()
+                                            .filter(route -> route.role() == Route.Role.STARTED)
+                                            .forEach(started::complete));
+            assertThat(started.get(60, TimeUnit.SECONDS))
+                    .extracting(Route::resource, Route::address)
+                    .containsExactly("d1", "127.0.0.1");
+        }
         for (ClusterNode node : nodes) {
             assertThat(node.stop(Duration.ofSeconds(60)))
                     .as("%s%n%s", node.self(), eventLog(nodes))

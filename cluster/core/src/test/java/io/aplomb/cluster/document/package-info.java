@@ -1,0 +1,4 @@
+@NullMarked
+package io.aplomb.cluster.document;
+
+import org.jspecify.annotations.NullMarked;
