@@ -50,9 +50,11 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import picocli.AutoComplete;
 import picocli.CommandLine;
+import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
@@ -103,6 +105,10 @@ final class CommandLineProgram {
     }
 
     int run(String... arguments) {
+        if (Arrays.equals(arguments, new String[] {"help", "all"})) {
+            out.print(commandLine(List.of()).getHelp().commandList());
+            return OK;
+        }
         if (arguments.length > 0 && arguments[0].equals("help")) {
             String[] helpArguments = Arrays.copyOfRange(arguments, 1, arguments.length + 1);
             helpArguments[arguments.length - 1] = "--help";
@@ -182,6 +188,11 @@ final class CommandLineProgram {
         line.setExecutionStrategy(result -> execute(result, actions));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setExpandAtFiles(false);
+        Map<String, IHelpSectionRenderer> sections = new HashMap<>(line.getHelpSectionMap());
+        sections.put(
+                UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                help -> CommandOverview.text(help.subcommands().keySet()));
+        root.usageMessage().sectionMap(sections);
         line.setOut(new PrintWriter(out, true, out.charset()));
         line.setErr(new PrintWriter(err, true, err.charset()));
         return line;

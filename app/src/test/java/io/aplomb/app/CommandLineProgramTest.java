@@ -69,6 +69,24 @@ class CommandLineProgramTest {
     }
 
     @Test
+    void help_fitsOnOneScreen_andNamesEveryCommand() {
+        assertThat(run("help", "all")).isZero();
+        List<String> commands =
+                text(out)
+                        .lines()
+                        .filter(line -> line.matches("  [a-z].*"))
+                        .map(line -> line.strip().replaceFirst(" .*", ""))
+                        .toList();
+        assertThat(commands).contains("proxy", "daemon", "lab");
+        out.reset();
+        assertThat(run("--help")).isZero();
+        assertThat(text(out).lines())
+                .hasSizeLessThanOrEqualTo(23)
+                .allMatch(line -> line.length() <= 80);
+        assertThat(text(out).split("\\s+", -1)).containsAll(commands);
+    }
+
+    @Test
     void help_existsForNestedSubcommands() {
         assertThat(run("lab", "logs", "--help")).isZero();
         assertThat(text(out)).contains("Usage: aplomb lab logs", "--follow");
