@@ -78,7 +78,7 @@ final class ClusterMachines implements MachineOperations {
 
     @Override
     public Map<String, Tool> commands() {
-        return commands.commands();
+        return commands.commands(machine.name(), this);
     }
 
     @Override

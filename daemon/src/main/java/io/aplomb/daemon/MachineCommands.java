@@ -4,6 +4,7 @@ import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.cli.command.MachineOperations;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.join.EnrolTokens;
@@ -20,7 +21,7 @@ import java.util.Set;
 
 /** The machine-level {@code cluster} subcommands that pcs does not have. */
 final class MachineCommands {
-    private static final Duration TOKEN_LIFETIME = Duration.ofHours(1);
+    static final Duration TOKEN_LIFETIME = Duration.ofHours(1);
 
     private final StateDirectory state;
     private final NodeLifecycle lifecycle;
@@ -50,8 +51,14 @@ final class MachineCommands {
         this.events = events;
     }
 
-    Map<String, Tool> commands() {
+    /**
+     * Returns the commands by name.
+     *
+     * @param node the name of this machine
+     */
+    Map<String, Tool> commands(String node, MachineOperations machines) {
         Map<String, Tool> commands = new LinkedHashMap<>();
+        commands.put("cluster init", new InitCommand(node, machines, tokens));
         commands.put("cluster token", this::token);
         commands.put("cluster recover", this::recover);
         commands.put("cluster join", join);

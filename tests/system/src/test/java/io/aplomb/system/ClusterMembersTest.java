@@ -24,15 +24,19 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterMembersTest {
     @TempDir private Path directory;
 
-    /** Forms a cluster of the first machines. The others run a daemon without a cluster. */
-    private ClusterLab formed(int machines, int members) throws Exception {
+    private ClusterLab withDaemons(int machines) throws Exception {
         List<String> names = List.of("n1", "n2", "n3").subList(0, machines);
         ClusterLab lab =
                 ClusterLab.boot(
                         directory, Launcher.built(), names, List.of("192.168.1.", "192.168.2."));
         lab.startDaemons(lab.machines());
+        return lab;
+    }
+
+    private ClusterLab formed(int machines) throws Exception {
+        ClusterLab lab = withDaemons(machines);
         List<String> setup = new ArrayList<>(List.of("cluster", "setup", "members"));
-        for (LabMachine machine : lab.machines().subList(0, members)) {
+        for (LabMachine machine : lab.machines()) {
             setup.addAll(List.of(machine.name(), "addr=" + machine.address()));
         }
         LabMachine first = lab.machine("n1");
@@ -47,11 +51,19 @@ class ClusterMembersTest {
 
     @Test
     void machineJoinsByItself_andASecondNetworkKeepsItConnected() throws Exception {
-        try (ClusterLab lab = formed(3, 2)) {
+        try (ClusterLab lab = withDaemons(3)) {
             LabMachine n1 = lab.machine("n1");
             LabMachine n3 = lab.machine("n3");
+            List<String> joins =
+                    lab.runOrFail(n1, "cluster", "init", "members", "addr=" + n1.address())
+                            .lines()
+                            .filter(line -> line.startsWith("  aplomb cluster join "))
+                            .map(line -> line.substring("  aplomb ".length()))
+                            .toList();
+            assertThat(joins).hasSize(2);
+            lab.runOrFail(lab.machine("n2"), joins.getFirst().split(" ", -1));
+            lab.runOrFail(n3, joins.getLast().split(" ", -1));
             String token = lab.runOrFail(n1, "cluster", "token").lines().findFirst().orElseThrow();
-            lab.runOrFail(n3, "cluster", "join", n1.address(), "-p", token);
             lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
             ProgramResult again = lab.run(n3, "cluster", "join", n1.address(), "-p", token);
             assertThat(again.output()).contains("already a member of the cluster 'members'");
@@ -78,7 +90,7 @@ class ClusterMembersTest {
 
     @Test
     void majorityLost_remainingMachineContinues() throws Exception {
-        try (ClusterLab lab = formed(3, 3)) {
+        try (ClusterLab lab = formed(3)) {
             LabMachine n1 = lab.machine("n1");
             lab.runOrFail(n1, "property", "set", "stonith-enabled=false");
             lab.runOrFail(n1, "resource", "create", "d", "ocf:pacemaker:Dummy", "--wait=60");
@@ -99,7 +111,7 @@ class ClusterMembersTest {
 
     @Test
     void oneOfTwoNeverStarts_theOtherContinuesOnOperatorCommand() throws Exception {
-        try (ClusterLab lab = formed(2, 2)) {
+        try (ClusterLab lab = formed(2)) {
             LabMachine n1 = lab.machine("n1");
             LabMachine n2 = lab.machine("n2");
             lab.runOrFail(n1, "property", "set", "stonith-enabled=false");
@@ -124,7 +136,7 @@ class ClusterMembersTest {
     /** Each machine ran alone while the other was off. The second one's changes win. */
     @Test
     void bothRanAlone_theFirstRunsNothingUntilTheyReconnect_andYields() throws Exception {
-        try (ClusterLab lab = formed(2, 2)) {
+        try (ClusterLab lab = formed(2)) {
             LabMachine n1 = lab.machine("n1");
             LabMachine n2 = lab.machine("n2");
             MarkerLog log = new MarkerLog(Files.createFile(lab.shared().resolve("markers")));
@@ -165,7 +177,7 @@ class ClusterMembersTest {
 
     @Test
     void watchdogsOfAllNodes_areReported() throws Exception {
-        try (ClusterLab lab = formed(2, 2)) {
+        try (ClusterLab lab = formed(2)) {
             LabMachine n1 = lab.machine("n1");
             Path dog = Files.createFile(lab.shared().resolve("dog"));
             lab.runOrFail(n1, "property", "set", "watchdog-device=" + dog);
