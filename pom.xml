@@ -87,6 +87,7 @@
 
         <exec-maven-plugin.version>3.5.0</exec-maven-plugin.version>
         <forbiddenapis.version>3.11</forbiddenapis.version>
+        <jdeb.version>1.15</jdeb.version>
         <checkstyle.version>14.4.0</checkstyle.version>
         <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
         <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
@@ -94,6 +95,7 @@
         <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
         <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
         <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
+        <rpm-plugin.version>1.13.0</rpm-plugin.version>
         <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
     </properties>
 
@@ -641,6 +643,16 @@
             <id>system</id>
             <properties>
                 <aplomb.systemTests>true</aplomb.systemTests>
+            </properties>
+        </profile>
+        <profile>
+            <!-- "./mvnw -Pdist package" builds the packages in packaging/target, without running the tests. -->
+            <id>dist</id>
+            <modules>
+                <module>packaging</module>
+            </modules>
+            <properties>
+                <skipTests>true</skipTests>
             </properties>
         </profile>
         <profile>

@@ -44,12 +44,7 @@ public final class ClusterPrograms {
         Map<String, Tool> tools = new LinkedHashMap<>();
         TopTool top = new TopTool(clock);
         PcsTool pcs = new PcsTool(machines, agents, clock);
-        tools.put(
-                "pcs",
-                call ->
-                        call.arguments().equals(List.of("cluster", "unit"))
-                                ? UnitFile.print(call)
-                                : pcs.run(call));
+        tools.put("pcs", pcs);
         tools.put("crm_mon", new MonitorTool(clock, top));
         tools.put(
                 "top",
@@ -137,8 +132,6 @@ public final class ClusterPrograms {
                         && List.of("cluster", "host").contains(arguments.getFirst())
                         && !arguments.contains("help")
                         && !arguments.contains("--help");
-        return program.equals("pcs")
-                && (arguments.equals(List.of("cluster", "unit"))
-                        || (!PcsTool.needsCib(arguments) && !ofMachines));
+        return program.equals("pcs") && !PcsTool.needsCib(arguments) && !ofMachines;
     }
 }
