@@ -55,6 +55,7 @@
 
         <acme4j.version>3.5.1</acme4j.version>
         <hash4j.version>0.25.0</hash4j.version>
+        <re2j.version>1.8</re2j.version>
         <angus-mail.version>2.0.4</angus-mail.version>
         <archunit.version>1.5.0</archunit.version>
         <assertj.version>3.27.7</assertj.version>
@@ -265,6 +266,11 @@
                 <groupId>net.bytebuddy</groupId>
                 <artifactId>byte-buddy</artifactId>
                 <version>${byte-buddy.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.google.re2j</groupId>
+                <artifactId>re2j</artifactId>
+                <version>${re2j.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.dynatrace.hash4j</groupId>

@@ -22,6 +22,10 @@
             <artifactId>aplomb-http</artifactId>
         </dependency>
         <dependency>
+            <groupId>com.google.re2j</groupId>
+            <artifactId>re2j</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.dynatrace.hash4j</groupId>
             <artifactId>hash4j</artifactId>
         </dependency>
@@ -32,6 +36,12 @@
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-core</artifactId>
+        </dependency>
+        <!-- Supplies PCRE2, so that the tests use the engine that the program does. -->
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-linux</artifactId>
+            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>

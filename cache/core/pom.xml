@@ -25,6 +25,12 @@
             <groupId>io.aplomb</groupId>
             <artifactId>aplomb-balancer-core</artifactId>
         </dependency>
+        <!-- Supplies PCRE2, so that the tests use the engine that the program does. -->
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-linux</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
             <artifactId>aplomb-testkit</artifactId>

@@ -3,10 +3,10 @@ package io.aplomb.balancer.model;
 import io.aplomb.balancer.expr.SampleExpression;
 import io.aplomb.balancer.expr.facts.VariableTarget;
 import io.aplomb.balancer.expr.log.LogFormat;
+import io.aplomb.balancer.expr.value.CompiledRegex;
 import io.aplomb.balancer.model.Server.Protocol;
 import io.aplomb.base.Bytes;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** One {@code http-check} or {@code tcp-check} rule. */
@@ -114,12 +114,12 @@ public sealed interface CheckStep {
 
         record Range(int first, int last) {}
 
-        record StatusPattern(Pattern pattern) implements Expectation {}
+        record StatusPattern(CompiledRegex pattern) implements Expectation {}
 
         /** Text in the HTTP body or the TCP stream. */
         record Text(Bytes text) implements Expectation {}
 
-        record TextPattern(Pattern pattern) implements Expectation {}
+        record TextPattern(CompiledRegex pattern) implements Expectation {}
 
         record TextFormat(LogFormat text) implements Expectation {}
 
@@ -136,7 +136,7 @@ public sealed interface CheckStep {
         record AgentHello() implements Expectation {}
 
         /** A pattern matched against the response in hexadecimal. */
-        record BinaryPattern(Pattern pattern) implements Expectation {}
+        record BinaryPattern(CompiledRegex pattern) implements Expectation {}
 
         /**
          * Complete MySQL packets, of which the last is not an error.
@@ -151,7 +151,7 @@ public sealed interface CheckStep {
     }
 
     /** {@code -m METHOD} with its operand. */
-    record StringMatch(Method method, LogFormat text, @Nullable Pattern pattern) {
+    record StringMatch(Method method, LogFormat text, @Nullable CompiledRegex pattern) {
         /** Method of comparing names or values. */
         public enum Method {
             STR,

@@ -1,8 +1,8 @@
 package io.aplomb.balancer.model;
 
 import io.aplomb.balancer.expr.log.LogFormat;
+import io.aplomb.balancer.expr.value.CompiledRegex;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ public record FastCgiApp(
         String name,
         String documentRoot,
         @Nullable String index,
-        @Nullable Pattern pathInfo,
+        @Nullable CompiledRegex pathInfo,
         boolean keepsConnections,
         List<Rule<Parameter>> parameters,
         List<Rule<String>> passedHeaders,

@@ -4,7 +4,7 @@ import io.aplomb.balancer.expr.SampleExpression;
 import io.aplomb.balancer.expr.facts.VariableTarget;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.expr.pattern.PatternSet;
-import java.util.regex.Pattern;
+import io.aplomb.balancer.expr.value.CompiledRegex;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,7 @@ public sealed interface HttpAction {
 
     record SetHeader(String name, LogFormat value) implements HttpAction {}
 
-    record DeleteHeader(NameMatch match, String name, @Nullable Pattern pattern)
+    record DeleteHeader(NameMatch match, String name, @Nullable CompiledRegex pattern)
             implements HttpAction {
         /** {@code -m} of del-header. */
         public enum NameMatch {
@@ -73,11 +73,12 @@ public sealed interface HttpAction {
      * Rewrites a whole header value ({@code replace-header}) or each comma-separated element
      * ({@code replace-value}).
      */
-    record ReplaceHeader(String name, Pattern pattern, LogFormat replacement, boolean eachValue)
+    record ReplaceHeader(
+            String name, CompiledRegex pattern, LogFormat replacement, boolean eachValue)
             implements HttpAction {}
 
     /** Rewrites a part of the request target with a regular expression. */
-    record ReplaceTarget(TargetPart part, Pattern pattern, LogFormat replacement)
+    record ReplaceTarget(TargetPart part, CompiledRegex pattern, LogFormat replacement)
             implements HttpAction {}
 
     record SetTarget(TargetPart part, LogFormat value) implements HttpAction {}

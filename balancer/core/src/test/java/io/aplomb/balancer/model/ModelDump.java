@@ -5,12 +5,12 @@ import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.expr.pattern.PatternSet;
 import io.aplomb.balancer.expr.pattern.PatternSets;
+import io.aplomb.balancer.expr.value.CompiledRegex;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import io.aplomb.testkit.RecordDump;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +36,7 @@ public final class ModelDump {
             case IpAddress address -> address.toString();
             case IpNetwork network -> network.toString();
             case Bytes bytes -> bytes.length() + " bytes";
-            case Pattern pattern -> "/" + pattern.pattern() + "/";
+            case CompiledRegex pattern -> "/" + pattern.pattern() + "/";
             case PatternSet patterns -> patterns.file();
             default -> null;
         };

@@ -450,4 +450,26 @@ class NginxServicesTest {
             return new String(out.readAllBytes(), StandardCharsets.US_ASCII);
         }
     }
+
+    @Test
+    void locationRegex_atItsMatchLimit_failsTheRequest() throws Exception {
+        String config =
+                """
+                server {
+                    listen 127.0.0.1:%d;
+                    location ~ ^/(a|aa)+(?=b) { deny all; }
+                    location / { return 200; }
+                }
+                """;
+        try (ServerUnderTest _ = ServerUnderTest.ofNginx(config.formatted(port))) {
+            assertThat(statusLineOf("/" + "a".repeat(200))).startsWith("HTTP/1.1 500 ");
+            assertThat(statusLineOf("/aa")).startsWith("HTTP/1.1 200 ");
+        }
+    }
+
+    private String statusLineOf(String path) {
+        try (Wire client = ScriptedClient.connect(port)) {
+            return client.send("GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n").readHead();
+        }
+    }
 }

@@ -39,7 +39,7 @@ class ReportedMetricsTest {
                         + """
                         frontend f
                             bind 127.0.0.1:%d
-                            http-request deny if { path_reg a.*a.*a.*a.*a.*b }
+                            http-request deny if { path_reg ^/(a|aa)+(?=b) }
                             http-request use-service prometheus-exporter
                         """
                                 .formatted(port);
@@ -50,7 +50,7 @@ class ReportedMetricsTest {
                     .contains(sample("haproxy_process_regex_limit_hits_total 1"));
 
             assertThat(running.server().command("show info")).endsWith("RegexLimitHits: 1");
-            awaitShown(running, "show events buf0", "Regex 'a.*b' reached its match limit");
+            awaitShown(running, "show events buf0", "Regex '.*=b.' reached its match limit");
         }
     }
 

@@ -1,7 +1,9 @@
 package io.aplomb.cache.ban;
 
+import io.aplomb.balancer.expr.value.CompiledRegex;
 import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.base.Check;
+import io.aplomb.base.regex.RegexEngine.LimitException;
 import io.aplomb.cache.rules.Lifetime;
 import io.aplomb.cache.rules.StoredHead;
 import io.aplomb.http.FieldName;
@@ -172,15 +174,9 @@ public final class Ban {
             Function<Subject, @Nullable String> field, String operator, String argument) {
         return switch (operator) {
             case "==" -> subject -> argument.equals(field.apply(subject));
-            case "~" -> {
-                Pattern pattern = Regexes.compile(argument, false);
-                yield subject -> {
-                    String value = field.apply(subject);
-                    return value != null && Regexes.search(pattern, value) != null;
-                };
-            }
+            case "~" -> matching(field, argument, true);
             case "!=" -> text(field, "==", argument).negate();
-            case "!~" -> text(field, "~", argument).negate();
+            case "!~" -> matching(field, argument, false);
             default ->
                     throw new IllegalArgumentException(
                             "expected ==, !=, ~ or !~, found '" + operator + "'");
@@ -208,6 +204,20 @@ public final class Ban {
             default ->
                     throw new IllegalArgumentException(
                             "expected ==, !=, <, <=, > or >=, found '" + operator + "'");
+        };
+    }
+
+    /** A search that reaches its match limit satisfies the test, so that no stale object stays. */
+    private static Predicate<Subject> matching(
+            Function<Subject, @Nullable String> field, String regex, boolean wanted) {
+        CompiledRegex pattern = Regexes.compile(regex, false);
+        return subject -> {
+            String value = field.apply(subject);
+            try {
+                return (value != null && pattern.find(value) != null) == wanted;
+            } catch (LimitException _) {
+                return true;
+            }
         };
     }
 }

@@ -50,7 +50,7 @@ class BanTest {
                 "req.url ~ a || req.url ~ b; expected &&",
                 "bereq.url ~ a; unknown field",
                 "req.url > a; expected ==",
-                "req.url ~ (; Unclosed",
+                "req.url ~ (; missing closing parenthesis",
                 "req.url ~ \"a; missing closing quote",
                 "obj.ttl > 5; expected a duration",
                 "obj.http. == a; not a field name"
@@ -59,5 +59,19 @@ class BanTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Ban.parse(expression))
                 .withMessageContaining(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"~", "!~"})
+    void regex_atItsMatchLimit_bansTheObject(String operator) {
+        HttpHead request = new HttpHead();
+        request.startRequest("GET", "/" + "a".repeat(200), 1);
+        HttpHead response = new HttpHead();
+        response.startResponse(1, 200, "OK");
+        Ban.Subject subject =
+                new Ban.Subject(
+                        StoredHead.of(response), new Lifetime(0, 120_000, 0, 0, 0), request, 0);
+
+        assertThat(Ban.parse("req.url " + operator + " ^/(a|aa)+(?=b)").matches(subject)).isTrue();
     }
 }

@@ -11,15 +11,14 @@ import io.aplomb.balancer.expr.ArgumentException;
 import io.aplomb.balancer.expr.ArgumentType;
 import io.aplomb.balancer.expr.Arguments;
 import io.aplomb.balancer.expr.CompiledConverter;
-import io.aplomb.balancer.expr.value.RegexGroups;
+import io.aplomb.balancer.expr.value.CompiledRegex;
+import io.aplomb.balancer.expr.value.RegexMatch;
 import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.expr.value.Replacement;
 import io.aplomb.balancer.expr.value.SampleType;
 import io.aplomb.balancer.expr.value.Value;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
@@ -191,7 +190,7 @@ final class TextConverters {
             throw new ArgumentException(2, "'" + flags + "' contains flags other than 'g' and 'i'");
         }
         boolean all = flags.indexOf('g') >= 0;
-        Pattern regex;
+        CompiledRegex regex;
         try {
             regex = Regexes.compile(arguments.text(0), flags.indexOf('i') >= 0);
         } catch (PatternSyntaxException e) {
@@ -204,12 +203,12 @@ final class TextConverters {
     }
 
     /** Replaces the first match or all matches, like sed. {@code \1} refers to a group. */
-    static String substitute(Pattern regex, String text, String replacement, boolean all) {
-        Matcher matcher = Regexes.search(regex, text);
+    static String substitute(CompiledRegex regex, String text, String replacement, boolean all) {
+        RegexMatch matcher = Regexes.search(regex, text);
         StringBuilder out = new StringBuilder();
         int copied = 0;
         while (matcher != null) {
-            out.append(text, copied, RegexGroups.start(matcher));
+            out.append(text, copied, matcher.start());
             out.append(Replacement.expand(matcher, replacement));
             copied = matcher.end();
             matcher = all ? Regexes.searchNext(matcher) : null;

@@ -1,8 +1,8 @@
 package io.aplomb.balancer.expr.pattern;
 
+import io.aplomb.balancer.expr.value.RegexMatch;
 import io.aplomb.balancer.expr.value.SampleType;
 import io.aplomb.balancer.expr.value.Value;
-import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +40,7 @@ public final class PatternView {
     }
 
     /** An entry and the match of its regular expression. */
-    public record RegexHit(PatternEntry entry, Matcher matcher) {}
+    public record RegexHit(PatternEntry entry, RegexMatch matcher) {}
 
     /** Returns the underlying set. */
     public PatternSet set() {

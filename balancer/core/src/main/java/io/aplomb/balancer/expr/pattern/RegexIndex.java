@@ -1,17 +1,17 @@
 package io.aplomb.balancer.expr.pattern;
 
+import io.aplomb.balancer.expr.value.CompiledRegex;
+import io.aplomb.balancer.expr.value.RegexMatch;
 import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.expr.value.Value;
 import java.util.function.BiFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /** Index of regular expressions, tried in insertion order (manual section 7.1.4). */
 final class RegexIndex<T> implements PatternIndex<T> {
 
-    private record Entry<T>(String source, Pattern regex, T payload) {}
+    private record Entry<T>(String source, CompiledRegex regex, T payload) {}
 
     private final boolean ignoreCase;
     private final GrowingList<Entry<T>> entries = new GrowingList<>();
@@ -49,10 +49,10 @@ final class RegexIndex<T> implements PatternIndex<T> {
      * Applies the function to the payload and match of the first expression that matches. Returns
      * null if none does.
      */
-    <R> @Nullable R search(String text, BiFunction<T, Matcher, R> mapper) {
+    <R> @Nullable R search(String text, BiFunction<T, RegexMatch, R> mapper) {
         GrowingList.Snapshot<Entry<T>> snapshot = entries.snapshot();
         for (int i = 0; i < snapshot.size(); i++) {
-            Matcher matcher = Regexes.search(snapshot.get(i).regex, text);
+            RegexMatch matcher = Regexes.search(snapshot.get(i).regex, text);
             if (matcher != null) {
                 return mapper.apply(snapshot.get(i).payload, matcher);
             }

@@ -1,24 +1,60 @@
 package io.aplomb.balancer.expr.value;
 
+import io.aplomb.base.regex.RegexEngine;
+import io.aplomb.base.regex.RegexEngine.LimitException;
+import java.util.ServiceLoader;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
+import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
-/** PCRE-compatible regular expressions on top of java.util.regex. See {@link PcreSyntax}. */
+/**
+ * Compiler of {@link CompiledRegex}, and searches that treat the match limit as HAProxy and nginx
+ * do. Thread-safe.
+ */
 public final class Regexes {
+    private static final @Nullable RegexEngine PCRE =
+            ServiceLoader.load(RegexEngine.class, RegexEngine.class.getClassLoader())
+                    .findFirst()
+                    .filter(RegexEngine::isAvailable)
+                    .orElse(null);
 
-    private static final Pattern LEADING_WILDCARD =
-            Pattern.compile("(\\.\\*|\\(\\.\\*\\))(?![?*+{])");
-    private static final Pattern BACK_REFERENCE = Pattern.compile("\\\\[1-9k]");
-
-    /** Matches at the start of the search or of a line. */
-    private static final String ANCHOR = "(?:\\G|(?<=\\n))";
-
+    private static final ScopedValue<Boolean> FAILING_REQUESTS = ScopedValue.newInstance();
+    private static final ThreadLocal<Boolean> REQUEST_FAILED = ThreadLocal.withInitial(() -> false);
     private static final ThreadLocal<Consumer<String>> LIMIT_LISTENER =
             ThreadLocal.withInitial(() -> _ -> {});
 
+    /** Spares each request the thread-local lookup until a limit has been reached. */
+    private static volatile boolean anyRequestFailed;
+
     private Regexes() {}
+
+    /**
+     * Compiles an expression.
+     *
+     * @throws PatternSyntaxException if the expression is invalid; the message is meant for the
+     *     operator
+     */
+    public static CompiledRegex compile(String regex, boolean ignoreCase) {
+        return new CompiledRegex(regex, ignoreCase, FAILING_REQUESTS.isBound(), PCRE);
+    }
+
+    /**
+     * Runs a compilation whose expressions fail the request when they reach the match limit, as in
+     * nginx. See {@link #takeRequestFailure}.
+     */
+    public static <T> T failingRequests(Supplier<T> compilation) {
+        return ScopedValue.where(FAILING_REQUESTS, true).call(compilation::get);
+    }
+
+    /** Returns whether a search on this thread has failed its request since the last call. */
+    public static boolean takeRequestFailure() {
+        if (!anyRequestFailed || !REQUEST_FAILED.get()) {
+            return false;
+        }
+        REQUEST_FAILED.set(false);
+        return true;
+    }
 
     /**
      * Sets the listener that receives the expression whenever a search on the calling thread
@@ -28,41 +64,42 @@ public final class Regexes {
         LIMIT_LISTENER.set(listener);
     }
 
-    /**
-     * Compiles an expression for searching byte strings (ISO-8859-1).
-     *
-     * @throws PatternSyntaxException if the expression is invalid; the message is meant for the
-     *     operator
-     */
-    public static Pattern compile(String regex, boolean ignoreCase) {
-        int flags = Pattern.UNIX_LINES | (ignoreCase ? Pattern.CASE_INSENSITIVE : 0);
-        String translated = PcreSyntax.translate(regex);
-        Pattern plain = Pattern.compile(translated, flags);
-        // As in PCRE: if a leading ".*" fails at the start of a line, it fails at every later
-        // position.
-        boolean anchored =
-                LEADING_WILDCARD.matcher(translated).lookingAt()
-                        && !BACK_REFERENCE.matcher(translated).find();
-        return anchored ? Pattern.compile(ANCHOR + translated, flags) : plain;
+    static void reportLimit(String regex) {
+        LIMIT_LISTENER.get().accept(regex);
     }
 
     /**
-     * Returns the first match in untrusted text, or null if there is none. As in HAProxy, a search
-     * that exceeds the backtracking limit counts as no match.
+     * Returns the first match, or null if there is none. As in HAProxy, a search that reaches the
+     * match limit counts as no match.
      */
-    public static @Nullable Matcher search(Pattern pattern, String text) {
-        return searchNext(pattern.matcher(new MeteredText(text)));
-    }
-
-    /**
-     * Continues a {@link #search} under the same limit. Returns null if there is no further match.
-     */
-    public static @Nullable Matcher searchNext(Matcher matcher) {
+    public static @Nullable RegexMatch search(CompiledRegex regex, String text) {
         try {
-            return matcher.find() ? matcher : null;
-        } catch (MeteredText.ExhaustedException _) {
-            LIMIT_LISTENER.get().accept(matcher.pattern().pattern().replace(ANCHOR, ""));
+            return regex.find(text);
+        } catch (LimitException _) {
+            noteFailure(regex);
             return null;
+        }
+    }
+
+    /** Continues a {@link #search}. Returns null if there is no further match. */
+    public static @Nullable RegexMatch searchNext(RegexMatch previous) {
+        try {
+            return previous.next();
+        } catch (LimitException _) {
+            noteFailure(previous.regex());
+            return null;
+        }
+    }
+
+    /** Returns whether {@link #search} finds a match. */
+    public static boolean matches(CompiledRegex regex, String text) {
+        return search(regex, text) != null;
+    }
+
+    private static void noteFailure(CompiledRegex regex) {
+        if (regex.failsRequest()) {
+            REQUEST_FAILED.set(true);
+            anyRequestFailed = true;
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.aplomb.balancer.expr.value;
 
-import java.util.regex.Matcher;
 
 /**
  * Expansion of the replacement string of a {@code replace-} action or of {@code regsub}, in which
@@ -14,7 +13,7 @@ public final class Replacement {
      * Returns the template with its references expanded. A group that did not match expands to
      * nothing.
      */
-    public static String expand(Matcher matcher, String template) {
+    public static String expand(RegexMatch matcher, String template) {
         if (template.indexOf('\\') < 0) {
             return template;
         }
@@ -28,7 +27,7 @@ public final class Replacement {
             char next = template.charAt(++i);
             int code = next == 'x' ? hexByte(template, i + 1) : -1;
             if (next >= '0' && next <= '9') {
-                out.append(RegexGroups.text(matcher, next - '0'));
+                out.append(matcher.group(next - '0'));
             } else if (code >= 0) {
                 out.append((char) code);
                 i += 2;

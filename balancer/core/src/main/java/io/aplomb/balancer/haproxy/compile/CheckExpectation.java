@@ -3,6 +3,7 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.SampleExpression;
 import io.aplomb.balancer.expr.log.LogFormat;
+import io.aplomb.balancer.expr.value.CompiledRegex;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.CheckStep.Expectation;
 import io.aplomb.balancer.model.CheckStep.StringMatch;
@@ -11,7 +12,6 @@ import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parser for {@code http-check expect} and {@code tcp-check expect} (manual 4.2). */
@@ -131,7 +131,7 @@ final class CheckExpectation {
         };
     }
 
-    private Pattern pattern(Line line) throws InvalidLineException {
+    private CompiledRegex pattern(Line line) throws InvalidLineException {
         return load.expressions().pattern(line, false);
     }
 
@@ -184,7 +184,7 @@ final class CheckExpectation {
             return new StringMatch(method, rules.format(line), null);
         }
         ConfigToken token = line.take("a text");
-        Pattern pattern =
+        CompiledRegex pattern =
                 method == StringMatch.Method.REG
                         ? Expressions.pattern(line, token, ignoreCase)
                         : null;

@@ -17,6 +17,7 @@ import io.aplomb.balancer.expr.log.LogUse;
 import io.aplomb.balancer.expr.parser.SampleParser;
 import io.aplomb.balancer.expr.pattern.PatternSets;
 import io.aplomb.balancer.expr.pattern.SampleResources;
+import io.aplomb.balancer.expr.value.CompiledRegex;
 import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.haproxy.value.Placeholders;
 import io.aplomb.balancer.model.Rule;
@@ -30,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -256,11 +256,11 @@ final class Expressions {
     }
 
     /** Compiles the next token as a regular expression. */
-    Pattern pattern(Line line, boolean ignoreCase) throws InvalidLineException {
+    CompiledRegex pattern(Line line, boolean ignoreCase) throws InvalidLineException {
         return pattern(line, line.take("a regular expression"), ignoreCase);
     }
 
-    static Pattern pattern(Line line, ConfigToken token, boolean ignoreCase)
+    static CompiledRegex pattern(Line line, ConfigToken token, boolean ignoreCase)
             throws InvalidLineException {
         try {
             return Regexes.compile(token.text(), ignoreCase);

@@ -4,6 +4,7 @@ import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.acl.AclTable;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.expr.log.LogFormat;
+import io.aplomb.balancer.expr.value.CompiledRegex;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.model.FastCgiApp;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reader for {@code fcgi-app} sections (manual 10.1.1). */
@@ -110,7 +110,7 @@ final class FastCgiReader {
         private final AclTable acls = new AclTable();
         private @Nullable String documentRoot;
         private @Nullable String index;
-        private @Nullable Pattern pathInfo;
+        private @Nullable CompiledRegex pathInfo;
         private boolean keepsConnections;
         private boolean queriesValues;
         private boolean multiplexes;

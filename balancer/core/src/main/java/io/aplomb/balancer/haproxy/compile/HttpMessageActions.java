@@ -1,6 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.expr.log.LogFormat;
+import io.aplomb.balancer.expr.value.CompiledRegex;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.HttpAction.NormalizeUri.Normalizer;
 import io.aplomb.balancer.model.HttpAction.TargetPart;
@@ -9,7 +10,6 @@ import io.aplomb.base.config.InvalidLineException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +94,7 @@ final class HttpMessageActions {
         table.on(
                 "replace-" + argument,
                 (line, site) -> {
-                    Pattern pattern = load.expressions().pattern(line, false);
+                    CompiledRegex pattern = load.expressions().pattern(line, false);
                     return new HttpAction.ReplaceTarget(
                             part, pattern, format(line, site, "a replacement"));
                 });
@@ -103,7 +103,7 @@ final class HttpMessageActions {
     private HttpAction replaceHeader(Line line, ActionParseContext site, boolean eachValue)
             throws InvalidLineException {
         String name = name(line);
-        Pattern pattern = load.expressions().pattern(line, false);
+        CompiledRegex pattern = load.expressions().pattern(line, false);
         return new HttpAction.ReplaceHeader(
                 name, pattern, format(line, site, "a replacement"), eachValue);
     }
@@ -116,7 +116,7 @@ final class HttpMessageActions {
             String method = line.oneOf("match", List.of("str", "beg", "end", "sub", "reg"));
             match = HttpAction.DeleteHeader.NameMatch.valueOf(method.toUpperCase(Locale.ROOT));
         }
-        @Nullable Pattern pattern =
+        @Nullable CompiledRegex pattern =
                 match == HttpAction.DeleteHeader.NameMatch.REG
                         ? Expressions.pattern(line, name, false)
                         : null;

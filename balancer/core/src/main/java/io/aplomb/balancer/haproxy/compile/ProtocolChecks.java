@@ -4,6 +4,7 @@ import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.SampleExpression;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.expr.value.ByteStrings;
+import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.CheckStep.Expectation;
 import io.aplomb.balancer.model.HealthCheck;
@@ -14,7 +15,6 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Built-in protocol checks, defined as send/expect scripts (manual 4.2 "option ..."). */
@@ -107,7 +107,7 @@ final class ProtocolChecks {
                 expect(text("^\\d{3}[- \r]"), 4, "L7RSP", format(line, FIRST_LINE), null),
                 smtpReply(line, "^2\\d\\d[- \r]", 4),
                 send(hello + "\r\n"),
-                smtpReply(line, "^(2\\d\\d-[^\r]*\r\n)*+2\\d\\d[ \r]", 0),
+                smtpReply(line, "^(2\\d\\d-[^\r]*\r\n)*2\\d\\d[ \r]", 0),
                 send("QUIT\r\n"),
                 smtpReply(line, "^2\\d\\d[- \r]", 4));
     }
@@ -207,11 +207,11 @@ final class ProtocolChecks {
     }
 
     private static Expectation text(String pattern) {
-        return new Expectation.TextPattern(Pattern.compile(pattern));
+        return new Expectation.TextPattern(Regexes.compile(pattern, false));
     }
 
     private static Expectation digits(String pattern) {
-        return new Expectation.BinaryPattern(Pattern.compile(pattern));
+        return new Expectation.BinaryPattern(Regexes.compile(pattern, false));
     }
 
     private static CheckStep expect(Expectation expectation) {

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.nginx.compile;
 
+import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.haproxy.compile.HaproxyConfig;
 import io.aplomb.balancer.haproxy.compile.LoadOptions;
 import io.aplomb.balancer.haproxy.compile.LoadResult;
@@ -69,11 +70,13 @@ public final class NginxConfig {
         if (diagnostics.hasErrors()) {
             return new LoadResult(null, diagnostics.all());
         }
-        return HaproxyConfig.compile(
-                new ConfigTree(sections, Map.of()),
-                new GeneratedFiles(files),
-                options,
-                diagnostics);
+        return Regexes.failingRequests(
+                () ->
+                        HaproxyConfig.compile(
+                                new ConfigTree(sections, Map.of()),
+                                new GeneratedFiles(files),
+                                options,
+                                diagnostics));
     }
 
     /**

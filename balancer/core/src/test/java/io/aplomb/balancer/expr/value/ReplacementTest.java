@@ -2,8 +2,7 @@ package io.aplomb.balancer.expr.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import io.aplomb.base.Check;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,8 +19,10 @@ final class ReplacementTest {
         "\\xzz, xzz",
     })
     void expand_references_areTheGroups(String template, String expected) {
-        Matcher matcher = Pattern.compile("(ab)cd(ef)(gh)?").matcher("abcdef");
-        assertThat(matcher.find()).isTrue();
+        RegexMatch matcher =
+                Check.present(
+                        Regexes.search(Regexes.compile("(ab)cd(ef)(gh)?", false), "abcdef"),
+                        "match");
 
         assertThat(Replacement.expand(matcher, template)).isEqualTo(expected);
     }

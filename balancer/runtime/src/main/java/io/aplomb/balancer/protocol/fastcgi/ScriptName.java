@@ -1,10 +1,9 @@
 package io.aplomb.balancer.protocol.fastcgi;
 
-import io.aplomb.balancer.expr.value.RegexGroups;
+import io.aplomb.balancer.expr.value.CompiledRegex;
+import io.aplomb.balancer.expr.value.RegexMatch;
 import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.model.FastCgiApp;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,7 @@ record ScriptName(String script, String pathInfo) {
      */
     static @Nullable ScriptName of(FastCgiApp app, String path) {
         String decoded = path.isEmpty() ? null : decode(path);
-        Pattern pattern = app.pathInfo();
+        CompiledRegex pattern = app.pathInfo();
         if (decoded == null
                 || decoded.indexOf('\0') >= 0
                 || (pattern != null && decoded.indexOf('\n') >= 0)) {
@@ -32,10 +31,10 @@ record ScriptName(String script, String pathInfo) {
         }
         String script = decoded;
         String rest = "";
-        Matcher found = pattern == null ? null : Regexes.search(pattern, decoded);
-        if (found != null && !RegexGroups.text(found, 1).isEmpty()) {
-            script = RegexGroups.text(found, 1);
-            rest = RegexGroups.text(found, 2);
+        RegexMatch found = pattern == null ? null : Regexes.search(pattern, decoded);
+        if (found != null && !found.group(1).isEmpty()) {
+            script = found.group(1);
+            rest = found.group(2);
         }
         // The application appends both to its document root.
         if (hasParentSegment(script) || hasParentSegment(rest)) {

@@ -1,5 +1,7 @@
 package io.aplomb.balancer.routing.rules;
 
+import io.aplomb.balancer.expr.value.CompiledRegex;
+import io.aplomb.balancer.expr.value.RegexMatch;
 import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.expr.value.Replacement;
 import io.aplomb.balancer.model.HttpAction;
@@ -12,8 +14,6 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.ListValue;
 import java.util.Locale;
 import java.util.StringJoiner;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Actions that edit header fields (manual 4.2 "http-request add-header" and following). They return
@@ -47,7 +47,7 @@ final class HeaderEdits {
 
     private static boolean nameMatches(String name, DeleteHeader action) {
         String expected = action.name().toLowerCase(Locale.ROOT);
-        Pattern pattern = action.pattern();
+        CompiledRegex pattern = action.pattern();
         return switch (action.match()) {
             case STR -> name.equals(expected);
             case BEG -> name.startsWith(expected);
@@ -79,7 +79,7 @@ final class HeaderEdits {
     /** Replaces the whole value if the pattern matches anywhere in its trimmed text. */
     private static String replaceWhole(
             String value, ReplaceHeader action, FormatRenderer renderer) {
-        Matcher matcher = Regexes.search(action.pattern(), value.trim());
+        RegexMatch matcher = Regexes.search(action.pattern(), value.trim());
         return matcher != null
                 ? Replacement.expand(matcher, renderer.render(action.replacement()))
                 : value;
@@ -92,7 +92,7 @@ final class HeaderEdits {
         StringJoiner out = new StringJoiner(",");
         for (String raw : ListValue.elements(value)) {
             String element = raw.strip();
-            Matcher matcher = Regexes.search(action.pattern(), element);
+            RegexMatch matcher = Regexes.search(action.pattern(), element);
             out.add(
                     matcher != null
                             ? Replacement.expand(matcher, renderer.render(action.replacement()))

@@ -3,6 +3,7 @@ package io.aplomb.balancer.routing.rules;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.expr.facts.Payload;
 import io.aplomb.balancer.expr.facts.VariableScope;
+import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.Rule;
@@ -115,7 +116,19 @@ public final class HttpRules {
         };
     }
 
+    /** In an nginx.conf, a regular expression that reaches its match limit fails the request. */
     private static Verdict run(
+            List<Rule<HttpAction>> rules,
+            Proxy proxy,
+            Stream stream,
+            HttpHead head,
+            Message message) {
+        boolean _ = Regexes.takeRequestFailure();
+        Verdict verdict = runEach(rules, proxy, stream, head, message);
+        return Regexes.takeRequestFailure() ? Verdict.Plain.FAILED : verdict;
+    }
+
+    private static Verdict runEach(
             List<Rule<HttpAction>> rules,
             Proxy proxy,
             Stream stream,

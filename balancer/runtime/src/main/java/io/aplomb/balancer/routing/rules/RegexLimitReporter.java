@@ -41,7 +41,7 @@ public final class RegexLimitReporter {
         long until = silentUntilMs.get();
         if (now >= until && silentUntilMs.compareAndSet(until, now + LOG_INTERVAL_MS)) {
             String line =
-                    "Regex '%s' reached its match limit and counts as no match (%d in all)."
+                    "Regex '%s' reached its match limit and did not match (%d in all)."
                             .formatted(regex, count);
             LOG.warn("{}", line);
             syslog.accept(line);

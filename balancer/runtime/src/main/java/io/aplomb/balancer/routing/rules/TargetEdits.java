@@ -1,5 +1,6 @@
 package io.aplomb.balancer.routing.rules;
 
+import io.aplomb.balancer.expr.value.RegexMatch;
 import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.expr.value.Replacement;
 import io.aplomb.balancer.model.HttpAction;
@@ -7,7 +8,6 @@ import io.aplomb.balancer.model.HttpAction.TargetPart;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
-import java.util.regex.Matcher;
 
 /**
  * Actions that edit the request target (manual 4.2 "http-request set-path", replace-path and
@@ -26,7 +26,7 @@ final class TargetEdits {
                     case QUERY -> head.query();
                     case URI -> head.target();
                 };
-        Matcher matcher = Regexes.search(action.pattern(), current);
+        RegexMatch matcher = Regexes.search(action.pattern(), current);
         boolean pathless = action.part() != TargetPart.URI && head.path().isEmpty();
         if (pathless || matcher == null) {
             return true;

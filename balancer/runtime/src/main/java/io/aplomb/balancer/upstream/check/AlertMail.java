@@ -1,5 +1,7 @@
 package io.aplomb.balancer.upstream.check;
 
+import io.aplomb.balancer.expr.value.CompiledRegex;
+import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.CheckStep.Expectation;
 import io.aplomb.balancer.model.ConnectOptions;
@@ -13,7 +15,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /**
  * One email alert as an SMTP dialogue (RFC 5321). The text matches HAProxy's, because mail filters
@@ -28,7 +29,8 @@ record AlertMail(MailAlerts alerts, String line, ZonedDateTime at) {
      * Matches the last line of a reply; earlier lines have a hyphen after the code (RFC 5321
      * section 4.2.1).
      */
-    private static final Pattern LAST_LINE = Pattern.compile("(?m)^\\d{3}(?!-)[^\\n]*\\n");
+    private static final CompiledRegex LAST_LINE =
+            Regexes.compile("(?m)^\\d{3}(?:[^-\\n][^\\n]*)?\\n", false);
 
     /** SMTP replies are short. */
     private static final int BUFFER_BYTES = 4_096;
@@ -91,10 +93,10 @@ record AlertMail(MailAlerts alerts, String line, ZonedDateTime at) {
     /** Adds steps that wait for the last line of a reply and only then check its code. */
     private static void expectReply(List<CheckStep> steps, int code) {
         steps.add(expect(LAST_LINE, 0));
-        steps.add(expect(Pattern.compile("(?m)^" + code + "(?!-)"), 1));
+        steps.add(expect(Regexes.compile("(?m)^" + code + "(?:[^-]|$)", false), 1));
     }
 
-    private static CheckStep expect(Pattern pattern, int minBytes) {
+    private static CheckStep expect(CompiledRegex pattern, int minBytes) {
         Expectation wanted = new Expectation.TextPattern(pattern);
         return new CheckStep.Expect(
                 null, false, wanted, minBytes, null, null, null, null, null, null);

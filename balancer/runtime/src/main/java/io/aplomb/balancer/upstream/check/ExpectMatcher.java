@@ -3,6 +3,8 @@ package io.aplomb.balancer.upstream.check;
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.expr.value.ByteStrings;
+import io.aplomb.balancer.expr.value.CompiledRegex;
+import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.model.CheckStep.Expectation;
 import io.aplomb.balancer.model.CheckStep.StringMatch;
 import io.aplomb.balancer.upstream.health.CheckStatus;
@@ -12,7 +14,6 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.ListValue;
 import java.util.Locale;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** Matchers that compare text and header fields with {@code expect} rules. */
 final class ExpectMatcher {
@@ -24,7 +25,7 @@ final class ExpectMatcher {
         return switch (expectation) {
             case Expectation.Text(Bytes wanted) ->
                     text.contains(ByteStrings.text(wanted.toArray()));
-            case Expectation.TextPattern(Pattern wanted) -> wanted.matcher(text).find();
+            case Expectation.TextPattern(CompiledRegex wanted) -> Regexes.matches(wanted, text);
             case Expectation.TextFormat(LogFormat wanted) ->
                     text.contains(nonEmpty(wanted.render(context)));
             default -> throw new IllegalArgumentException("not a text expectation: " + expectation);
@@ -72,7 +73,7 @@ final class ExpectMatcher {
             case BEG -> value -> value.startsWith(text);
             case END -> value -> value.endsWith(text);
             case SUB -> value -> value.contains(text);
-            case REG -> Check.present(match.pattern(), "pattern").asPredicate();
+            case REG -> value -> Regexes.matches(Check.present(match.pattern(), "pattern"), value);
         };
     }
 }

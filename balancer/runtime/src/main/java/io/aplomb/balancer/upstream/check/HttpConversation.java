@@ -2,6 +2,8 @@ package io.aplomb.balancer.upstream.check;
 
 import io.aplomb.balancer.expr.facts.CopiedPayload;
 import io.aplomb.balancer.expr.value.ByteStrings;
+import io.aplomb.balancer.expr.value.CompiledRegex;
+import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.CheckStep.Expectation;
 import io.aplomb.balancer.model.Server;
@@ -26,7 +28,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The request and expect steps of {@code option httpchk}. */
@@ -147,8 +148,8 @@ final class HttpConversation implements Conversation {
                                             range ->
                                                     range.first() <= status
                                                             && status <= range.last()));
-            case Expectation.StatusPattern(Pattern wanted) ->
-                    matchHead(step, wanted.matcher(Integer.toString(status)).find());
+            case Expectation.StatusPattern(CompiledRegex wanted) ->
+                    matchHead(step, Regexes.matches(wanted, Integer.toString(status)));
             case Expectation.Header wanted ->
                     matchHead(step, ExpectMatcher.field(wanted, head, context));
             default -> matchBody(step);

@@ -3,6 +3,8 @@ package io.aplomb.balancer.upstream.check;
 import io.aplomb.balancer.expr.facts.CopiedPayload;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.expr.value.ByteStrings;
+import io.aplomb.balancer.expr.value.CompiledRegex;
+import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.CheckStep.Expectation;
 import io.aplomb.balancer.upstream.check.Conversation.MatchResult;
@@ -14,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The send and expect steps of {@code tcp-check} and of the built-in check scripts. */
@@ -104,8 +105,8 @@ final class TcpConversation implements Conversation {
                     text.contains(ByteStrings.text(wanted.toArray()));
             case Expectation.BinaryFormat(LogFormat wanted) ->
                     text.contains(ExpectMatcher.nonEmpty(ByteStrings.text(binary(wanted))));
-            case Expectation.BinaryPattern(Pattern wanted) ->
-                    wanted.matcher(DIGITS.formatHex(received, 0, length)).find();
+            case Expectation.BinaryPattern(CompiledRegex wanted) ->
+                    Regexes.matches(wanted, DIGITS.formatHex(received, 0, length));
             default -> ExpectMatcher.text(expectation, text, context);
         };
     }
