@@ -22,6 +22,10 @@
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-linux</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
             <artifactId>aplomb-host</artifactId>
         </dependency>
         <dependency>
@@ -61,6 +65,10 @@
             <artifactId>gson</artifactId>
         </dependency>
         <dependency>
+            <groupId>com.google.protobuf</groupId>
+            <artifactId>protobuf-javalite</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
         </dependency>
@@ -74,4 +82,13 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>io.github.ascopes</groupId>
+                <artifactId>protobuf-maven-plugin</artifactId>
+            </plugin>
+        </plugins>
+    </build>
 </project>

@@ -162,7 +162,7 @@ class Aplomb(Cluster):
         return status == 0 and f"Online: [ {wanted} ]" in printed and self.leader() is not None
 
     def status(self, machine):
-        return machine.ask(self.program, "status", env=self._environment(machine))
+        return machine.ask(self.program, "pcs", "status", env=self._environment(machine))
 
     def leader(self):
         for machine in self.lan.machines:

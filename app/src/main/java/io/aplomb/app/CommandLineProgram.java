@@ -13,6 +13,7 @@ import io.aplomb.daemon.config.ConfigurationCommand;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.console.ConsoleCommand;
 import io.aplomb.daemon.console.LogsCommand;
+import io.aplomb.daemon.status.StatusCommand;
 import io.aplomb.doctor.DoctorCommand;
 import io.aplomb.doctor.LocalDiagnostics;
 import io.aplomb.doctor.hostconfig.HostConfigurator;
@@ -78,24 +79,23 @@ final class CommandLineProgram {
     static final String MON = "mon";
     static final String MONCMD = "moncmd";
     static final String SIMULATE = "simulate";
-    private static final String STATE = "--state";
+    static final String STATUS = "status";
     private static final String COMPLETION = "completion";
     private static final String LOG_FORMAT = "--log-format";
 
     private final Map<String, ToIntFunction<List<String>>> foreign;
-    private final ToIntFunction<String> daemon;
+    private final ToIntFunction<ParseResult> daemon;
     private final PrintStream out;
     private final PrintStream err;
 
     /**
      * @param foreign the commands with their own syntax; each takes the remaining arguments and
      *     returns the exit code
-     * @param daemon runs {@code aplomb daemon} on a state directory, or on the default one if the
-     *     string is empty
+     * @param daemon runs {@code aplomb daemon}
      */
     CommandLineProgram(
             Map<String, ToIntFunction<List<String>>> foreign,
-            ToIntFunction<String> daemon,
+            ToIntFunction<ParseResult> daemon,
             PrintStream out,
             PrintStream err) {
         this.foreign = new TreeMap<>(foreign);
@@ -165,7 +165,7 @@ final class CommandLineProgram {
         actions.putAll(ownActions(root));
         foreign.keySet()
                 .forEach(name -> root.addSubcommand(name, withExitCodeOne(foreignSpec(name))));
-        root.addSubcommand(DaemonRun.NAME, withExitCodeOne(withHelp(daemonCommand())));
+        root.addSubcommand(DaemonRun.NAME, withExitCodeOne(withHelp(DaemonRun.spec())));
         root.addSubcommand(LinksCommand.NAME, withExitCodeOne(withHelp(LinksCommand.spec())));
         root.addSubcommand(ExplainCommand.NAME, withExitCodeOne(withHelp(ExplainCommand.spec())));
         root.addSubcommand(TimelineCommand.NAME, withExitCodeOne(withHelp(TimelineCommand.spec())));
@@ -202,9 +202,7 @@ final class CommandLineProgram {
         DemoCommand demo = new DemoCommand(out, err);
         LabCommand lab = new LabCommand(System.getenv(), out, err);
         return Map.ofEntries(
-                entry(
-                        DaemonRun.NAME,
-                        command -> daemon.applyAsInt(command.matchedOptionValue(STATE, ""))),
+                entry(DaemonRun.NAME, daemon),
                 entry(LinksCommand.NAME, new LinksCommand(out, err)::run),
                 entry(
                         ExplainCommand.NAME,
@@ -365,6 +363,8 @@ final class CommandLineProgram {
                                     "-F",
                                     "-C",
                                     "--params"));
+            case STATUS ->
+                    foreignSpec(name, StatusCommand.ABOUT, List.of("--json", "--full", "--state"));
             case MONCMD -> foreignSpec(name, MoncmdRun.ABOUT, List.of("--state"));
             case SIMULATE -> foreignSpec(name, SimulateUsage.ABOUT, SimulateUsage.optionNames());
             default -> foreignSpec(name, ClusterUsage.description(name), List.of());
@@ -377,18 +377,6 @@ final class CommandLineProgram {
         for (String option : options) {
             command.addOption(OptionSpec.builder(option).arity("0").build());
         }
-        return command;
-    }
-
-    private static CommandSpec daemonCommand() {
-        CommandSpec command = CommandSpec.create().name(DaemonRun.NAME);
-        command.usageMessage().description(DaemonRun.ABOUT);
-        command.addOption(
-                CliOptions.text(
-                        STATE,
-                        "DIR",
-                        "Directory for persistent state (default: $APLOMB_STATE, else"
-                                + " /var/lib/aplomb/cluster)."));
         return command;
     }
 

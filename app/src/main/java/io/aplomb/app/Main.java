@@ -7,7 +7,9 @@ import io.aplomb.cache.varnishd.VarnishdRun;
 import io.aplomb.cluster.cli.client.ClusterRun;
 import io.aplomb.cluster.cli.command.ClusterUsage;
 import io.aplomb.cluster.cli.simulate.SimulateRun;
+import io.aplomb.daemon.DaemonRun;
 import io.aplomb.daemon.lvs.ProxyTables;
+import io.aplomb.daemon.status.StatusCommand;
 import io.aplomb.host.process.ProcessName;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToIntFunction;
 
 /** Entry point of the {@code aplomb} program. */
@@ -40,7 +43,9 @@ public final class Main {
             String[] arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
         return new CommandLineProgram(
                         foreign(environment, out, err),
-                        directory -> Engine.daemon(environment, err, directory),
+                        command ->
+                                new DaemonRun(environment, ProcessSignals::installForCluster, err)
+                                        .run(command),
                         out,
                         err)
                 .run(arguments);
@@ -98,6 +103,13 @@ public final class Main {
                 arguments ->
                         new SimulateRun(environment, System.in, out, err, Instant::now)
                                 .run(arguments));
+        commands.putAll(cluster(environment, out, err));
+        return commands;
+    }
+
+    private static Map<String, ToIntFunction<List<String>>> cluster(
+            Map<String, String> environment, PrintStream out, PrintStream err) {
+        Map<String, ToIntFunction<List<String>>> commands = new HashMap<>();
         for (String program : ClusterUsage.programs()) {
             commands.put(
                     program,
@@ -112,6 +124,11 @@ public final class Main {
                         return clusterRun(environment, out, err).run("pcs", all);
                     });
         }
+        ToIntFunction<List<String>> pcsStatus =
+                Objects.requireNonNull(commands.get(CommandLineProgram.STATUS));
+        commands.put(
+                CommandLineProgram.STATUS,
+                arguments -> new StatusCommand(environment, pcsStatus, out, err).run(arguments));
         return commands;
     }
 

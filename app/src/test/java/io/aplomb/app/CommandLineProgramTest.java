@@ -157,8 +157,8 @@ class CommandLineProgramTest {
                                     resources.add(List.copyOf(resourceArguments));
                                     return 45;
                                 }),
-                        directory -> {
-                            daemons.add(directory);
+                        command -> {
+                            daemons.add(command.matchedOptionValue("--state", ""));
                             return 46;
                         },
                         new PrintStream(out, true, StandardCharsets.UTF_8),

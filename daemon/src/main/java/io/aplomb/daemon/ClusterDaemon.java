@@ -11,6 +11,7 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNodeFactory;
 import io.aplomb.cluster.node.SavedConfiguration;
 import io.aplomb.cluster.pcs.AgentCatalog;
+import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminRequest;
@@ -23,6 +24,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The cluster daemon of one state directory, which owns the node, the admin socket and the
@@ -39,6 +41,7 @@ final class ClusterDaemon implements AutoCloseable {
     private final InstantSource clock;
     private final ClusterPrograms programs;
     private final NodeRpcRouter platform;
+    private final Map<String, String> environment;
     private final EnrolServer enrolment;
     private final AdminServer server;
 
@@ -69,7 +72,9 @@ final class ClusterDaemon implements AutoCloseable {
         ClusterMachines machines =
                 new ClusterMachines(machine, others, state, lifecycle, commands, clock);
         this.programs = ClusterPrograms.of(machines, agents, clock);
-        this.platform = new NodeRpcRouter(settings, lifecycle, others, services, clock);
+        this.platform =
+                new NodeRpcRouter(settings, lifecycle, others, services, this::execute, clock);
+        this.environment = settings.environment();
         // Started first, so that other machines can reach this one by the time the admin socket
         // exists.
         this.enrolment =
@@ -135,6 +140,16 @@ final class ClusterDaemon implements AutoCloseable {
         return lifecycle;
     }
 
+    /** Returns the platform for a console inside this process, which needs no socket. */
+    AplombPlatform platform() {
+        return new AplombPlatform(environment, new LocalNodeClient(platform));
+    }
+
+    /** Leaves the cluster gracefully. The sockets stay open. */
+    void leave() {
+        boolean _ = lifecycle.stop(LEAVE_TIMEOUT);
+    }
+
     private int execute(Caller caller) throws InterruptedException {
         AdminRequest request = caller.request();
         List<String> arguments = request.arguments();
@@ -167,7 +182,7 @@ final class ClusterDaemon implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try {
-            boolean _ = lifecycle.stop(LEAVE_TIMEOUT);
+            leave();
         } finally {
             server.close();
             enrolment.close();

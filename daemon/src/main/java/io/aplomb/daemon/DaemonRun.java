@@ -1,99 +1,93 @@
 package io.aplomb.daemon;
 
-import io.aplomb.cluster.node.ClusterNodeFactory;
-import io.aplomb.cluster.pcs.AgentCatalog;
-import io.aplomb.host.control.ControlSocket;
-import io.aplomb.host.control.MachineServices;
+import io.aplomb.daemon.service.Components;
+import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.ProcessSignals;
+import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.process.SystemdNotifier;
+import io.aplomb.host.text.CliOptions;
+import io.aplomb.linux.Processes;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.time.InstantSource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
 
 /**
- * Entry point of {@code aplomb daemon}, which runs in the foreground until it is signalled to stop.
+ * The command {@code aplomb daemon}, the one service of a machine. It runs the cluster node, if
+ * there is one, and the components of the configuration directory, in the foreground.
  */
 public final class DaemonRun {
     /** The subcommand name. */
     public static final String NAME = "daemon";
 
-    /** One-line description. */
-    public static final String ABOUT =
-            "Runs the cluster daemon on this machine; replaces pcsd, Corosync and" + " Pacemaker.";
-
+    private static final String CONFIGURATION_OPTION = "--config-dir";
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
     private final Map<String, String> environment;
-    private final ClusterNodeFactory nodes;
-    private final AgentCatalog agents;
-    private final MachineServices services;
     private final Supplier<ProcessSignals> signals;
     private final PrintStream err;
-    private final String version;
 
     /**
      * Creates the command.
      *
-     * @param version the program version
-     * @param services serves console requests about this machine
+     * @param signals installs the process's signal handlers; called once, before anything is opened
      */
     public DaemonRun(
-            String version,
-            Map<String, String> environment,
-            ClusterNodeFactory nodes,
-            AgentCatalog agents,
-            MachineServices services,
-            Supplier<ProcessSignals> signals,
-            PrintStream err) {
-        this.version = version;
-        this.environment = environment;
-        this.nodes = nodes;
-        this.agents = agents;
-        this.services = services;
+            Map<String, String> environment, Supplier<ProcessSignals> signals, PrintStream err) {
+        this.environment = new HashMap<>(environment);
         this.signals = signals;
         this.err = err;
     }
 
+    /** Returns the command-line syntax. */
+    public static CommandSpec spec() {
+        CommandSpec command = CommandSpec.create().name(NAME);
+        command.usageMessage()
+                .description(
+                        "Runs this machine's cluster node, balancer, virtual IPs, monitoring and console.");
+        command.addOption(
+                CliOptions.text(
+                        CONFIGURATION_OPTION,
+                        "DIR",
+                        "Directory with haproxy.cfg, nginx.conf, default.vcl, keepalived.conf, mon.cf and console.conf, each optional (default: /etc/aplomb)."));
+        command.addOption(
+                CliOptions.text(
+                        StateDirectory.OPTION,
+                        "DIR",
+                        "Directory for persistent state (default: $APLOMB_STATE, else /var/lib/aplomb/cluster)."));
+        return command;
+    }
+
     /**
-     * Runs until SIGINT or SIGTERM, which make the node leave the cluster, or until SIGUSR1, which
-     * leaves its resources running for the next daemon.
+     * Runs until SIGINT or SIGTERM, which stop everything, or until SIGUSR1, which leaves the
+     * balancers, addresses and resources running for the next daemon. SIGHUP reads the
+     * configuration directory again.
      *
-     * @param state the directory of the daemon's persistent state
      * @return 0, or 1 if the daemon could not start
      */
-    public int run(StateDirectory state) {
+    public int run(ParseResult command) {
         ProcessSignals requests = signals.get();
-        SystemdNotifier systemd = new SystemdNotifier(environment);
-        try (ClusterDaemon daemon =
-                        ClusterDaemon.start(
-                                DaemonSettings.of(state, version, environment),
-                                nodes,
-                                agents,
-                                services,
-                                InstantSource.system());
-                var _ = ControlSocket.open(environment, "cluster", new ClusterDaemonService())) {
-            LOG.info("the daemon is listening on {}", state.socket());
-            systemd.ready(
-                    daemon.lifecycle()
-                            .node()
-                            .map(node -> "node " + node.self())
-                            .orElse("no node is running"));
-            ProcessSignals.Request request = requests.take();
-            while (request != ProcessSignals.Request.STOP
-                    && request != ProcessSignals.Request.DETACH) {
-                LOG.debug("ignoring a signal");
-                request = requests.take();
-            }
-            if (request == ProcessSignals.Request.DETACH) {
-                systemd.stopping("exiting without leaving the cluster");
-                daemon.lifecycle().detach();
-            } else {
-                systemd.stopping("leaving the cluster");
+        Path configuration =
+                Path.of(
+                                command.matchedOptionValue(
+                                        CONFIGURATION_OPTION,
+                                        Components.DEFAULT_DIRECTORY.toString()))
+                        .toAbsolutePath();
+        try {
+            StateDirectory state = state(command.matchedOptionValue(StateDirectory.OPTION, ""));
+            DaemonSettings settings =
+                    DaemonSettings.of(state, ProgramVersion.number(), environment);
+            try (EventJournal events = EventJournal.open(environment, "cluster");
+                    MachineDaemon daemon = new MachineDaemon(settings, configuration, events)) {
+                serve(daemon, requests);
             }
             return 0;
         } catch (IOException refused) {
@@ -102,6 +96,53 @@ public final class DaemonRun {
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
             return 1;
+        }
+    }
+
+    private StateDirectory state(String named) throws IOException {
+        if (!named.isEmpty()) {
+            environment.put(StateDirectory.VARIABLE, StateDirectory.at(named).path().toString());
+        }
+        StateDirectory state = StateDirectory.of(environment);
+        if (Processes.getuid() == 0) {
+            return state;
+        }
+        if (state.path().equals(StateDirectory.DEFAULT) && !Files.isWritable(state.path())) {
+            state =
+                    StateDirectory.ofUser(environment)
+                            .orElseThrow(
+                                    () ->
+                                            new IOException(
+                                                    "HOME is not set: name a state directory with --state"));
+        }
+        LOG.warn(
+                "not started by root: everything runs as {}, with its state in {}; virtual IPs and ports below 1024 need capabilities",
+                System.getProperty("user.name"),
+                state.path());
+        return state;
+    }
+
+    private void serve(MachineDaemon daemon, ProcessSignals requests) throws InterruptedException {
+        SystemdNotifier systemd = new SystemdNotifier(environment);
+        while (true) {
+            daemon.applyConfiguration();
+            String summary = daemon.summary();
+            LOG.info("the daemon is ready: {}", summary);
+            systemd.ready(summary);
+            switch (requests.take()) {
+                case STOP -> {
+                    systemd.stopping("stopping everything");
+                    return;
+                }
+                case DETACH -> {
+                    systemd.stopping("exiting, and leaving the services running");
+                    daemon.detach();
+                    return;
+                }
+                // The daemon's signals make none of the other requests.
+                case RELOAD, DRAIN, PAUSE, RESUME, WRITE_DATA, WRITE_STATISTICS, ENDED ->
+                        systemd.reloading("reading the configuration directory");
+            }
         }
     }
 }

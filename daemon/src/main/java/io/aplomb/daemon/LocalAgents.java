@@ -1,10 +1,12 @@
 package io.aplomb.daemon;
 
 import io.aplomb.cluster.agent.AgentLibrary;
+import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.pcs.AgentCatalog;
 import io.aplomb.cluster.pcs.AgentMetadataReader;
 import io.aplomb.cluster.pcs.AgentMetadataReader.BadMetadataException;
+import io.aplomb.host.process.StateDirectory;
 import java.util.List;
 
 /** Agent catalog for the pcs commands, backed by the agents installed on this machine. */
@@ -13,6 +15,11 @@ public final class LocalAgents implements AgentCatalog {
 
     public LocalAgents(AgentLibrary library) {
         this.library = library;
+    }
+
+    /** Returns the agents of the node with that state directory. */
+    public static LocalAgents of(StateDirectory state) {
+        return new LocalAgents(new AgentLibrary(AgentPaths.of("", state.path())));
     }
 
     @Override

@@ -57,7 +57,11 @@ final class LocalMachine implements EnrolHandler {
                     "events",
                     "desks",
                     "console",
+                    "mon",
                     "documents");
+
+    /** The sockets of a watchdog process, which may be running the virtual IPs. */
+    private static final String WATCHDOG_SOCKETS = "(guard|vrrp)\\.\\d+";
 
     private final String name;
     private final String version;
@@ -191,7 +195,7 @@ final class LocalMachine implements EnrolHandler {
         try (var entries = Files.newDirectoryStream(state.path())) {
             for (Path entry : entries) {
                 String file = entry.getFileName() == null ? "" : entry.getFileName().toString();
-                if (!PRESERVED_ENTRIES.contains(file)) {
+                if (!PRESERVED_ENTRIES.contains(file) && !file.matches(WATCHDOG_SOCKETS)) {
                     remove(entry);
                 }
             }

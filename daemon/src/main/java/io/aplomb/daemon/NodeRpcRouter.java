@@ -18,9 +18,9 @@ import io.aplomb.host.control.BufferingCaller;
 import io.aplomb.host.control.LocalStatusCache;
 import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.AdminHandler;
 import io.aplomb.host.rpc.Caller;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ final class NodeRpcRouter implements AutoCloseable {
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final String self;
-    private final Path socket;
+    private final AdminHandler commands;
     private final NodeFiles files;
     private final NodeLifecycle lifecycle;
     private final RemoteMachineClient others;
@@ -84,9 +84,10 @@ final class NodeRpcRouter implements AutoCloseable {
             NodeLifecycle lifecycle,
             RemoteMachineClient others,
             MachineServices services,
+            AdminHandler commands,
             InstantSource clock) {
         this.self = settings.name();
-        this.socket = settings.state().socket();
+        this.commands = commands;
         this.files = new NodeFiles(settings.state().path());
         this.lifecycle = lifecycle;
         this.others = others;
@@ -111,7 +112,11 @@ final class NodeRpcRouter implements AutoCloseable {
                                         forward(
                                                 arguments.get(2),
                                                 arguments.subList(3, arguments.size()));
-                                case RUN_PCS -> runPcs(arguments.subList(1, arguments.size()));
+                                case RUN_PCS ->
+                                        PlatformJson.write(
+                                                runPcs(
+                                                        arguments.subList(3, arguments.size()),
+                                                        arguments.get(2)));
                                 default -> throw new IOException("unknown request: " + requested);
                             });
             return 0;
@@ -125,7 +130,7 @@ final class NodeRpcRouter implements AutoCloseable {
      * Forwards a request. An action invalidates the cached snapshot, because the next action may
      * refer to something that this one added.
      */
-    private String forward(String name, List<String> request) throws IOException {
+    String forward(String name, List<String> request) throws IOException {
         String response = send(name, request);
         if (request.indexOf(MachineServices.ACT) == 0) {
             synchronized (this) {
@@ -152,7 +157,10 @@ final class NodeRpcRouter implements AutoCloseable {
                 List<String> request = arguments.subList(2, arguments.size());
                 yield to.equals(self) ? dispatch(request) : sendDirectly(to, request);
             }
-            case RUN_PCS -> runPcsLocally(arguments);
+            case RUN_PCS ->
+                    PlatformJson.write(
+                            runPcsLocally(
+                                    arguments.subList(2, arguments.size()), arguments.get(1)));
             case MachineServices.ACT -> {
                 String outcome = services.handle(arguments);
                 machine.invalidate();
@@ -166,9 +174,9 @@ final class NodeRpcRouter implements AutoCloseable {
      * Runs a pcs command. A witness has no configuration to change, so it forwards the command to a
      * full node.
      */
-    private String runPcs(List<String> arguments) throws IOException {
+    BufferingCaller.CommandResult runPcs(List<String> arguments, String author) throws IOException {
         if (!isWitness(membership())) {
-            return runPcsLocally(arguments);
+            return runPcsLocally(arguments, author);
         }
         ClusterOverview cluster = snapshot().cluster();
         String node =
@@ -182,7 +190,9 @@ final class NodeRpcRouter implements AutoCloseable {
                                                 new IOException(
                                                         "%s is a witness, and no node that could run the command is reachable"
                                                                 .formatted(self)));
-        return send(node, arguments);
+        List<String> request = new ArrayList<>(List.of(RUN_PCS, author));
+        request.addAll(arguments);
+        return PlatformJson.read(send(node, request), BufferingCaller.CommandResult.class);
     }
 
     private boolean isWitness(Optional<Membership> membership) {
@@ -192,12 +202,12 @@ final class NodeRpcRouter implements AutoCloseable {
                 .isPresent();
     }
 
-    /** Runs a pcs command through the local admin socket as the requesting user. */
-    private String runPcsLocally(List<String> arguments) throws IOException {
+    /** Runs a pcs command in this daemon, on behalf of a user. */
+    BufferingCaller.CommandResult runPcsLocally(List<String> arguments, String author)
+            throws IOException {
         List<String> command = new ArrayList<>(List.of("pcs"));
-        command.addAll(arguments.subList(2, arguments.size()));
-        return PlatformJson.write(
-                BufferingCaller.ask(socket, command, Map.of("USER", arguments.get(1))));
+        command.addAll(arguments);
+        return BufferingCaller.run(commands, command, Map.of("USER", author));
     }
 
     private MachineReport localReport(boolean withCluster) throws IOException {
@@ -212,7 +222,7 @@ final class NodeRpcRouter implements AutoCloseable {
         return ClusterStatusMapper.of(node.state(), node.view(), clock.instant());
     }
 
-    private synchronized PlatformSnapshot snapshot() throws IOException {
+    synchronized PlatformSnapshot snapshot() throws IOException {
         PlatformSnapshot known = snapshot;
         if (known != null && System.nanoTime() - snapshotNs < FRESH_NS) {
             return known;

@@ -74,7 +74,10 @@ public final class AplombPlatform implements Platform {
         this(environment, new DaemonNodeClient(environment));
     }
 
-    private AplombPlatform(Map<String, String> environment, NodeClient nodeClient) {
+    /**
+     * @param nodeClient reaches the daemon
+     */
+    public AplombPlatform(Map<String, String> environment, NodeClient nodeClient) {
         this.environment = Map.copyOf(environment);
         this.self = EventJournal.nodeName(environment);
         this.nodeClient = nodeClient;
@@ -249,7 +252,16 @@ public final class AplombPlatform implements Platform {
      * @throws IOException with a message for the operator, if there is no response
      */
     String ask(String name, List<String> request) throws IOException {
-        return name.equals(self) ? services.handle(request) : nodeClient.ask(name, request);
+        return name.equals(self) ? services.handle(request) : askDaemon(name, request);
+    }
+
+    /**
+     * Sends a request to the daemon of this or another machine.
+     *
+     * @throws IOException if that machine has no daemon, or there is no response
+     */
+    public String askDaemon(String name, List<String> request) throws IOException {
+        return nodeClient.ask(name, request);
     }
 
     /** Like {@link #ask}, but fails at once if the machine is known to be unreachable. */

@@ -1,17 +1,11 @@
 package io.aplomb.daemon.console;
 
-import io.aplomb.console.Console;
-import io.aplomb.console.ConsoleSettings;
-import io.aplomb.console.access.TokenStore;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.process.ListenAddress;
 import io.aplomb.host.process.ProcessSignals;
-import io.aplomb.host.process.StateLocation;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.BindException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +52,8 @@ public final class ConsoleCommand {
     public int run(ParseResult command) {
         try {
             if (command.hasSubcommand()) {
-                new TokenCommandRunner(directory(), userName(), out).run(command.subcommand());
+                new TokenCommandRunner(ConsoleServer.directory(environment), userName(), out)
+                        .run(command.subcommand());
             } else if (command.hasMatchedOption(ConsoleSpec.SNAPSHOT_OPTION)) {
                 out.println(PlatformJson.write(new AplombPlatform(environment).snapshot()));
                 out.flush();
@@ -80,49 +75,23 @@ public final class ConsoleCommand {
                 "SUDO_USER", environment.getOrDefault("USER", System.getProperty("user.name", "")));
     }
 
-    /** Returns the directory for the console's tokens and audit log. */
-    private Path directory() throws IOException {
-        return StateLocation.of(environment)
-                .orElseThrow(() -> new IOException("there is no HOME to keep tokens in"))
-                .resolve("console");
-    }
-
     private void serve(ParseResult command) throws IOException, InterruptedException {
         ProcessSignals requests = signals.get();
-        InetSocketAddress address = address(command);
-        Path directory = directory();
-        Optional<ConsoleCertificate> certificate = certificate(command, address, directory);
-        ConsoleSettings settings =
-                new ConsoleSettings(
-                        address,
-                        certificate.map(ConsoleCertificate::context),
-                        directory,
+        ConsoleOptions options =
+                new ConsoleOptions(
+                        address(command),
+                        Optional.of(command.matchedOptionValue(ConsoleSpec.CERTIFICATE, ""))
+                                .filter(file -> !file.isEmpty())
+                                .map(Path::of),
                         command.matchedOptionValue(ConsoleSpec.HOST, List.of()));
-        try (Console console = Console.start(settings, new AplombPlatform(environment))) {
-            String url = ConsoleAddress.url(console.address(), certificate.isPresent());
-            out.println("The console is at " + url);
-            console.invitation()
-                    .ifPresent(
-                            fragment ->
-                                    out.println(
-                                            "This link logs you in as administrator, once and"
-                                                    + " within ten minutes: "
-                                                    + url
-                                                    + fragment));
-            Path token = directory.resolve(TokenStore.FIRST_TOKEN_FILE);
-            if (Files.exists(token)) {
-                out.println("The administrator's token, to log in with, is in " + token);
-            }
-            certificate
-                    .map(ConsoleCertificate::notice)
-                    .filter(about -> !about.isEmpty())
-                    .ifPresent(out::println);
+        try (ConsoleServer server =
+                ConsoleServer.prepare(options, environment)
+                        .start(new AplombPlatform(environment))) {
+            server.notices(true).forEach(out::println);
             out.flush();
             while (requests.take() == ProcessSignals.Request.RELOAD) {
                 err.println("aplomb console: there is nothing to reload");
             }
-        } catch (BindException refused) {
-            throw ConsoleErrors.of(refused, address);
         }
     }
 
@@ -137,20 +106,5 @@ public final class ConsoleCommand {
                                                         ConsoleSpec.LISTEN,
                                                         ConsoleSpec.DEFAULT_ADDRESS,
                                                         listen)));
-    }
-
-    /**
-     * Selects the certificate. Non-loopback addresses always use TLS, so that tokens never cross
-     * the network in clear text.
-     */
-    private static Optional<ConsoleCertificate> certificate(
-            ParseResult command, InetSocketAddress address, Path directory) throws IOException {
-        String file = command.matchedOptionValue(ConsoleSpec.CERTIFICATE, "");
-        if (!file.isEmpty()) {
-            return Optional.of(ConsoleCertificate.of(Path.of(file)));
-        }
-        return address.getAddress().isLoopbackAddress()
-                ? Optional.empty()
-                : Optional.of(ConsoleCertificate.selfSigned(directory));
     }
 }

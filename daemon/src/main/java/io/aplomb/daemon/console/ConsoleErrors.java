@@ -11,7 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Turns I/O errors of the console command into messages with advice. */
-final class ConsoleErrors {
+public final class ConsoleErrors {
 
     private ConsoleErrors() {}
 
@@ -41,7 +41,7 @@ final class ConsoleErrors {
     }
 
     /** Explains any other error. File system exceptions otherwise name only the file. */
-    static String text(IOException failed) {
+    public static String text(IOException failed) {
         return switch (failed) {
             case AccessDeniedException denied ->
                     "%s: %s may not do this%s"

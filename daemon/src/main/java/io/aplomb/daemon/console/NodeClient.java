@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Client that reaches all machines of a platform. Thread-safe. */
-interface NodeClient {
+public interface NodeClient {
 
     /**
      * Returns the status of all machines.

@@ -58,7 +58,7 @@ class ClusterAlertTest {
     }
 
     private static LabMachine leader(ClusterLab lab) throws Exception {
-        Matcher named = LEADER.matcher(lab.runOrFail(lab.machines().getFirst(), "status"));
+        Matcher named = LEADER.matcher(lab.runOrFail(lab.machines().getFirst(), "pcs", "status"));
         assertThat(named.find()).isTrue();
         return lab.machine(named.group(1));
     }

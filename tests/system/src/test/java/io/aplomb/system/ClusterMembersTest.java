@@ -84,7 +84,7 @@ class ClusterMembersTest {
                     });
             lab.unplug(n3, 0);
             lab.await("the first one does not", () -> links(n3).contains("disconnected"));
-            assertThat(lab.runOrFail(n1, "status")).contains("Online: [ n1 n2 n3 ]");
+            assertThat(lab.runOrFail(n1, "pcs", "status")).contains("Online: [ n1 n2 n3 ]");
         }
     }
 

@@ -127,7 +127,7 @@ final class LiveNode implements ClusterNode {
         this.versions = new VersionAnnouncer(this, settings.versions());
         LocalStore localStore = createLocalStore(membership);
         try (StartupComponents parts = new StartupComponents()) {
-            this.watchdog = new NodeWatchdog(state, self, loop::submit, emitter);
+            this.watchdog = new NodeWatchdog(state, settings, self, loop::submit, emitter);
             AutoCloseable _ = parts.add(watchdog::abandon);
             LeaseWatchdog handle = watchdog.handle();
             StartTracker starts = new StartTracker(handle);

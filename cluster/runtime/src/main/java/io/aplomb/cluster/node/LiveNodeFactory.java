@@ -21,7 +21,7 @@ public final class LiveNodeFactory implements ClusterNodeFactory {
 
     @Override
     public boolean isDetached(Path stateDirectory) throws IOException {
-        return LeaseWatchdog.hasSession(stateDirectory);
+        return LeaseWatchdog.hasSession(stateDirectory, settings.watchdog());
     }
 
     @Override

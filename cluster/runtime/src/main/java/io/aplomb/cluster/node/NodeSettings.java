@@ -5,6 +5,7 @@ import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.fenceagent.FenceAgents;
 import io.aplomb.cluster.link.LinkSettings;
 import io.aplomb.cluster.store.StoreTimings;
+import io.aplomb.cluster.watchdog.WatchdogProgram;
 import java.nio.file.Path;
 import java.util.function.Function;
 
@@ -22,7 +23,8 @@ public record NodeSettings(
         Function<String, NodeFencing> fencing,
         Path program,
         EventSink eventSink,
-        VersionRange versions) {
+        VersionRange versions,
+        WatchdogProgram watchdog) {
 
     /** Returns the defaults, which include fencing with the configured devices. */
     public static NodeSettings defaults(Path program) {
@@ -32,21 +34,27 @@ public record NodeSettings(
                 self -> new DeviceFencing(self, FenceAgents.ofThisMachine()),
                 program,
                 EventSink.NONE,
-                VersionRange.SUPPORTED);
+                VersionRange.SUPPORTED,
+                WatchdogProgram.LEASE_ONLY);
     }
 
     /** Returns a copy that emits events to the given sink. */
     public NodeSettings withEventSink(EventSink sink) {
-        return new NodeSettings(links, store, fencing, program, sink, versions);
+        return new NodeSettings(links, store, fencing, program, sink, versions, watchdog);
+    }
+
+    /** Returns a copy that runs another program as the watchdog process. */
+    public NodeSettings withWatchdog(WatchdogProgram other) {
+        return new NodeSettings(links, store, fencing, program, eventSink, versions, other);
     }
 
     /** Returns a copy that behaves like a build with another range of cluster versions. */
     NodeSettings withVersions(VersionRange range) {
-        return new NodeSettings(links, store, fencing, program, eventSink, range);
+        return new NodeSettings(links, store, fencing, program, eventSink, range, watchdog);
     }
 
     /** Returns a copy with other timeouts for the store. */
     NodeSettings withStore(StoreTimings timings) {
-        return new NodeSettings(links, timings, fencing, program, eventSink, versions);
+        return new NodeSettings(links, timings, fencing, program, eventSink, versions, watchdog);
     }
 }

@@ -68,12 +68,17 @@ final class NodeWatchdog implements LeaseWatchdog.Listener {
      *
      * @param inputs receives the inputs for the controller, and must not block
      */
-    NodeWatchdog(Path state, String self, Consumer<Input> inputs, ClusterEventEmitter emitter)
+    NodeWatchdog(
+            Path state,
+            NodeSettings node,
+            String self,
+            Consumer<Input> inputs,
+            ClusterEventEmitter emitter)
             throws IOException {
         this.inputs = inputs;
         this.emitter = emitter;
         this.file = new LeaseFile(state, System.nanoTime());
-        this.watchdog = LeaseWatchdog.open(state, self, file::longestMs, this);
+        this.watchdog = LeaseWatchdog.open(state, node.watchdog(), self, file::longestMs, this);
         emitter.replayWatchdogLog(new LeaseWatchdogLog(state));
     }
 

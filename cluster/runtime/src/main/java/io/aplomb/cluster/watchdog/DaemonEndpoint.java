@@ -148,6 +148,15 @@ final class DaemonEndpoint {
         }
     }
 
+    /** Closes the daemon's connection, after waiting briefly for the remaining messages. */
+    void disconnect() throws InterruptedException {
+        if (daemon != null) {
+            daemon.flush(FLUSH_TIMEOUT_MS);
+            daemon.close();
+            daemon = null;
+        }
+    }
+
     /** Removes the socket, and waits briefly until the remaining messages are written. */
     void close() throws IOException, InterruptedException {
         listener.close();

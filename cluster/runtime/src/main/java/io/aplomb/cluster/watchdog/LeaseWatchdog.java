@@ -39,6 +39,7 @@ public final class LeaseWatchdog {
     /** Time for an acknowledgement, which allows for the replacement of a hung process. */
     private static final long ACKNOWLEDGE_TIMEOUT_MS = 5_000;
 
+    private final WatchdogLauncher launcher;
     private final WatchdogOutbox outbox;
     private final WatchdogSupervisor supervisor;
     private final ExecutorService reporter =
@@ -62,6 +63,7 @@ public final class LeaseWatchdog {
             WatchdogState state,
             IntSupplier previousLeaseMs,
             Listener listener) {
+        this.launcher = launcher;
         this.outbox = new WatchdogOutbox(state, listener::status);
         this.supervisor =
                 new WatchdogSupervisor(
@@ -76,10 +78,14 @@ public final class LeaseWatchdog {
      * @throws IOException if the process cannot be started
      */
     public static LeaseWatchdog open(
-            Path directory, String self, IntSupplier previousLeaseMs, Listener listener)
+            Path directory,
+            WatchdogProgram program,
+            String self,
+            IntSupplier previousLeaseMs,
+            Listener listener)
             throws IOException {
         return open(
-                new WatchdogLauncher(directory, WatchdogLauncher.THIS_BUILD),
+                new WatchdogLauncher(directory, WatchdogLauncher.THIS_BUILD, program),
                 self,
                 previousLeaseMs,
                 listener);
@@ -88,7 +94,7 @@ public final class LeaseWatchdog {
     static LeaseWatchdog open(
             WatchdogLauncher launcher, String self, IntSupplier previousLeaseMs, Listener listener)
             throws IOException {
-        Optional<Running> running = find(launcher.directory());
+        Optional<Running> running = find(launcher.directory(), launcher.program());
         if (running.isPresent() && !running.get().state().network().self().equals(self)) {
             running.get().connection().close();
             throw new IOException(
@@ -103,20 +109,44 @@ public final class LeaseWatchdog {
         LeaseWatchdog watchdog = new LeaseWatchdog(launcher, state, previousLeaseMs, listener);
         if (running.isPresent()) {
             watchdog.supervisor.start(running.get().connection(), running.get().hello());
+            return watchdog;
+        }
+        Optional<WatchdogConnection> shared = findShared(launcher);
+        if (shared.isPresent()) {
+            watchdog.supervisor.start(shared.get());
         } else {
             watchdog.supervisor.start();
         }
         return watchdog;
     }
 
+    /** Returns the process that runs the hosted service. No process may have a lease. */
+    private static Optional<WatchdogConnection> findShared(WatchdogLauncher launcher)
+            throws IOException {
+        Optional<WatchdogConnection> found = Optional.empty();
+        for (WatchdogConnection connection : WatchdogConnection.connectAll(launcher.directory())) {
+            if (launcher.isShared(connection)) {
+                found = Optional.of(connection);
+            } else {
+                connection.close();
+            }
+        }
+        return found;
+    }
+
     /** Returns the initialized watchdog of a directory, and kills those that are hung or unused. */
-    private static Optional<Running> find(Path directory) throws IOException {
+    private static Optional<Running> find(Path directory, WatchdogProgram program)
+            throws IOException {
         Optional<Running> found = Optional.empty();
         for (WatchdogConnection connection : WatchdogConnection.connectAll(directory)) {
             Optional<WatchdogMessage.Hello> hello = connection.awaitHello(ATTACH_TIMEOUT_MS);
             Optional<WatchdogState> state = hello.flatMap(WatchdogMessage.Hello::state);
             if (state.isPresent() && found.isEmpty()) {
                 found = Optional.of(new Running(connection, hello.orElseThrow(), state.get()));
+            } else if (hello.isPresent()
+                    && state.isEmpty()
+                    && program.shared().test(connection.pid())) {
+                connection.close();
             } else {
                 LOG.warn(
                         "killing the lease watchdog {}, which is hung or unused", connection.pid());
@@ -130,8 +160,8 @@ public final class LeaseWatchdog {
      * Returns whether an earlier daemon has left a watchdog with a session. No node may be running
      * on the directory.
      */
-    public static boolean hasSession(Path directory) throws IOException {
-        Optional<Running> running = find(directory);
+    public static boolean hasSession(Path directory, WatchdogProgram program) throws IOException {
+        Optional<Running> running = find(directory, program);
         running.ifPresent(found -> found.connection().close());
         return running.filter(found -> found.state().lease().session() != 0).isPresent();
     }
@@ -270,9 +300,9 @@ public final class LeaseWatchdog {
     }
 
     /**
-     * Gives up the lease and waits for the watchdog to exit. It first stops the guarded resources
-     * that are still registered. If that fails and self-fencing is configured, it fences this
-     * machine.
+     * Gives up the lease and waits for the watchdog to exit, or, if it runs a hosted service, to
+     * disconnect. It first stops the guarded resources that are still registered. If that fails and
+     * self-fencing is configured, it fences this machine.
      *
      * @return whether all guarded resources are stopped
      */
@@ -289,8 +319,15 @@ public final class LeaseWatchdog {
         surrender("its daemon has stopped");
         outbox.ping();
         outbox.send(new WatchdogCommand.Shutdown());
-        boolean _ = connection.awaitExit(outbox.settings().stopMarginMs() + ACKNOWLEDGE_TIMEOUT_MS);
-        connection.kill();
+        long timeoutMs = outbox.settings().stopMarginMs() + ACKNOWLEDGE_TIMEOUT_MS;
+        if (!launcher.isShared(connection)) {
+            boolean _ = connection.awaitExit(timeoutMs);
+            connection.kill();
+        } else if (connection.awaitEnd(timeoutMs)) {
+            connection.close();
+        } else {
+            connection.kill();
+        }
     }
 
     private void awaitAcknowledgement() {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Main class of the lease watchdog process. Its main thread waits for commands, deadlines and the
@@ -58,6 +59,7 @@ public final class LeaseWatchdogProcess {
     private final StepRunner runner;
     private final DaemonEndpoint daemon;
     private final MachineActions machine;
+    private final HostedService hosted;
     private final String build;
     private final String notes;
 
@@ -73,15 +75,16 @@ public final class LeaseWatchdogProcess {
             Poller poller,
             NetworkRemover removals,
             StepRunner runner,
-            Path state,
+            DaemonEndpoint daemon,
+            HostedService hosted,
             String build,
-            String notes)
-            throws IOException {
+            String notes) {
         this.poller = poller;
         this.runner = runner;
         this.build = build;
         this.notes = notes;
-        this.daemon = new DaemonEndpoint(state, () -> wake(poller));
+        this.daemon = daemon;
+        this.hosted = hosted;
         this.machine = new MachineActions(removals, runner, events::add, daemon::report);
     }
 
@@ -90,25 +93,55 @@ public final class LeaseWatchdogProcess {
      * resources are stopped. The arguments are the state directory and the build identity.
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
+        run(arguments, HostedService.NONE);
+    }
+
+    /**
+     * Like {@link #main}, with a service that shares the process. While that is running, the
+     * process does not exit when the lease ends, but waits to be initialized again.
+     */
+    public static void run(String[] arguments, HostedService hosted)
+            throws IOException, InterruptedException {
         for (int signal : new int[] {SIGHUP, SIGINT, SIGUSR1, SIGTERM}) {
             SignalDisposition.ignore(signal);
         }
         // A process that has lost a thread must be replaced, not keep running without it.
-        Thread.setDefaultUncaughtExceptionHandler(LeaseWatchdogProcess::halt);
+        Thread.setDefaultUncaughtExceptionHandler(LeaseWatchdogProcess::uncaught);
         Poller poller = Poller.open();
         NetworkRemover removals = NetworkRemover.open();
         StepRunner runner = StepRunner.open();
         WatchdogWarmup.run(removals, runner, poller);
         String notes = ProcessHardening.apply();
-        LeaseWatchdogProcess process =
-                new LeaseWatchdogProcess(
-                        poller, removals, runner, Path.of(arguments[0]), arguments[1], notes);
+        Path state = Path.of(arguments[0]);
+        DaemonEndpoint daemon = new DaemonEndpoint(state, () -> wake(poller));
+        hosted.open(state, arguments[1]);
         // The daemon's log may not be read any more, and must not block this process or its
         // children.
         Descriptors.silenceStandardStreams();
-        process.run();
+        while (true) {
+            new LeaseWatchdogProcess(poller, removals, runner, daemon, hosted, arguments[1], notes)
+                    .runLease();
+            if (hosted.state() != HostedService.State.RUNNING) {
+                break;
+            }
+            daemon.disconnect();
+            runner.close();
+            runner = StepRunner.open();
+        }
+        hosted.close();
+        daemon.close();
         // An orderly exit of the JVM would wait for the threads that are in system calls.
         Runtime.getRuntime().halt(0);
+    }
+
+    /** Ends the process, unless the thread is virtual. Only a hosted service has such threads. */
+    private static void uncaught(Thread thread, Throwable failure) {
+        if (thread.isVirtual()) {
+            LoggerFactory.getLogger(LeaseWatchdogProcess.class)
+                    .error("thread {} has failed", thread.getName(), failure);
+        } else {
+            halt(thread, failure);
+        }
     }
 
     private static void halt(Thread thread, Throwable failure) {
@@ -127,7 +160,7 @@ public final class LeaseWatchdogProcess {
         }
     }
 
-    private void run() throws IOException, InterruptedException {
+    private void runLease() throws IOException {
         try (BootTimer timer = BootTimer.open()) {
             int errors = 0;
             while (!ended) {
@@ -147,7 +180,6 @@ public final class LeaseWatchdogProcess {
             heartbeats.close();
         }
         hardwareWatchdog.close();
-        daemon.close();
     }
 
     private void runOnce(BootTimer timer) throws SystemCallException {
@@ -162,7 +194,7 @@ public final class LeaseWatchdogProcess {
         deliverEvents();
         daemon.receive(this::receive, this::detached);
         if (heartbeats == null) {
-            ended |= !daemon.isAttached() && BootClock.nowNs() - startNs > ATTACH_TIMEOUT_NS;
+            ended |= !daemon.isAttached() && isUnneeded();
             return;
         }
         HeartbeatService.Snapshot snapshot = updateLease(heartbeats);
@@ -174,8 +206,17 @@ public final class LeaseWatchdogProcess {
         publish(snapshot.status());
     }
 
+    /** Returns whether a process that has neither a lease nor a daemon may exit. */
+    private boolean isUnneeded() {
+        return switch (hosted.state()) {
+            case UNUSED -> BootClock.nowNs() - startNs > ATTACH_TIMEOUT_NS;
+            case RUNNING -> false;
+            case STOPPED -> true;
+        };
+    }
+
     private void detached() {
-        ended |= heartbeats == null;
+        ended |= heartbeats == null && hosted.state() != HostedService.State.RUNNING;
         deliver(new WatchdogEvent.Detached());
     }
 

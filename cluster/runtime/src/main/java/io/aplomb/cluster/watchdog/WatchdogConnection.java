@@ -155,6 +155,12 @@ final class WatchdogConnection {
         return ended.copy();
     }
 
+    /** Returns whether the process closes the connection within the timeout. */
+    boolean awaitEnd(long timeoutMs) {
+        ended().completeOnTimeout(null, timeoutMs, TimeUnit.MILLISECONDS).join();
+        return ended.isDone();
+    }
+
     void send(WatchdogCommand command) {
         Check.present(channel, "the connection").send(WatchdogCommandCodec.toProto(command));
     }

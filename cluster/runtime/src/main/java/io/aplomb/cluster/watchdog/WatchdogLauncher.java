@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * @param directory the node's state directory
  * @param build identifies the program; a running watchdog with another identity is replaced
  */
-record WatchdogLauncher(Path directory, String build) {
+record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
 
     /** Identifies this program by its JVM and the files on its class path. */
     static final String THIS_BUILD = identifyBuild();
@@ -68,15 +68,20 @@ record WatchdogLauncher(Path directory, String build) {
         return UUID.nameUUIDFromBytes(build.toString().getBytes(StandardCharsets.UTF_8)).toString();
     }
 
+    /** Returns whether a hosted service is running in a process. */
+    boolean isShared(WatchdogConnection process) {
+        return program.shared().test(process.pid());
+    }
+
     /** Starts a process in the namespaces of the calling thread, without waiting for it. */
     WatchdogConnection spawn() throws IOException {
-        List<String> program = commandLine();
+        List<String> command = commandLine();
         List<String> variables = new ArrayList<>();
         MachineActions.ENVIRONMENT.forEach((name, value) -> variables.add(name + '=' + value));
         int nullFd = Descriptors.openReadWrite("/dev/null");
         int pid;
         try {
-            pid = Processes.spawnIsolated(program.getFirst(), program, variables, nullFd, nullFd);
+            pid = Processes.spawnIsolated(command.getFirst(), command, variables, nullFd, nullFd);
         } finally {
             Descriptors.close(nullFd);
         }
@@ -115,7 +120,7 @@ record WatchdogLauncher(Path directory, String build) {
                                 arguments.addAll(List.of(cache, "-Xlog:aot=off", "-Xlog:cds=off")));
         arguments.add("-cp");
         arguments.add(System.getProperty("java.class.path"));
-        arguments.add(LeaseWatchdogProcess.class.getName());
+        arguments.add(program.mainClass().getName());
         arguments.add(directory.toAbsolutePath().toString());
         arguments.add(build);
         return arguments;

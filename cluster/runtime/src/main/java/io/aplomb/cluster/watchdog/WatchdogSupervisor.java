@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The daemon's thread that keeps one working watchdog process running. It replaces a process that
  * has died, hangs or is of another build. The successor continues the lease, so the resources keep
- * running if it is ready before that expires.
+ * running if it is ready before that expires. A process of another build stays while it runs a
+ * {@link HostedService}.
  *
  * <p>Checks are counted instead of measuring time, so that a pause of the daemon or of the whole
  * machine is not blamed on the watchdog. Neither is a delay of the daemon's own I/O threads on an
@@ -76,6 +77,12 @@ final class WatchdogSupervisor {
     /** Starts with a new process, without waiting for it. */
     void start() throws IOException {
         successor = launcher.spawn();
+        startThread();
+    }
+
+    /** Starts with a process that runs only its hosted service. */
+    void start(WatchdogConnection shared) {
+        successor = shared;
         startThread();
     }
 
@@ -153,8 +160,9 @@ final class WatchdogSupervisor {
             if (silent >= BUSY_HUNG_CHECKS || (!busy && isHung(missed))) {
                 return Optional.of("it does not answer");
             }
-            if (!busy && (otherBuild || missed >= SUSPECT_CHECKS)) {
-                if (prepareSuccessor() && otherBuild && silent == 0) {
+            boolean outdated = otherBuild && !launcher.isShared(connection);
+            if (!busy && (outdated || missed >= SUSPECT_CHECKS)) {
+                if (prepareSuccessor() && outdated && silent == 0) {
                     return Optional.of("it is of another build");
                 }
             } else {
@@ -198,7 +206,9 @@ final class WatchdogSupervisor {
                 successor = null;
                 use(next);
                 outbox.initialize(next, previousLeaseMs.getAsInt());
-                String notes = next.awaitHello(0).map(WatchdogMessage.Hello::notes).orElse("");
+                WatchdogMessage.Hello hello = next.awaitHello(0).orElseThrow();
+                otherBuild = !hello.build().equals(launcher.build());
+                String notes = hello.notes();
                 LOG.info(
                         "the lease watchdog is process {}{}",
                         next.pid(),
@@ -237,10 +247,12 @@ final class WatchdogSupervisor {
     }
 
     private void discardSuccessor() {
-        if (successor != null) {
+        if (successor != null && launcher.isShared(successor)) {
+            successor.close();
+        } else if (successor != null) {
             successor.kill();
-            successor = null;
         }
+        successor = null;
     }
 
     private void use(WatchdogConnection connection) {

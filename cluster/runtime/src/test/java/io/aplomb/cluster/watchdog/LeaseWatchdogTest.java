@@ -58,7 +58,10 @@ class LeaseWatchdogTest {
     private LeaseWatchdog open(String build) throws IOException {
         LeaseWatchdog watchdog =
                 LeaseWatchdog.open(
-                        new WatchdogLauncher(directory, build), SoleVoter.NAME, () -> 0, listener);
+                        new WatchdogLauncher(directory, build, WatchdogProgram.LEASE_ONLY),
+                        SoleVoter.NAME,
+                        () -> 0,
+                        listener);
         opened.add(watchdog);
         return watchdog;
     }
@@ -144,7 +147,7 @@ class LeaseWatchdogTest {
         first.setMembers(List.of(peer));
         int pid = first.pid();
         first.detach();
-        assertThat(LeaseWatchdog.hasSession(directory)).isTrue();
+        assertThat(LeaseWatchdog.hasSession(directory, WatchdogProgram.LEASE_ONLY)).isTrue();
 
         LeaseWatchdog second = open("first");
         second.acknowledgement().get(LIMIT_S, TimeUnit.SECONDS);
@@ -224,6 +227,7 @@ class LeaseWatchdogTest {
         LeaseWatchdog other =
                 LeaseWatchdog.open(
                         Files.createDirectory(directory.resolve("2")),
+                        WatchdogProgram.LEASE_ONLY,
                         two.name(),
                         () -> 0,
                         new RecordingWatchdogListener());
@@ -274,7 +278,7 @@ class LeaseWatchdogTest {
             dead.bind(UnixDomainSocketAddress.of(socket));
         }
 
-        assertThat(LeaseWatchdog.hasSession(directory)).isFalse();
+        assertThat(LeaseWatchdog.hasSession(directory, WatchdogProgram.LEASE_ONLY)).isFalse();
         assertThat(socket).doesNotExist();
     }
 

@@ -26,7 +26,11 @@ final class WatchdogDeviceDriver implements LeaseWatchdog.Listener {
         while (Objects.equals(IO.readln(), "start")) {
             LeaseWatchdog watchdog =
                     LeaseWatchdog.open(
-                            Path.of(arguments[0]), "node1", () -> 0, new WatchdogDeviceDriver());
+                            Path.of(arguments[0]),
+                            WatchdogProgram.LEASE_ONLY,
+                            "node1",
+                            () -> 0,
+                            new WatchdogDeviceDriver());
             watchdog.configure(new LeaseWatchdogSettings(20_000, List.of(), Optional.of(device)));
             Polling.await("the device is fed", watchdog::isDeviceFed, () -> "");
             IO.println(watchdog.pid());

@@ -24,7 +24,11 @@ final class WatchdogTestDaemon implements LeaseWatchdog.Listener {
     public static void main(String[] args) throws Exception {
         LeaseWatchdog watchdog =
                 LeaseWatchdog.open(
-                        Path.of(args[0]), SoleVoter.NAME, () -> 0, new WatchdogTestDaemon());
+                        Path.of(args[0]),
+                        WatchdogProgram.LEASE_ONLY,
+                        SoleVoter.NAME,
+                        () -> 0,
+                        new WatchdogTestDaemon());
         var _ =
                 Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory())
                         .scheduleAtFixedRate(

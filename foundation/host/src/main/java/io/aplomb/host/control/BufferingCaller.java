@@ -1,6 +1,7 @@
 package io.aplomb.host.control;
 
 import io.aplomb.host.rpc.AdminClient;
+import io.aplomb.host.rpc.AdminHandler;
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.Caller;
 import java.io.ByteArrayOutputStream;
@@ -46,11 +47,32 @@ public final class BufferingCaller implements Caller {
             throws IOException {
         BufferingCaller caller =
                 new BufferingCaller(new AdminRequest(arguments, environment, 0, 0));
-        int code = AdminClient.execute(socket, caller);
+        return caller.result(AdminClient.execute(socket, caller));
+    }
+
+    /**
+     * Runs a command in this process, on the calling thread.
+     *
+     * @throws IOException if the thread is interrupted
+     */
+    public static CommandResult run(
+            AdminHandler handler, List<String> arguments, Map<String, String> environment)
+            throws IOException {
+        BufferingCaller caller =
+                new BufferingCaller(new AdminRequest(arguments, environment, 0, 0));
+        try {
+            return caller.result(handler.execute(caller));
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the command was interrupted", ended);
+        }
+    }
+
+    private CommandResult result(int code) {
         return new CommandResult(
                 code,
-                caller.outputBuffer.toString(StandardCharsets.UTF_8),
-                caller.errorBuffer.toString(StandardCharsets.UTF_8));
+                outputBuffer.toString(StandardCharsets.UTF_8),
+                errorBuffer.toString(StandardCharsets.UTF_8));
     }
 
     @Override

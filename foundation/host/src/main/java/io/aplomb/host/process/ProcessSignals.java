@@ -109,7 +109,7 @@ public final class ProcessSignals {
         return install(VRRP_STOP_GRACE_MS, Request.WRITE_DATA, Request.WRITE_STATISTICS);
     }
 
-    /** Installs handlers for the cluster daemon, which only acts on stop and detach requests. */
+    /** Installs handlers for the daemon, which stops, detaches and reloads. */
     public static ProcessSignals installForCluster() {
         return install(CLUSTER_STOP_GRACE_MS, Request.DETACH, Request.RELOAD);
     }

@@ -1,7 +1,9 @@
 package io.aplomb.host.process;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The directory of a node's persistent state. Each node on a machine has its own.
@@ -18,11 +20,25 @@ public record StateDirectory(Path path) {
     /** The environment variable that overrides the location. */
     public static final String VARIABLE = "APLOMB_STATE";
 
-    /** Returns the directory that the environment specifies, or the default. */
+    /**
+     * Returns the directory that the environment specifies, else the user's own if a daemon of that
+     * user has created it, else the default.
+     */
     public static StateDirectory of(Map<String, String> environment) {
         String named = environment.getOrDefault(VARIABLE, "");
-        return new StateDirectory(
-                named.isEmpty() ? DEFAULT : Path.of(named).toAbsolutePath().normalize());
+        return named.isEmpty()
+                ? ofUser(environment)
+                        .filter(own -> Files.isDirectory(own.path()))
+                        .orElse(new StateDirectory(DEFAULT))
+                : at(named);
+    }
+
+    /**
+     * Returns the directory of a user who cannot write the default; empty without a home directory.
+     */
+    public static Optional<StateDirectory> ofUser(Map<String, String> environment) {
+        return StateLocation.of(environment)
+                .map(state -> new StateDirectory(state.resolve("cluster")));
     }
 
     /** Returns the directory at a path that the user specified. */

@@ -70,6 +70,11 @@ final class MonOptions {
 
     private MonOptions() {}
 
+    /** Returns an empty command line. */
+    static MonOptions none() {
+        return new MonOptions();
+    }
+
     /**
      * Parses the arguments after {@code aplomb mon}. A positional argument names the configuration
      * file.

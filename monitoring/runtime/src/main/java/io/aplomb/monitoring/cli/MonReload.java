@@ -22,6 +22,10 @@ final class MonReload {
 
     /** Validates a configuration without applying it. */
     ActionOutcome check(byte[] bytes) {
+        return check(loader, bytes);
+    }
+
+    static ActionOutcome check(MonLoader loader, byte[] bytes) {
         try {
             MonLoader.Loaded loaded = loader.load(bytes);
             return new ActionOutcome(loaded.config().isPresent(), loaded.text());

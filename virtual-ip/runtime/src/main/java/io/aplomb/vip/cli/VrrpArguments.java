@@ -90,6 +90,13 @@ record VrrpArguments(
         }
     }
 
+    /** Returns the defaults, with the given configuration file. */
+    static VrrpArguments of(Path file) {
+        Draft draft = new Draft(new ArrayDeque<>());
+        draft.file = file;
+        return draft.arguments();
+    }
+
     /** Parses the arguments after {@code aplomb vrrp}. */
     static VrrpArguments parse(List<String> args) throws UsageException {
         Draft draft = new Draft(new ArrayDeque<>(args));

@@ -14,7 +14,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,14 +116,7 @@ final class VrrpController {
 
     /** Validates the configuration with the content of one file replaced. Thread-safe. */
     ActionOutcome check(Path file, byte[] bytes) {
-        VrrpLoader.Loaded loaded = loader.load(file, bytes);
-        return new ActionOutcome(loaded.config().isPresent(), findings(loaded));
-    }
-
-    private static String findings(VrrpLoader.Loaded loaded) {
-        return loaded.findings().stream()
-                .map(VrrpLoader.Finding::text)
-                .collect(Collectors.joining("\n"));
+        return loader.load(file, bytes).outcome();
     }
 
     /**
@@ -133,7 +125,7 @@ final class VrrpController {
     private ActionOutcome applyReload() {
         VrrpLoader.Loaded loaded = loader.load();
         loaded.findings().forEach(finding -> finding.log(LOG));
-        String findings = findings(loaded);
+        String findings = loaded.outcome().text();
         if (loaded.config().isEmpty()) {
             LOG.error("new configuration refused, the running one stays");
             return new ActionOutcome(false, findings);

@@ -1,5 +1,6 @@
 package io.aplomb.vip.cli;
 
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Severity;
 import io.aplomb.base.SourcePosition;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /** Loader for keepalived.conf, used at startup, for validation and on each reload. */
@@ -48,6 +50,13 @@ final class VrrpLoader {
     record Loaded(Optional<VrrpConfig> config, Layer4Plan layer4, List<Finding> findings) {
         Loaded {
             findings = List.copyOf(findings);
+        }
+
+        /** Returns whether the configuration is valid, with the diagnostics. */
+        ActionOutcome outcome() {
+            return new ActionOutcome(
+                    config.isPresent(),
+                    findings.stream().map(Finding::text).collect(Collectors.joining("\n")));
         }
     }
 

@@ -1,21 +1,12 @@
 package io.aplomb.vip.cli;
 
-import io.aplomb.api.event.EventKind;
-import io.aplomb.host.control.ControlSocket;
-import io.aplomb.host.control.ProcessRegistry;
-import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.Daemon;
-import io.aplomb.host.process.PidFile;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.text.MessageLanguage;
 import io.aplomb.linux.Capabilities;
 import io.aplomb.linux.Capabilities.Capability;
 import io.aplomb.vip.cli.VrrpArguments.UsageException;
-import io.aplomb.vip.model.VrrpConfig;
-import io.aplomb.vip.node.VrrpNode;
-import io.aplomb.vip.virtualserver.Layer4Node;
 import io.aplomb.vip.virtualserver.ServerTables;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -129,7 +120,7 @@ public final class VrrpRun {
     }
 
     /** Returns a message about missing capabilities, or empty if the process has all it needs. */
-    private static Optional<String> missingCapabilities() {
+    static Optional<String> missingCapabilities() {
         try {
             List<Capability> missing =
                     Capabilities.missing(Capability.CAP_NET_ADMIN, Capability.CAP_NET_RAW);
@@ -171,38 +162,18 @@ public final class VrrpRun {
             VrrpLoader loader,
             VrrpArguments arguments,
             Optional<Daemon.Child> child) {
-        ProcessSignals requests = signals.get();
-        VrrpConfig config = loaded.config().orElseThrow();
-        // Start the virtual servers before the addresses are added, and stop them after the
-        // addresses are removed.
-        try (EventJournal events = EventJournal.open(environment, "vrrp");
-                Layer4Node layer4 =
-                        Layer4Node.start(config, loaded.layer4(), proxyFallback.get(), events);
-                VrrpNode node = VrrpNode.start(config, arguments.watchedProxy(), events)) {
-            VrrpReports reports = new VrrpReports(node, layer4, temporaryDirectory());
-            VrrpController controller = new VrrpController(node, layer4, loader, requests, reports);
-            ProcessRegistry.register(environment, "vrrp", List.of(arguments.file()));
-            VrrpManagedService service = new VrrpManagedService(node, controller, arguments.file());
-            try (var _ = openSocket(arguments, reports);
-                    var _ = ControlSocket.open(environment, "vrrp", service);
-                    var _ = openMetrics(arguments, reports)) {
-                node.onEnd(() -> requests.request(ProcessSignals.Request.ENDED));
-                for (Path file : arguments.pidFiles()) {
-                    PidFile.write(file);
-                }
-                if (child.isPresent()) {
-                    child.get().ready();
-                }
-                events.emit(EventKind.PROCESS_STARTED, "aplomb vrrp", "");
-                boolean stopRequested = controller.handleRequests();
-                for (Path file : arguments.pidFiles()) {
-                    PidFile.remove(file);
-                }
-                if (stopRequested) {
-                    events.emit(EventKind.PROCESS_STOPPED, "aplomb vrrp", "");
-                }
-                return stopRequested ? OK : FAILED;
-            }
+        VrrpServer server =
+                new VrrpServer(environment, arguments, loader, signals.get(), proxyFallback.get());
+        try {
+            boolean stopRequested =
+                    server.serve(
+                            loaded,
+                            _ -> {
+                                if (child.isPresent()) {
+                                    child.get().ready();
+                                }
+                            });
+            return stopRequested ? OK : FAILED;
         } catch (IOException e) {
             err.println("aplomb vrrp: " + e.getMessage());
             return FAILED;
@@ -210,28 +181,5 @@ public final class VrrpRun {
             Thread.currentThread().interrupt();
             return FAILED;
         }
-    }
-
-    /** Returns the directory for dump files, the same one that keepalived uses. */
-    private Path temporaryDirectory() {
-        return Path.of(environment.getOrDefault("TMPDIR", "/tmp"));
-    }
-
-    /** Opens the status socket. A failure only disables {@code --show} and is not fatal. */
-    private static Closeable openSocket(VrrpArguments arguments, VrrpReports reports) {
-        try {
-            return ReportSocket.open(arguments.socketPath(), reports);
-        } catch (IOException e) {
-            LOG.warn("--show will not be answered: {}", e.getMessage());
-            return () -> {};
-        }
-    }
-
-    private static Closeable openMetrics(VrrpArguments arguments, VrrpReports reports)
-            throws IOException {
-        if (arguments.metrics().isEmpty()) {
-            return () -> {};
-        }
-        return MetricsPage.open(arguments.metrics().get(), reports);
     }
 }

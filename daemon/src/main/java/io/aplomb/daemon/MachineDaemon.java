@@ -1,0 +1,123 @@
+package io.aplomb.daemon;
+
+import io.aplomb.api.event.EventSink;
+import io.aplomb.cluster.node.LiveNodeFactory;
+import io.aplomb.cluster.node.NodeSettings;
+import io.aplomb.daemon.console.AplombPlatform;
+import io.aplomb.daemon.console.ConsoleRpcServices;
+import io.aplomb.daemon.service.ComponentStatus;
+import io.aplomb.daemon.service.Components;
+import io.aplomb.daemon.watchdog.VrrpSupervisor;
+import io.aplomb.host.control.ControlSocket;
+import io.aplomb.host.control.PlatformJson;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The parts of a running daemon, and the order in which they start and stop: the cluster daemon,
+ * with its sockets and its node, and the components of the configuration directory.
+ */
+final class MachineDaemon implements Components.Host, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
+
+    private final Components components;
+    private final ClusterDaemon cluster;
+    private final ControlSocket socket;
+
+    /**
+     * Opens the sockets and starts the node. The components start with {@link #applyConfiguration}.
+     *
+     * @throws IOException if another daemon is running, which is not disturbed
+     */
+    MachineDaemon(DaemonSettings settings, Path configuration, EventSink events)
+            throws IOException {
+        Map<String, String> environment = settings.environment();
+        Path state = settings.state().path();
+        VrrpSupervisor vrrp = new VrrpSupervisor(state, environment);
+        try {
+            vrrp.adopt();
+        } catch (IOException hung) {
+            LOG.warn("{}", hung.getMessage());
+        }
+        this.components = new Components(configuration, environment, vrrp, this);
+        // Agents call this executable to reach the cluster.
+        Path launcher = Path.of(System.getProperty("aplomb.program", "aplomb"));
+        NodeSettings node =
+                NodeSettings.defaults(launcher).withEventSink(events).withWatchdog(vrrp.program());
+        this.cluster =
+                ClusterDaemon.start(
+                        settings,
+                        new LiveNodeFactory(node),
+                        LocalAgents.of(settings.state()),
+                        ConsoleRpcServices.of(environment)
+                                .with(
+                                        ComponentStatus.SERVICE,
+                                        _ ->
+                                                PlatformJson.write(
+                                                        components
+                                                                .statuses()
+                                                                .toArray(ComponentStatus[]::new))),
+                        InstantSource.system());
+        this.socket = ControlSocket.open(environment, "cluster", new ClusterDaemonService());
+        LOG.info("the daemon is listening on {}", settings.state().socket());
+    }
+
+    /** Reads the configuration directory, and starts, reloads and stops components accordingly. */
+    void applyConfiguration() {
+        components.apply();
+    }
+
+    /** Returns one line about what is running, for the service manager. */
+    String summary() {
+        Stream<String> node =
+                cluster.lifecycle().node().map(running -> "node " + running.self()).stream();
+        Stream<String> others =
+                components.statuses().stream()
+                        .map(
+                                each ->
+                                        each.state() == ComponentStatus.State.RUNNING
+                                                ? each.name()
+                                                : each.name() + " (see aplomb status)");
+        String all = Stream.concat(node, others).collect(Collectors.joining(", "));
+        return all.isEmpty() ? "no node is running, and nothing is configured" : all;
+    }
+
+    @Override
+    public boolean hasNode() {
+        return cluster.lifecycle().node().isPresent();
+    }
+
+    @Override
+    public AplombPlatform platform() {
+        return cluster.platform();
+    }
+
+    /** Makes {@link #close} leave the balancers, addresses and resources running. */
+    void detach() {
+        components.detach();
+        cluster.lifecycle().detach();
+    }
+
+    /**
+     * Stops everything. The addresses move first, so that clients go elsewhere. The balancers stop
+     * last, so that they follow the resources while those move.
+     */
+    @Override
+    public void close() throws IOException {
+        try (socket;
+                cluster) {
+            components.releaseAddresses();
+            try {
+                cluster.leave();
+            } finally {
+                components.stop();
+            }
+        }
+    }
+}

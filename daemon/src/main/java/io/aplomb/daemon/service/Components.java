@@ -1,0 +1,94 @@
+package io.aplomb.daemon.service;
+
+import io.aplomb.daemon.console.AplombPlatform;
+import io.aplomb.daemon.watchdog.VrrpSupervisor;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The components of a machine, one for each file that the configuration directory can hold. The
+ * failure of one does not affect the others. Thread-safe.
+ */
+public final class Components {
+    /** The default configuration directory. */
+    public static final Path DEFAULT_DIRECTORY = Path.of("/etc/aplomb");
+
+    private final Path directory;
+
+    /**
+     * In the order in which they start: a virtual IP attracts traffic, so it follows the balancers.
+     */
+    private final List<ComponentSupervisor> all = new ArrayList<>();
+
+    private final ComponentSupervisor virtualIps;
+
+    /** The daemon, as its components see it. The methods are not called before {@link #apply}. */
+    public interface Host {
+        /** Returns whether a cluster node is running. */
+        boolean hasNode();
+
+        /** Returns the platform that the console shows. */
+        AplombPlatform platform();
+    }
+
+    /**
+     * Creates the components without starting any.
+     *
+     * @param directory the configuration directory, which need not exist
+     */
+    public Components(
+            Path directory, Map<String, String> environment, VrrpSupervisor vrrp, Host host) {
+        this.directory = directory;
+        this.virtualIps =
+                add(
+                        "virtual-ip",
+                        "keepalived.conf",
+                        new VirtualIpComponent(vrrp, host::hasNode, environment));
+        add("monitoring", "mon.cf", new MonitorComponent(environment));
+        add("console", "console.conf", new ConsoleComponent(environment, host::platform));
+    }
+
+    private ComponentSupervisor add(String name, String file, Component component) {
+        var supervisor =
+                new ComponentSupervisor(
+                        name, directory.resolve(file), component, Components::after);
+        all.add(supervisor);
+        return supervisor;
+    }
+
+    private static Executor after(Duration delay) {
+        return CompletableFuture.delayedExecutor(
+                delay.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+    }
+
+    /** Reads the configuration directory, and starts, reloads and stops components accordingly. */
+    public void apply() {
+        all.forEach(ComponentSupervisor::apply);
+    }
+
+    /** Returns the status of the configured components. Does not block. */
+    public List<ComponentStatus> statuses() {
+        return all.stream().flatMap(each -> each.status().stream()).toList();
+    }
+
+    /** Hands the virtual IPs over to other machines, which is the first step of a shutdown. */
+    public void releaseAddresses() {
+        virtualIps.close(false);
+    }
+
+    /** Stops all components, in the reverse of their start order. */
+    public void stop() {
+        all.reversed().forEach(each -> each.close(false));
+    }
+
+    /** Stops the components inside the daemon, and leaves the others running for the next one. */
+    public void detach() {
+        all.reversed().forEach(each -> each.close(true));
+    }
+}

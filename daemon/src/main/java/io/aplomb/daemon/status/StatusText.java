@@ -1,0 +1,241 @@
+package io.aplomb.daemon.status;
+
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.daemon.service.ComponentStatus;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Formats the status as one table for each kind of object, followed by the problems. Empty tables
+ * are omitted. Of an unreachable machine only the name is shown, because the rest may be out of
+ * date.
+ */
+final class StatusText {
+    private static final String NONE = "-";
+
+    private final SystemStatus status;
+    private final @Nullable ClusterOverview cluster;
+    private final List<MachineStatus> reachable;
+    private final StringBuilder text = new StringBuilder();
+
+    private StatusText(SystemStatus status) {
+        this.status = status;
+        this.cluster = status.platform().cluster();
+        this.reachable =
+                status.platform().machines().stream().filter(MachineStatus::reachable).toList();
+    }
+
+    static String of(SystemStatus status) {
+        return new StatusText(status).format();
+    }
+
+    private String format() {
+        text.append(heading()).append('\n');
+        table(
+                "MACHINE NODE VERSION COMPONENTS",
+                status.platform().machines().stream().map(this::machine));
+        table(
+                "ADDRESS ROUTER MACHINE STATE PRIORITY",
+                ofMachines(StatusText::addresses).sorted(Comparator.comparing(List::getFirst)));
+        table("FRONTEND MACHINE STATE SESSIONS REQUESTS/S", ofMachines(StatusText::frontends));
+        table("BACKEND SERVER MACHINE ADDRESS STATE CHECK", ofMachines(StatusText::servers));
+        table("RESOURCE AGENT ROLE NODES", resources().map(StatusText::resource));
+        table("PROBE MACHINE STATE SUMMARY", ofMachines(StatusText::probes));
+        List<String> problems = problems();
+        if (!problems.isEmpty()) {
+            text.append("\nProblems:\n");
+            problems.forEach(problem -> text.append(problem.indent(2)));
+        }
+        return text.toString();
+    }
+
+    private String heading() {
+        if (cluster == null) {
+            return "Machine %s, not in a cluster".formatted(status.platform().name());
+        }
+        return "Cluster %s: %s, %s"
+                .formatted(
+                        status.platform().name(),
+                        cluster.quorum() ? "quorum" : "no quorum",
+                        cluster.leader().isEmpty() ? "no leader" : "leader " + cluster.leader());
+    }
+
+    private List<String> machine(MachineStatus machine) {
+        String node =
+                cluster == null
+                        ? NONE
+                        : cluster.nodes().stream()
+                                .filter(each -> each.name().equals(machine.name()))
+                                .map(
+                                        each ->
+                                                lower(each.state())
+                                                        + (each.witness() ? " (witness)" : ""))
+                                .findFirst()
+                                .orElse(NONE);
+        String components =
+                status.daemons().stream()
+                        .filter(daemon -> daemon.machine().equals(machine.name()))
+                        .map(
+                                daemon ->
+                                        daemon.components().stream()
+                                                .map(StatusText::component)
+                                                .collect(Collectors.joining(", ")))
+                        .findFirst()
+                        .orElse("(no daemon answers)");
+        return List.of(machine.name(), node, machine.version(), components);
+    }
+
+    private static String component(ComponentStatus component) {
+        return component.state() == ComponentStatus.State.RUNNING
+                ? component.name()
+                : "%s (%s)".formatted(component.name(), lower(component.state()));
+    }
+
+    private static String lower(Enum<?> state) {
+        return state.name().toLowerCase(Locale.ROOT);
+    }
+
+    private Stream<List<String>> ofMachines(Function<MachineStatus, Stream<List<String>>> rows) {
+        return reachable.stream().flatMap(rows);
+    }
+
+    private static Stream<List<String>> addresses(MachineStatus machine) {
+        return machine.virtualIps().stream()
+                .map(
+                        each ->
+                                List.of(
+                                        String.join(",", each.addresses()),
+                                        each.name(),
+                                        machine.name(),
+                                        each.state(),
+                                        String.valueOf(each.priority())));
+    }
+
+    private static Stream<List<String>> frontends(MachineStatus machine) {
+        return machine.proxies().stream()
+                .flatMap(proxy -> proxy.frontends().stream())
+                .map(
+                        each ->
+                                List.of(
+                                        each.name(),
+                                        machine.name(),
+                                        each.status(),
+                                        String.valueOf(each.traffic().sessions()),
+                                        String.valueOf(each.traffic().requestRate())));
+    }
+
+    private static Stream<List<String>> servers(MachineStatus machine) {
+        return machine.proxies().stream()
+                .flatMap(proxy -> proxy.backends().stream())
+                .flatMap(backend -> servers(machine.name(), backend));
+    }
+
+    private static Stream<List<String>> servers(String machine, ProxyStatus.BackendStatus backend) {
+        if (backend.servers().isEmpty()) {
+            return Stream.of(List.of(backend.name(), NONE, machine, NONE, backend.status(), NONE));
+        }
+        return backend.servers().stream()
+                .map(
+                        each ->
+                                List.of(
+                                        backend.name(),
+                                        each.name(),
+                                        machine,
+                                        each.address(),
+                                        each.status(),
+                                        each.check()));
+    }
+
+    private Stream<ClusterOverview.ResourceStatus> resources() {
+        return cluster == null ? Stream.empty() : cluster.resources().stream();
+    }
+
+    private static List<String> resource(ClusterOverview.ResourceStatus resource) {
+        String role = resource.role() + (resource.managed() ? "" : " (unmanaged)");
+        return List.of(resource.id(), resource.agent(), role, String.join(",", resource.nodes()));
+    }
+
+    private static Stream<List<String>> probes(MachineStatus machine) {
+        return machine.monitors().stream()
+                .map(
+                        each ->
+                                List.of(
+                                        each.group() + "/" + each.service(),
+                                        machine.name(),
+                                        each.state(),
+                                        each.summary()));
+    }
+
+    private List<String> problems() {
+        List<String> problems = new ArrayList<>();
+        if (cluster != null && !cluster.trouble().isEmpty()) {
+            problems.add(cluster.trouble());
+        }
+        for (MachineStatus machine : status.platform().machines()) {
+            if (machine.reachable()) {
+                machine.dead()
+                        .forEach(
+                                name ->
+                                        problems.add(
+                                                "%s: the %s process has died"
+                                                        .formatted(machine.name(), name)));
+            } else {
+                problems.add(machine.name() + " does not answer");
+            }
+        }
+        for (SystemStatus.Daemon daemon : status.daemons()) {
+            daemon.components().stream()
+                    .filter(each -> !each.detail().isEmpty())
+                    .forEach(each -> problems.add(problem(daemon.machine(), each)));
+        }
+        resources()
+                .filter(each -> !each.trouble().isEmpty())
+                .map(each -> each.id() + ": " + each.trouble())
+                .distinct()
+                .forEach(problems::add);
+        return problems;
+    }
+
+    private static String problem(String machine, ComponentStatus component) {
+        String effect =
+                component.state() == ComponentStatus.State.REFUSED
+                        ? "keeps its previous configuration"
+                        : "is not running";
+        return "%s: %s %s:\n%s"
+                .formatted(machine, component.name(), effect, component.detail().indent(2));
+    }
+
+    private void table(String header, Stream<List<String>> body) {
+        List<List<String>> rows = new ArrayList<>(body.map(StatusText::printable).toList());
+        if (rows.isEmpty()) {
+            return;
+        }
+        rows.addFirst(List.of(header.split(" ")));
+        int[] widths = new int[rows.getFirst().size()];
+        rows.forEach(row -> Arrays.setAll(widths, i -> Math.max(widths[i], row.get(i).length())));
+        text.append('\n');
+        for (List<String> row : rows) {
+            StringBuilder line = new StringBuilder();
+            for (int i = 0; i < widths.length; i++) {
+                line.append(row.get(i)).repeat(' ', widths[i] - row.get(i).length() + 2);
+            }
+            text.append(line.toString().stripTrailing()).append('\n');
+        }
+    }
+
+    /** Replaces control characters, because a probe's summary can quote a remote server. */
+    private static List<String> printable(List<String> row) {
+        return row.stream()
+                .map(cell -> cell.isEmpty() ? NONE : cell.replaceAll("\\p{Cc}", " "))
+                .toList();
+    }
+}

@@ -1,0 +1,36 @@
+package io.aplomb.daemon.status;
+
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.daemon.service.ComponentStatus;
+import java.util.List;
+
+/**
+ * Immutable result of {@code aplomb status}.
+ *
+ * @param platform the same snapshot that the console shows
+ * @param daemons the daemons that have answered
+ */
+record SystemStatus(PlatformSnapshot platform, List<Daemon> daemons) {
+    SystemStatus {
+        daemons = List.copyOf(daemons);
+    }
+
+    /** The configured components of one machine's daemon. */
+    record Daemon(String machine, List<ComponentStatus> components) {
+        Daemon {
+            components = List.copyOf(components);
+        }
+    }
+
+    /** Returns whether neither a daemon nor a stand-alone command is running. */
+    boolean isEmpty() {
+        return daemons.isEmpty()
+                && platform.cluster() == null
+                && platform.machines().stream()
+                        .allMatch(
+                                each ->
+                                        each.proxies().isEmpty()
+                                                && each.virtualIps().isEmpty()
+                                                && each.monitors().isEmpty());
+    }
+}
