@@ -204,7 +204,13 @@ public final class LabMachine {
 
     /** Kills all processes and waits until they have exited. */
     public synchronized void terminate() throws IOException {
-        if (frozen && sandbox.entersByChild()) {
+        boolean suspended =
+                frozen
+                        || launchers.stream()
+                                .filter(Process::isAlive)
+                                .map(Process::pid)
+                                .anyMatch(LabProcess::isStopped);
+        if (suspended && sandbox.entersByChild()) {
             // The namespace ends only when the suspended launchers have reaped their children.
             Signal.KILL.send(processes());
             Signal.CONT.send(

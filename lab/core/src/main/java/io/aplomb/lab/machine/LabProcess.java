@@ -51,7 +51,11 @@ public final class LabProcess {
 
     /** Returns whether it is suspended by {@link Signal#STOP}. */
     public boolean isStopped() {
-        return pid().flatMap(pid -> ProcessTable.status(pid.intValue()))
+        return pid().filter(pid -> isStopped(pid)).isPresent();
+    }
+
+    static boolean isStopped(long pid) {
+        return ProcessTable.status((int) pid)
                 .filter(status -> status.state() == STOPPED)
                 .isPresent();
     }
@@ -100,12 +104,21 @@ public final class LabProcess {
     /** Sends SIGTERM, then kills it if it has not exited within the timeout. */
     public void stop(Duration timeout) throws IOException {
         signal(Signal.TERM);
+        resumeLauncher();
         if (!waitFor(timeout)) {
             killAll();
         }
     }
 
+    /** Resumes nsenter, which stays stopped if another process stopped and resumed its child. */
+    private void resumeLauncher() throws IOException {
+        if (isStopped(launcher.pid())) {
+            Signal.CONT.send(List.of(launcher.pid()));
+        }
+    }
+
     private void awaitExit(Duration timeout) throws IOException {
+        resumeLauncher();
         if (!waitFor(timeout)) {
             throw new IOException("%s does not exit".formatted(log.getFileName()));
         }
