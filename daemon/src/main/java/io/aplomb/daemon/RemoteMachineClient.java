@@ -1,6 +1,7 @@
 package io.aplomb.daemon;
 
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.StartingDaemon;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.join.EnrolClient;
@@ -10,6 +11,7 @@ import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.join.EnrolTokens;
 import io.aplomb.cluster.join.KnownHosts;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -74,7 +76,11 @@ final class RemoteMachineClient {
                         "  create one there: aplomb cluster token",
                         "  and pass it here: aplomb host auth %s -p TOKEN".formatted(host));
             }
-            return client.authenticate(host, socketAddress(host, addresses), token.get().strip());
+            String secret = token.get().strip();
+            return StartingDaemon.retry(
+                    ConnectException.class,
+                    () -> call.warn(List.of(host + ": waiting for the daemon to start...")),
+                    () -> client.authenticate(host, socketAddress(host, addresses), secret));
         } catch (IOException failed) {
             throw failure(host, failed);
         }
@@ -159,7 +165,7 @@ final class RemoteMachineClient {
                     CommandFailure.because(
                             "the name '%s' cannot be resolved".formatted(host),
                             "  specify its address: %s addr=ADDRESS".formatted(host));
-            case java.net.ConnectException _ ->
+            case ConnectException _ ->
                     CommandFailure.because(
                             "%s: no daemon is listening there: %s"
                                     .formatted(host, failed.getMessage()),

@@ -2,6 +2,7 @@ package io.aplomb.cluster.cli.client;
 
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.FileCluster;
+import io.aplomb.cluster.cli.StartingDaemon;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.cli.command.ClusterPrograms;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Client-side entry point of the cluster commands. A command that works on a file runs in this
@@ -31,6 +33,15 @@ public final class ClusterRun {
     /** Prefixes of the environment variables that these commands use. No others are passed on. */
     private static final List<String> VARIABLES =
             List.of("OCF_", "CIB_", "PCMK_", "CRM_", "LANG", "LC_", "USER", "SUDO_USER", "APLOMB_");
+
+    /** The commands that scripts run right after they have started the daemons. */
+    private static final Set<List<String>> FORMING_COMMANDS =
+            Set.of(
+                    List.of("cluster", "init"),
+                    List.of("cluster", "join"),
+                    List.of("cluster", "setup"),
+                    List.of("cluster", "token"),
+                    List.of("host", "auth"));
 
     private final Map<String, String> environment;
     private final InputStream in;
@@ -90,7 +101,12 @@ public final class ClusterRun {
             return runLocally(programs, caller, arguments, file.get());
         }
         try {
-            return AdminClient.execute(state.socket(), caller);
+            return formsCluster(program, arguments)
+                    ? StartingDaemon.retry(
+                            AdminClient.NotListeningException.class,
+                            () -> err.println("Waiting for the daemon to start..."),
+                            () -> AdminClient.execute(state.socket(), caller))
+                    : AdminClient.execute(state.socket(), caller);
         } catch (AdminClient.NotListeningException notListening) {
             if (ClusterPrograms.needsNoCluster(program, arguments)) {
                 return runLocally(programs, caller, arguments, "/dev/null");
@@ -101,6 +117,13 @@ public final class ClusterRun {
         } catch (IOException disconnected) {
             throw CommandFailure.because(String.valueOf(disconnected.getMessage()));
         }
+    }
+
+    private static boolean formsCluster(String program, List<String> arguments) {
+        return program.equals("pcs")
+                && arguments.size() > 1
+                && !ClusterPrograms.needsNoCluster(program, arguments)
+                && FORMING_COMMANDS.contains(arguments.subList(0, 2));
     }
 
     private static String option(StateDirectory state) {
