@@ -13,6 +13,7 @@ import io.aplomb.daemon.config.ConfigurationCommand;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.console.ConsoleCommand;
 import io.aplomb.daemon.console.LogsCommand;
+import io.aplomb.daemon.report.ReportCommand;
 import io.aplomb.daemon.status.StatusCommand;
 import io.aplomb.doctor.DoctorCommand;
 import io.aplomb.doctor.LocalDiagnostics;
@@ -36,6 +37,7 @@ import io.aplomb.monitoring.timeline.ProbeCommand;
 import io.aplomb.monitoring.timeline.TimelineCommand;
 import io.aplomb.vip.cli.VrrpUsage;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -174,6 +176,7 @@ final class CommandLineProgram {
         root.addSubcommand(ConsoleCommand.NAME, withExitCodeOne(withHelp(ConsoleCommand.spec())));
         root.addSubcommand(LogsCommand.NAME, withExitCodeOne(withHelp(LogsCommand.spec())));
         root.addSubcommand(ConfigurationCommand.NAME, withHelp(ConfigurationCommand.spec()));
+        root.addSubcommand(ReportCommand.NAME, withExitCodeOne(withHelp(ReportCommand.spec())));
         root.addSubcommand(DoctorCommand.NAME, withExitCodeOne(withHelp(DoctorCommand.spec())));
         root.addSubcommand(SystemCommand.NAME, withExitCodeOne(withHelp(SystemCommand.spec())));
         root.addSubcommand(ProbeCommand.NAME, withExitCodeOne(withHelp(ProbeCommand.spec())));
@@ -221,6 +224,7 @@ final class CommandLineProgram {
                                 ::run),
                 entry(LogsCommand.NAME, new LogsCommand(System.getenv(), out, err)::run),
                 entry(ConfigurationCommand.NAME, this::configuration),
+                entry(ReportCommand.NAME, this::report),
                 entry(DoctorCommand.NAME, command -> doctor().run(command)),
                 entry(SystemCommand.NAME, command -> operatingSystem().run(command)),
                 entry(ProbeCommand.NAME, new ProbeCommand(System.getenv(), out, err)::run),
@@ -250,6 +254,16 @@ final class CommandLineProgram {
         return new ConfigurationCommand(
                         new AplombPlatform(environment).configurations(), user, System.in, out, err)
                 .run(command);
+    }
+
+    private int report(ParseResult command) {
+        ReportCommand.Pcs pcs =
+                arguments ->
+                        new String(
+                                runPcs(arguments.toArray(String[]::new))
+                                        .orElseThrow(() -> new IOException("the command failed")),
+                                StandardCharsets.UTF_8);
+        return new ReportCommand(new AplombPlatform(System.getenv()), pcs, out, err).run(command);
     }
 
     private DoctorCommand doctor() {

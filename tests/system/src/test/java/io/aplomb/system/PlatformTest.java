@@ -17,12 +17,17 @@ import io.aplomb.testkit.Chromium;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +49,8 @@ class PlatformTest {
                 timeout connect 1s
                 timeout client 5s
                 timeout server 5s
+            userlist operators
+                user ada insecure-password hunter2
             frontend echoes
                 bind :8007
                 default_backend app
@@ -112,7 +119,27 @@ class PlatformTest {
                     "n1 alone is missed",
                     now -> !machine(now, "n1").reachable() && machine(now, "n2").reachable());
             assertThat(servers(snapshot(controlSocket), "n1")).as("what was known last").hasSize(2);
+            checkReport(lab, controlSocket);
         }
+    }
+
+    /** Creates a report on the witness while n1 is isolated. */
+    private void checkReport(ClusterLab lab, LabMachine witness) throws Exception {
+        Path archive = directory.resolve("report.zip");
+        lab.runOrFail(witness, "report", archive.toString());
+        Map<String, String> files = new HashMap<>();
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                files.put(
+                        entry.getName().replaceFirst("[^/]*/", ""),
+                        new String(zip.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        assertThat(files.get("machines/n2/log.txt")).contains("VI_1");
+        assertThat(files.get("machines/n2/haproxy.cfg")).contains("insecure-password ***");
+        assertThat(files.get("cluster/cib.xml")).contains("Dummy");
+        assertThat(files.get("missing.txt")).contains("machines/n1/log.txt");
+        assertThat(files.values()).noneMatch(text -> text.contains("hunter2"));
     }
 
     /** Drains a node as an operator would, through the console in a browser. */
