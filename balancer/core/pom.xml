@@ -22,6 +22,10 @@
             <artifactId>aplomb-http</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-api</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.google.re2j</groupId>
             <artifactId>re2j</artifactId>
         </dependency>

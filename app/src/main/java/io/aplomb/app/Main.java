@@ -13,6 +13,7 @@ import io.aplomb.daemon.status.StatusCommand;
 import io.aplomb.host.process.ProcessName;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
+import io.aplomb.host.process.TemporaryDirectory;
 import io.aplomb.monitoring.cli.MonRun;
 import io.aplomb.monitoring.cli.MoncmdRun;
 import io.aplomb.vip.cli.VrrpRun;
@@ -31,6 +32,7 @@ public final class Main {
 
     /** Runs the command given by the arguments and exits with its exit code. */
     public static void main(String[] arguments) {
+        TemporaryDirectory.secure();
         if (arguments.length > 0 && arguments[0].equals(CommandLineProgram.PROXY)) {
             ProcessSignals.useDefaultSigint();
         } else {

@@ -43,7 +43,7 @@ public final class ConfiguredProcesses {
                                                 "no directory for histories: HOME is not set"));
         // Another user's process could name a file that its user may not read, and obtain it
         // through this process.
-        ControlSocketDirectory sockets = ControlSocketDirectory.ofCurrentUser(environment);
+        ControlSocketDirectory sockets = new ControlSocketDirectory(environment);
         return new LocalDocuments(
                 name,
                 state.resolve("documents"),

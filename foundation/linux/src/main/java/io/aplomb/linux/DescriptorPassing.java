@@ -20,8 +20,6 @@ public final class DescriptorPassing {
     /** The kernel's SCM_MAX_FD: the maximum number of descriptors per message. */
     private static final int MAX_DESCRIPTORS = 253;
 
-    private static final int SOCK_SEQPACKET = 5;
-    private static final int SOCK_CLOEXEC = 0x80000;
     private static final int SOL_SOCKET = 1;
     private static final int SCM_RIGHTS = 1;
     private static final int MSG_CTRUNC = 0x8;
@@ -46,26 +44,7 @@ public final class DescriptorPassing {
     private static final MethodHandle RECVMSG =
             Libc.longFunction("recvmsg", JAVA_INT, ADDRESS, JAVA_INT);
 
-    private static final MethodHandle SOCKETPAIR =
-            Libc.intFunction("socketpair", JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS);
-
     private DescriptorPassing() {}
-
-    /** Returns a connected pair of close-on-exec sockets that preserve message boundaries. */
-    public static List<Integer> packetPair() throws SystemCallException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment ends = arena.allocate(JAVA_INT, 2);
-            int type = SOCK_SEQPACKET | SOCK_CLOEXEC;
-            int _ =
-                    Libc.call(
-                            "socketpair",
-                            (_, state) ->
-                                    (int)
-                                            SOCKETPAIR.invokeExact(
-                                                    state, SocketAddresses.AF_UNIX, type, 0, ends));
-            return List.of(ends.getAtIndex(JAVA_INT, 0), ends.getAtIndex(JAVA_INT, 1));
-        }
-    }
 
     /** Sends the data, which must not be empty, together with copies of the descriptors. */
     public static void send(int socket, byte[] data, List<Integer> descriptors) throws IOException {

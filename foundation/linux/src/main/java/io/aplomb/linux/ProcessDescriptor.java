@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.io.Closeable;
 import java.lang.invoke.MethodHandle;
+import java.util.List;
 
 /**
  * Process file descriptor (pidfd_open(2), Linux 5.3). It becomes readable for {@link Poller} when
@@ -46,6 +47,16 @@ public final class ProcessDescriptor implements Closeable {
     /** Returns the descriptor for {@link Poller}. */
     public int fd() {
         return fd;
+    }
+
+    /** Blocks until the process has exited. */
+    public void awaitExit() throws SystemCallException {
+        try (Poller poller = Poller.open()) {
+            List<Integer> ready;
+            do {
+                ready = poller.await(List.of(fd), -1);
+            } while (ready.isEmpty());
+        }
     }
 
     @Override

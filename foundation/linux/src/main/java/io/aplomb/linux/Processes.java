@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Process, user and session operations that a daemon needs and the JDK lacks.
@@ -87,6 +88,8 @@ public final class Processes {
                 intFunction("posix_spawn_file_actions_init", ADDRESS);
         static final MethodHandle ACTIONS_DUP2 =
                 intFunction("posix_spawn_file_actions_adddup2", ADDRESS, JAVA_INT, JAVA_INT);
+        static final MethodHandle ACTIONS_CLOSE =
+                intFunction("posix_spawn_file_actions_addclose", ADDRESS, JAVA_INT);
         static final MethodHandle ACTIONS_DESTROY =
                 intFunction("posix_spawn_file_actions_destroy", ADDRESS);
 
@@ -187,6 +190,19 @@ public final class Processes {
             int standardInput,
             int standardOutput)
             throws SystemCallException {
+        return spawnIsolated(
+                executable, arguments, environment, standardInput, standardOutput, Set.of());
+    }
+
+    /** Like the other overloads, but the child also inherits the given descriptors. */
+    public static int spawnIsolated(
+            String executable,
+            List<String> arguments,
+            List<String> environment,
+            int standardInput,
+            int standardOutput,
+            Set<Integer> inherited)
+            throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
             MemorySegment actions = arena.allocate(SPAWN_ACTIONS_BYTES, 16);
@@ -200,9 +216,15 @@ public final class Processes {
                         (int)
                                 Spawn.ACTIONS_DUP2.invokeExact(
                                         state, actions, standardOutput, STANDARD_OUTPUT);
+                int last = inherited.stream().reduce(FIRST_NON_STANDARD_FD - 1, Math::max);
+                for (int fd = FIRST_NON_STANDARD_FD; fd < last; fd++) {
+                    if (!inherited.contains(fd)) {
+                        int _ = (int) Spawn.ACTIONS_CLOSE.invokeExact(state, actions, fd);
+                    }
+                }
                 if (Spawn.ACTIONS_CLOSE_FROM.isPresent()) {
                     MethodHandle closeFrom = Spawn.ACTIONS_CLOSE_FROM.get();
-                    int _ = (int) closeFrom.invokeExact(state, actions, FIRST_NON_STANDARD_FD);
+                    int _ = (int) closeFrom.invokeExact(state, actions, last + 1);
                 }
                 return Children.start(
                         () -> spawn(arena, actions, true, executable, arguments, environment));

@@ -1,14 +1,11 @@
 package io.aplomb.system;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.aplomb.linux.DescriptorPassing;
-import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.PathTrustCheck;
 import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Polling;
@@ -32,10 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the privileged process that accompanies a proxy with a {@code user}: what it provides and
- * what it refuses.
- */
+/** Tests the master of a proxy with a {@code user}: what it provides and what it refuses. */
 @Timeout(300)
 @SystemTest
 class PrivilegeSeparationTest {
@@ -45,7 +39,7 @@ class PrivilegeSeparationTest {
     @TempDir private Path directory;
     private final int port = Ports.free();
     private final int tlsPort = Ports.free();
-    private final List<Process> started = new ArrayList<>();
+    private final List<ProcessHandle> started = new ArrayList<>();
     private Path closed;
     private Path own;
 
@@ -77,10 +71,8 @@ class PrivilegeSeparationTest {
     }
 
     @AfterEach
-    void end() throws InterruptedException {
-        for (Process each : started) {
-            each.destroyForcibly().waitFor();
-        }
+    void end() {
+        started.forEach(ProcessHandle::destroyForcibly);
     }
 
     @Test
@@ -91,7 +83,7 @@ class PrivilegeSeparationTest {
         String lines = "bind 127.0.0.1:%d ssl crt %s crt %s".formatted(tlsPort, live, seen);
         configure("a", port, map, lines);
         Process proxy = start();
-        ProcessHandle privilegedProcess = privilegedProcessOf(proxy);
+        ProcessHandle worker = workerOf(proxy);
         String first = serial(live);
 
         link("closed/live.pem", secret("closed/2.pem", pem("site-pkcs1")));
@@ -116,11 +108,11 @@ class PrivilegeSeparationTest {
         Files.delete(map);
         assertThat(send("reload")).startsWith("Success=0").contains("cannot read the map file");
 
+        assertThat(send("show proc"))
+                .containsPattern(proxy.pid() + " +master")
+                .containsPattern(worker.pid() + " +worker");
         proxy.destroyForcibly();
-        Polling.await(
-                "the privileged process exits",
-                () -> privilegedProcess.info().command().isEmpty(),
-                this::output);
+        Polling.await("the worker exits", () -> worker.info().command().isEmpty(), this::output);
     }
 
     @Test
@@ -135,74 +127,82 @@ class PrivilegeSeparationTest {
                 "bind 127.0.0.1:%d ssl crt %s crt-list %s ca-file %s"
                         .formatted(tlsPort, site, list, authority);
         Path config = configure("a", port, planted, lines);
-        ProcessHandle privilegedProcess = privilegedProcessOf(start());
-        assertThat(Path.of("/proc/" + privilegedProcess.pid() + "/environ"))
-                .content(ISO_8859_1)
-                .doesNotContain("java.io.tmpdir");
+        Process proxy = start();
 
         link("own/planted.map", leaked);
         Files.writeString(list, leaked + "\n");
-        Path trace = directory.resolve("trace");
-        assertThat(
-                        sendRequests(
-                                privilegedProcess,
-                                "files " + leaked,
-                                "$(>" + trace + ") `>" + trace + "`"))
-                .contains(pem("self-pkcs8"), "of another version")
-                .doesNotContain("/ loot");
-        assertThat(trace).doesNotExist();
         assertThat(send("reload"))
                 .startsWith("Success=0")
-                .contains("not read as root: " + own + " belongs to the 'user'");
+                .contains("not read as root: " + own + " belongs to the 'user'")
+                .doesNotContain("/ loot");
 
-        configure("a", port, leaked, "bind 127.0.0.1:1");
+        Files.writeString(list, "");
+        workerOf(proxy).destroyForcibly();
+        Polling.await(
+                "a restart without root fails",
+                () -> output().contains("cannot be restarted"),
+                this::output);
+        Files.delete(planted);
+        mode(Files.writeString(planted, "/ one"), 0644);
+        assertThat(get(port)).contains("x-map: one");
+
+        configure("a", port, leaked, "");
         Files.setAttribute(config, "unix:uid", USER);
         assertThat(send("reload"))
                 .startsWith("Success=0")
-                .contains("no file was read as root: " + config + " belongs to the 'user'");
+                .contains("not read as root: " + config + " belongs to the 'user'");
 
-        privilegedProcess.destroyForcibly();
-        Polling.await(
-                "the privileged process exits",
-                () -> privilegedProcess.info().command().isEmpty(),
-                this::output);
-        assertThat(send("reload"))
-                .startsWith("Success=0")
-                .contains("the privileged process has exited");
+        int low = IntStream.range(700, 1024).filter(Ports::isFree).findFirst().orElseThrow();
+        configure(
+                "a",
+                port,
+                planted,
+                "bind unix@" + closed.resolve("socket") + "\nbind 127.0.0.1:" + low);
+        Files.setAttribute(config, "unix:uid", USER);
+        assertThat(send("reload")).startsWith("Success=0").contains("ermission denied");
+        assertThat(closed.resolve("socket")).doesNotExist();
         assertThat(get(port)).contains("x-map: one");
+        assertThat(output()).doesNotContain("/ loot");
     }
 
-    /**
-     * Sends these requests to a second instance of the privileged process and returns all its
-     * responses.
-     */
-    private static String sendRequests(ProcessHandle privilegedProcess, String... lines)
-            throws IOException {
-        String command =
-                Files.readString(
-                        Path.of("/proc/" + privilegedProcess.pid() + "/cmdline"), ISO_8859_1);
-        Descriptors.Pipe pipe = Descriptors.pipe();
-        List<Integer> pair = DescriptorPassing.packetPair();
-        int secondInstance =
-                Processes.spawnIsolated(
-                        "/bin/sh",
-                        List.of(command.substring(0, command.length() - 1).split("\0", -1)),
-                        Processes.environment(),
-                        pipe.readFd(),
-                        pair.getLast());
-        Descriptors.write(pipe.writeFd(), (String.join("\n", lines) + "\n").getBytes(UTF_8));
-        for (int descriptor : List.of(pipe.readFd(), pipe.writeFd(), pair.getLast())) {
-            Descriptors.close(descriptor);
+    @Test
+    void master_inTheBackground_handsItsSocketsToTheNextAndDrains() throws Exception {
+        configure("a", port, secret("a.map", "/ one"), "");
+        ProcessHandle first = startInBackground();
+        ProcessHandle firstWorker = first.children().findFirst().orElseThrow();
+        try (Wire client = ScriptedClient.connect(port)) {
+            client.send("GET / HTTP/1.1\r\nHost: a\r\n\r\n").readHead();
+            client.send("GET / HTTP/1.1\r\n");
+            secret("a.map", "/ two");
+
+            ProcessHandle second =
+                    startInBackground(
+                            "-x", directory.resolve("master").toString(), "-sf", "" + first.pid());
+
+            assertThat(client.send("Host: a\r\n\r\n").readHead()).contains("x-map: one");
+            Polling.await(
+                    "the old processes exit",
+                    () ->
+                            first.info().command().isEmpty()
+                                    && firstWorker.info().command().isEmpty(),
+                    this::output);
+            assertThat(get(port)).contains("x-map: two");
+            assertThat(send("show proc")).containsPattern(second.pid() + " +master");
+            second.destroy();
+            Polling.await("the port closes", () -> Ports.isFree(port), this::output);
         }
-        StringBuilder all = new StringBuilder();
-        byte[] packet;
-        do {
-            packet = Descriptors.read(pair.getFirst(), 1 << 16);
-            all.append(new String(packet, ISO_8859_1));
-        } while (packet.length > 0);
-        Descriptors.close(pair.getFirst());
-        Processes.await(secondInstance);
-        return all.toString();
+    }
+
+    private ProcessHandle startInBackground(String... more) throws Exception {
+        Path pidFile = directory.resolve("pid");
+        ProcessBuilder builder = command("-W", "-D", "-p", pidFile.toString());
+        builder.command().addAll(List.of(more));
+        Process launcher = builder.start();
+        // The stream ends only when neither the master nor the worker holds it.
+        Files.write(directory.resolve("said"), launcher.getInputStream().readAllBytes());
+        assertThat(launcher.waitFor()).as(this::output).isZero();
+        started.add(ProcessHandle.of(Long.parseLong(text(pidFile).strip())).orElseThrow());
+        return started.getLast();
     }
 
     private Path configure(String name, int listening, Path map, String more) throws IOException {
@@ -245,30 +245,38 @@ class PrivilegeSeparationTest {
                                 "balancer/runtime/src/test/resources/tls/" + name + ".pem"));
     }
 
-    private Process start() throws Exception {
+    private ProcessBuilder command(String... options) {
         ProcessBuilder builder =
                 new ProcessBuilder(
-                                Launcher.built().toString(),
-                                "proxy",
-                                "-Ws",
-                                "-f",
-                                directory.resolve("conf.d").toString(),
-                                "-S",
-                                directory.resolve("master").toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(directory.resolve("said").toFile());
+                        Launcher.built().toString(),
+                        "proxy",
+                        "-f",
+                        directory.resolve("conf.d").toString(),
+                        "-S",
+                        directory.resolve("master").toString());
+        builder.command().addAll(List.of(options));
+        return builder.redirectErrorStream(true);
+    }
+
+    private Process start() throws Exception {
+        ProcessBuilder builder = command("-Ws").redirectOutput(directory.resolve("said").toFile());
         // Root would unpack its libraries there, and could load files that the user substituted.
         builder.environment().put("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + own);
         Process proxy = builder.start();
-        started.add(proxy);
+        started.add(proxy.toHandle());
         Polling.await(
-                "root is given up",
-                () -> text(Path.of("/proc/" + proxy.pid() + "/status")).contains("Uid:\t" + USER),
-                this::output);
+                "the master socket", () -> Files.exists(directory.resolve("master")), this::output);
+        long worker = workerOf(proxy).pid();
+        assertThat(text(Path.of("/proc/" + worker + "/status"))).contains("Uid:\t" + USER);
+        for (long pid : List.of(proxy.pid(), worker)) {
+            assertThat(text(Path.of("/proc/" + pid + "/maps")))
+                    .contains("libnetty")
+                    .doesNotContain(own.toString());
+        }
         return proxy;
     }
 
-    private static ProcessHandle privilegedProcessOf(Process proxy) {
+    private static ProcessHandle workerOf(Process proxy) {
         return proxy.children().findFirst().orElseThrow();
     }
 

@@ -14,4 +14,8 @@ public record HoldLimits(long timeMs, int maxRequests, long maxBytes) {
 
     /** Default for {@code bytes}: 64 MiB. */
     public static final int DEFAULT_BYTES = 64 << 20;
+
+    /** The default for a backend that follows a cluster resource; longer than any takeover. */
+    public static final HoldLimits FOR_ROUTES =
+            new HoldLimits(30_000, DEFAULT_REQUESTS, DEFAULT_BYTES);
 }

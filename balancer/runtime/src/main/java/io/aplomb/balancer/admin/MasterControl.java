@@ -4,8 +4,7 @@ import java.util.List;
 
 /**
  * Operations and status behind the master socket. HAProxy has a master process that replaces its
- * workers; here a single process replaces its configuration and reports itself in both roles.
- * Thread-safe.
+ * workers; here a worker replaces its configuration, and may also be its own master. Thread-safe.
  */
 public interface MasterControl {
 
@@ -20,6 +19,16 @@ public interface MasterControl {
     record Status(int reloads, int failed, long uptimeS, long configurationAgeS) {}
 
     Status status();
+
+    /** Returns the PID of the master. Does not block. */
+    default long processId() {
+        return ProcessHandle.current().pid();
+    }
+
+    /** Returns whether the last reload failed. Does not block. */
+    default boolean reloadFailed() {
+        return status().failed() > 0;
+    }
 
     /**
      * The process of a {@code program} section.

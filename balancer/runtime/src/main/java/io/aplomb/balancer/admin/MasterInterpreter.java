@@ -45,7 +45,7 @@ final class MasterInterpreter implements CommandInterpreter {
                         + (debugging ? "d" : "");
         return (toWorker ? Long.toString(processId) : "master")
                 + (modes.isEmpty() ? "" : "(" + modes + ")")
-                + (!toWorker && control.status().failed() > 0 ? "[ReloadFailed]" : "")
+                + (!toWorker && control.reloadFailed() ? "[ReloadFailed]" : "")
                 + "> ";
     }
 
@@ -184,7 +184,8 @@ final class MasterInterpreter implements CommandInterpreter {
         String old = programs(true);
         String reloads = "%d [failed: %d]".formatted(now.reloads(), now.failed());
         return ROW.formatted("#<PID>", "<type>", "<reloads>", "<uptime>", "<version>")
-                + ROW.formatted(processId, "master", reloads, uptime(now.uptimeS()), version)
+                + ROW.formatted(
+                        control.processId(), "master", reloads, uptime(now.uptimeS()), version)
                 + "# workers\n"
                 + ROW.formatted(
                         processId, "worker", now.failed(), uptime(now.configurationAgeS()), version)

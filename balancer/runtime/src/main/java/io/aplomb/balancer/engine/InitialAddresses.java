@@ -6,6 +6,7 @@ import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.LogTarget;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.model.RouteName;
 import io.aplomb.balancer.model.Server;
 import io.aplomb.balancer.model.ServerName;
 import io.aplomb.balancer.model.ServerName.InitAddress;
@@ -177,7 +178,7 @@ final class InitialAddresses {
     void applyTo(RunningProxies proxies) {
         for (BackendRuntime backend : proxies.backends()) {
             for (ServerRuntime server : backend.servers()) {
-                if (server.hostName() == null) {
+                if (server.hostName() == null || RouteName.of(server.hostName()) != null) {
                     continue;
                 }
                 EndpointSpec endpoint = addresses.get(server.config());

@@ -9,7 +9,6 @@ import io.aplomb.balancer.listener.SessionContext;
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Lifecycle;
-import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.observability.stats.ProcessLoad;
 import io.aplomb.balancer.protocol.http1.ServerPool;
@@ -193,10 +192,9 @@ public final class ProxyEngine {
      *
      * @throws BindFailure if the address cannot be bound
      */
-    public synchronized void listenPermanently(Service service) throws BindFailure {
-        Listener listener =
-                loops.listeners()
-                        .open(service.bind(), service.admission(), InheritedSockets.none());
+    public synchronized void listenPermanently(Service service, InheritedSockets inherited)
+            throws BindFailure {
+        Listener listener = loops.listeners().open(service.bind(), service.admission(), inherited);
         try {
             listener.publish();
         } catch (IOException refused) {
@@ -278,19 +276,6 @@ public final class ProxyEngine {
      */
     public void reload(Plan plan, Consumer<RunningProxies> adopted) throws BindFailure {
         reload(plan, InheritedSockets.none(), adopted);
-    }
-
-    /** Returns the bind lines of a plan that have no listener yet. */
-    synchronized List<Bind> newBinds(Plan plan) {
-        List<Bind> binds = new ArrayList<>();
-        for (Proxy proxy : plan.config().proxies()) {
-            if (proxy.frontend() != null && !proxy.disabled()) {
-                binds.addAll(proxy.frontend().binds());
-            }
-        }
-        plan.services().forEach(service -> binds.add(service.bind()));
-        binds.removeIf(bind -> listeners.containsKey(ListenKey.of(bind)));
-        return binds;
     }
 
     /** Reloads, using matching sockets that were bound elsewhere. */
@@ -472,13 +457,32 @@ public final class ProxyEngine {
      *
      * @param hardStopAfterMs the delay after which remaining sessions are aborted; 0 for no limit
      */
-    public synchronized void drain(long hardStopAfterMs) {
+    public void drain(long hardStopAfterMs) {
+        drain(hardStopAfterMs, this::closeKeepAliveConnections);
+    }
+
+    /**
+     * Drains in favour of a process that accepts on the same sockets. A busy client learns of the
+     * close from a response, so that none of its requests races with it.
+     */
+    synchronized void retire(long hardStopAfterMs) {
+        permanentListeners.forEach(Listener::close);
+        permanentListeners.clear();
+        drain(
+                hardStopAfterMs,
+                () -> {
+                    closing = true;
+                    eachSessionIn(LAST_REQUEST_MS, LiveSession::endWhenIdle);
+                });
+    }
+
+    private synchronized void drain(long hardStopAfterMs, Runnable closeKeepAlive) {
         if (draining) {
             return;
         }
         draining = true;
         closeListeners();
-        closeKeepAliveConnections();
+        closeKeepAlive.run();
         processAdmission.slots().whenEmpty(() -> Thread.ofVirtual().start(this::stop));
         if (hardStopAfterMs > 0) {
             ScheduledFuture<?> _ =
@@ -584,6 +588,7 @@ public final class ProxyEngine {
             Listener listener = listeners.remove(key);
             if (listener != null) {
                 closeAdmission(current, key);
+                listener.pause(); // Closing is not enough if a supervisor holds the socket too.
                 listener.close();
             }
         }

@@ -5,7 +5,7 @@ import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
 import io.aplomb.balancer.admin.CommandSession;
 import io.aplomb.balancer.admin.MasterControl;
 import io.aplomb.balancer.admin.dynamic.SavedStates;
-import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.LogTarget;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.model.StatsSocket;
 import io.aplomb.balancer.observability.stats.StatsSnapshot;
@@ -19,11 +19,11 @@ import io.aplomb.balancer.upstream.check.HealthChecks;
 import io.aplomb.base.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +39,7 @@ public final class ProxyServer {
     private final Clock clock;
     private final ServerServices services;
     private final ProxyEngine engine;
+    private final RoutedServers routed;
     private final ScheduledExecutorService housekeeping =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("housekeeping").factory());
@@ -48,12 +49,27 @@ public final class ProxyServer {
     private boolean shuttingDown;
     private @Nullable ScheduledFuture<?> grace;
 
+    /**
+     * What a server starts with besides its configuration.
+     *
+     * @param sockets used in place of new ones where they match
+     * @param beforeServing runs when all files and addresses are open, and nothing has been read
+     *     from the network
+     */
+    public record Startup(InheritedSockets sockets, RouteTable routes, Runnable beforeServing) {
+        public static Startup of(InheritedSockets sockets) {
+            return new Startup(sockets, RouteTable.EMPTY, () -> {});
+        }
+    }
+
     private ProxyServer(
             ProxyConfig config,
             Clock clock,
             ServerServices services,
             ProxyEngine engine,
-            HealthChecks checks) {
+            HealthChecks checks,
+            RoutedServers routed) {
+        this.routed = routed;
         this.config = config;
         this.clock = clock;
         this.services = services;
@@ -70,12 +86,12 @@ public final class ProxyServer {
      */
     public static ProxyServer start(ProxyConfig config, ServerOptions options, Clock clock)
             throws ServerStartException {
-        return start(config, options, clock, InheritedSockets.none());
+        return start(config, options, clock, Startup.of(InheritedSockets.none()));
     }
 
-    /** Starts the server, reusing matching listening sockets of a previous process ({@code -x}). */
+    /** Starts the server with sockets or routes from another process. */
     public static ProxyServer start(
-            ProxyConfig config, ServerOptions options, Clock clock, InheritedSockets inherited)
+            ProxyConfig config, ServerOptions options, Clock clock, Startup startup)
             throws ServerStartException {
         long nowMs = clock.monotonicNs() / NS_PER_MS;
         SavedStates saved = SavedStates.read(config, List.of(), nowMs);
@@ -89,17 +105,21 @@ public final class ProxyServer {
                     ProxyEngine.start(
                             new ProxyEngine.Plan(config, tls, services.listeners(config, tls)),
                             services.engineOptions(),
-                            inherited);
+                            startup.sockets());
             names.applyTo(engine.proxies());
             saved.applyTo(engine.proxies(), services.nowMs());
+            RoutedServers routed = new RoutedServers(startup.routes());
+            routed.initialize(engine.proxies(), null);
             services.attach(engine);
-            services.use(config.logs(), tls);
+            services.useRings(config.logs(), tls);
+            startup.beforeServing().run();
+            services.intake().use(config.logs().forwards());
             services.useCertificates(config, tls);
             HealthChecks checks = services.startChecks(config, tls);
             services.watchNames();
             services.joinPeers(config, tls);
             engine.startAccepting();
-            return new ProxyServer(config, clock, services, engine, checks);
+            return new ProxyServer(config, clock, services, engine, checks, routed);
         } catch (BindFailure failure) {
             services.close();
             throw startException(failure);
@@ -116,10 +136,11 @@ public final class ProxyServer {
      *
      * @throws ServerStartException if its address cannot be bound
      */
-    public void listenForMaster(StatsSocket socket, MasterControl control)
+    public void listenForMaster(
+            StatsSocket socket, MasterControl control, InheritedSockets inherited)
             throws ServerStartException {
         try {
-            engine.listenPermanently(services.master(socket, control));
+            engine.listenPermanently(services.master(socket, control), inherited);
         } catch (BindFailure failure) {
             throw startException(failure);
         }
@@ -156,15 +177,15 @@ public final class ProxyServer {
      * @throws ServerStartException if preparation fails; the running configuration is unchanged
      */
     public void reload(ProxyConfig next) throws ServerStartException {
-        reload(next, _ -> InheritedSockets.none());
+        reload(next, InheritedSockets.none());
     }
 
     /**
      * Reloads in a process that lacks the privileges to bind some addresses.
      *
-     * @param binder supplies sockets for new bind lines; this process binds any that it omits
+     * @param bound sockets for new bind lines; this process binds any that it omits
      */
-    public synchronized void reload(ProxyConfig next, Function<List<Bind>, InheritedSockets> binder)
+    public synchronized void reload(ProxyConfig next, InheritedSockets bound)
             throws ServerStartException {
         if (shuttingDown) {
             throw new ServerStartException(null, "the process is shutting down");
@@ -174,29 +195,61 @@ public final class ProxyServer {
         LoadedTlsContexts tls = tlsOf(next);
         Map<String, StickTable> tables = services.tablesFor(next);
         ProxyEngine.Plan plan = new ProxyEngine.Plan(next, tls, services.listeners(next, tls));
-        try (InheritedSockets bound = binder.apply(engine.newBinds(plan))) {
-            services.intake().prepare(next.logs().forwards());
-            engine.reload(
-                    plan,
-                    bound,
-                    proxies -> {
-                        names.applyTo(proxies);
-                        saved.applyTo(proxies, services.nowMs());
-                        services.use(tables);
-                        services.use(next.logs(), tls);
-                        services.useCertificates(next, tls);
-                    });
-        } catch (BindFailure failure) {
-            services.intake().abort();
-            throw startException(failure);
-        }
-        config = next;
         HealthChecks previous = checks;
-        checks = services.startChecks(next, tls);
+        synchronized (routed) {
+            try {
+                services.intake().prepare(next.logs().forwards());
+                engine.reload(
+                        plan,
+                        bound,
+                        proxies -> {
+                            names.applyTo(proxies);
+                            saved.applyTo(proxies, services.nowMs());
+                            routed.initialize(proxies, engine.proxies());
+                            services.use(tables);
+                            services.use(next.logs(), tls);
+                            services.useCertificates(next, tls);
+                        });
+            } catch (BindFailure failure) {
+                services.intake().abort();
+                throw startException(failure);
+            }
+            config = next;
+            checks = services.startChecks(next, tls);
+            routed.apply(engine, services);
+        }
         services.watchNames();
         services.joinPeers(next, tls);
         previous.close();
         services.configureLogging(next);
+    }
+
+    /** Moves the servers that follow cluster resources, and returns when new requests see that. */
+    public void routes(RouteTable table) {
+        synchronized (routed) {
+            routed.use(table);
+            routed.apply(engine, services);
+        }
+    }
+
+    /**
+     * Leaves new connections to a process that has the same sockets, and stops when the last
+     * connection ends. Returns immediately.
+     */
+    public synchronized void retire() {
+        if (!shuttingDown) {
+            shuttingDown = true;
+            services.stopping();
+            services.intake().close();
+            checks.close();
+            engine.retire(config.global().hardStopAfterMs());
+            services.handOverTables();
+        }
+    }
+
+    /** Returns all log targets of a configuration. */
+    public static Set<LogTarget> logTargets(ProxyConfig config) {
+        return InitialAddresses.logTargets(config);
     }
 
     /**
@@ -251,6 +304,11 @@ public final class ProxyServer {
         RunningProxies proxies = engine.proxies();
         proxies.tick(clock.monotonicNs() / NS_PER_MS);
         services.pollRequests(proxies);
+        synchronized (routed) {
+            if (routed.hasRoutes()) {
+                routed.apply(engine, services); // for servers that were added at run time
+            }
+        }
     }
 
     /**

@@ -171,8 +171,12 @@ final class ServerServices
 
     /** Activates the rings and log forwarding of a configuration. Cannot fail. */
     void use(LogServices services, LoadedTlsContexts certificates) {
-        logs.rings().use(services.allRings(), certificates::forBlockingClient);
+        useRings(services, certificates);
         intake.use(services.forwards());
+    }
+
+    void useRings(LogServices services, LoadedTlsContexts certificates) {
+        logs.rings().use(services.allRings(), certificates::forBlockingClient);
     }
 
     /**

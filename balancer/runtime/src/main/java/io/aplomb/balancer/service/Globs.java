@@ -1,12 +1,16 @@
 package io.aplomb.balancer.service;
 
+import io.aplomb.balancer.tls.StartupFiles;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.nio.file.PathMatcher;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /** Expands paths that contain the wildcards {@code * ? [...]}. */
 final class Globs {
@@ -20,33 +24,54 @@ final class Globs {
      * @param pattern an absolute path
      */
     static List<Path> matching(Path pattern) {
-        List<Path> found = List.of(pattern.getRoot());
-        for (Path name : pattern) {
-            List<Path> next = new ArrayList<>();
-            found.forEach(directory -> next.addAll(inside(directory, name.toString())));
-            found = next;
+        List<Path> directories = List.of(pattern.getRoot());
+        for (Path name : Objects.requireNonNullElse(pattern.getParent(), pattern.getRoot())) {
+            directories =
+                    directories.stream()
+                            .flatMap(each -> subdirectories(each, name.toString()).stream())
+                            .toList();
         }
-        return found.stream().filter(Files::isRegularFile).toList();
+        String name = String.valueOf(pattern.getFileName());
+        return directories.stream().flatMap(each -> files(each, name).stream()).toList();
     }
 
-    private static List<Path> inside(Path directory, String name) {
-        if (name.chars().noneMatch(c -> c == '*' || c == '?' || c == '[')) {
-            Path only = directory.resolve(name);
-            return Files.exists(only) ? List.of(only) : List.of();
+    private static List<Path> subdirectories(Path directory, String name) {
+        if (isLiteral(name)) {
+            return List.of(directory.resolve(name));
         }
-        List<Path> found = new ArrayList<>();
-        // Braces are literal in nginx but special in Java globs.
-        String glob = name.replace("{", "\\{").replace("}", "\\}");
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, glob)) {
-            for (Path entry : entries) {
-                if (name.startsWith(".") || !entry.getFileName().toString().startsWith(".")) {
-                    found.add(entry);
-                }
-            }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.filter(matcher(name)).filter(Files::isDirectory).sorted().toList();
         } catch (IOException | PatternSyntaxException _) {
             return List.of();
         }
-        found.sort(null);
-        return found;
+    }
+
+    private static List<Path> files(Path directory, String name) {
+        if (isLiteral(name)) {
+            Path only = directory.resolve(name);
+            return StartupFiles.isReadable(only) && !StartupFiles.isDirectory(only)
+                    ? List.of(only)
+                    : List.of();
+        }
+        try {
+            return StartupFiles.list(directory).stream().filter(matcher(name)).toList();
+        } catch (IOException | PatternSyntaxException _) {
+            return List.of();
+        }
+    }
+
+    private static boolean isLiteral(String name) {
+        return name.chars().noneMatch(c -> c == '*' || c == '?' || c == '[');
+    }
+
+    private static Predicate<Path> matcher(String name) {
+        // Braces are literal in nginx but special in Java globs.
+        PathMatcher glob =
+                FileSystems.getDefault()
+                        .getPathMatcher("glob:" + name.replace("{", "\\{").replace("}", "\\}"));
+        return entry ->
+                glob.matches(entry.getFileName())
+                        && (name.startsWith(".")
+                                || !entry.getFileName().toString().startsWith("."));
     }
 }

@@ -44,6 +44,11 @@ final class KernelLimits {
         return notices;
     }
 
+    /** Sets the limit on open files as far as the kernel allows. */
+    static void setDescriptorLimit(long wanted) {
+        boolean _ = raise(ResourceLimit.DESCRIPTORS, wanted);
+    }
+
     /** Sets a limit, falling back to the hard limit. Returns false in that case. */
     private static boolean raise(ResourceLimit limit, long wanted) {
         try {

@@ -13,7 +13,6 @@ import io.aplomb.host.file.ConfigurationCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The control socket operations of a load balancer. */
 final class ManagedProxy implements ManagedService {
@@ -98,7 +97,11 @@ final class ManagedProxy implements ManagedService {
 
     @Override
     public ActionOutcome reload() {
-        return outcome(files.reload(), "the configuration is in force");
+        return reloadOutcome(files.reload());
+    }
+
+    static ActionOutcome reloadOutcome(Reload result) {
+        return outcome(result, "the configuration is in force");
     }
 
     @Override
@@ -114,8 +117,7 @@ final class ManagedProxy implements ManagedService {
     }
 
     private static ActionOutcome outcome(Reload result, String defaultMessage) {
-        String notices =
-                result.notices().stream().map(Notice::text).collect(Collectors.joining("\n"));
+        String notices = Notice.texts(result.notices());
         return new ActionOutcome(result.applied(), notices.isEmpty() ? defaultMessage : notices);
     }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,11 @@ final class ProgramSupervisor {
     private final IntConsumer onFailure;
     private final List<RunningProgram> running = new ArrayList<>();
     private boolean outlivesFailures;
+
+    /** The account of programs that name none; null for that of this process. */
+    private @Nullable String user;
+
+    private @Nullable String group;
 
     /** The number of configurations applied so far. */
     private int generation;
@@ -89,6 +95,12 @@ final class ProgramSupervisor {
         return problems;
     }
 
+    /** Sets the account of programs that name none; -1 keeps this process's user or group. */
+    synchronized void runAs(int uid, int gid) {
+        user = uid < 0 ? null : Integer.toString(uid);
+        group = gid < 0 ? null : Integer.toString(gid);
+    }
+
     private void start(Program program, Map<String, String> environment) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder(command(program))
@@ -110,16 +122,18 @@ final class ProgramSupervisor {
      * Returns the command line. setpriv(1) switches the user and execs the program, leaving no
      * intermediate process.
      */
-    private static List<String> command(Program program) {
-        if (program.user() == null && program.group() == null) {
+    private List<String> command(Program program) {
+        String asUser = program.user() == null ? user : program.user();
+        String asGroup = program.group() == null ? group : program.group();
+        if (asUser == null && asGroup == null) {
             return program.command();
         }
         List<String> arguments = new ArrayList<>(List.of("setpriv", "--clear-groups"));
-        if (program.user() != null) {
-            arguments.add("--reuid=" + program.user());
+        if (asUser != null) {
+            arguments.add("--reuid=" + asUser);
         }
-        if (program.group() != null) {
-            arguments.add("--regid=" + program.group());
+        if (asGroup != null) {
+            arguments.add("--regid=" + asGroup);
         }
         arguments.add("--");
         arguments.addAll(program.command());

@@ -5,17 +5,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * File attributes used to detect a change, following symbolic links.
  *
  * @param key the file key (device and inode), or empty if the file does not exist
  */
-record FileStamp(String key, FileTime modified, long sizeBytes) {
+record FileStamp(String key, long modifiedNs, long sizeBytes) {
 
-    static final FileStamp ABSENT = new FileStamp("", FileTime.fromMillis(0), 0);
+    static final FileStamp ABSENT = new FileStamp("", 0, 0);
 
     /** Returns the stamps of a certificate file and its auxiliary files. */
     static List<FileStamp> withCompanions(String name, CertificateSearch search) {
@@ -32,7 +32,9 @@ record FileStamp(String key, FileTime modified, long sizeBytes) {
         try {
             BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
             return new FileStamp(
-                    String.valueOf(found.fileKey()), found.lastModifiedTime(), found.size());
+                    String.valueOf(found.fileKey()),
+                    found.lastModifiedTime().to(TimeUnit.NANOSECONDS),
+                    found.size());
         } catch (IOException missing) {
             return ABSENT;
         }

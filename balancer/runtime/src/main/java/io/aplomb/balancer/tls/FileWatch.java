@@ -61,12 +61,7 @@ public final class FileWatch implements AutoCloseable {
 
     /** Polls once. A file is reloaded when two consecutive polls have found the same new stamp. */
     void poll() {
-        List<String> changed = changed();
-        if (!changed.isEmpty()) {
-            PrivilegedFileRefresh fileAccess = new PrivilegedFileRefresh();
-            fileAccess.run(() -> changed.forEach(this::reload));
-            fileAccess.warnings().forEach(warning -> LOG.warn("{}", warning));
-        }
+        changed().forEach(this::reload);
     }
 
     private List<String> changed() {

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.tls;
 
-import io.aplomb.base.Bytes;
+import io.aplomb.balancer.tls.PrivilegedFileSet.Entry;
+import io.aplomb.balancer.tls.PrivilegedFileSet.Kind;
 import io.aplomb.host.file.NamedFiles;
 import io.aplomb.linux.PathTrustCheck;
 import java.io.IOException;
@@ -10,64 +11,63 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects, as root, the files that a configuration needs on behalf of an untrusted, unprivileged
- * process. A file that this process could have modified is not read and counts as empty, so it can
- * neither direct root to other files nor stop it from reading the rest. Not thread-safe.
+ * Collects, in a supervisor, the files that a configuration needs. A file that the data plane's
+ * user could have modified is not read and counts as empty, so that user can neither direct root to
+ * other files nor stop it from reading the rest. Not thread-safe.
  */
 public final class PrivilegedFileCollector {
-
     static final ScopedValue<PrivilegedFileCollector> CURRENT = ScopedValue.newInstance();
 
-    private final PathTrustCheck trustCheck;
-    private final Map<Path, PrivilegedFileSet.Entry> found = new HashMap<>();
+    private final Optional<PathTrustCheck> trustCheck;
+    private final Map<String, Entry> found = new HashMap<>();
 
-    private PrivilegedFileCollector(PathTrustCheck trustCheck) {
+    /**
+     * @param trustCheck empty to read every file
+     */
+    public PrivilegedFileCollector(Optional<PathTrustCheck> trustCheck) {
         this.trustCheck = trustCheck;
     }
 
-    /**
-     * Runs the action and records all files that it accesses through {@link StartupFiles}, except
-     * world-readable ones.
-     */
-    public static PrivilegedFileSet of(PathTrustCheck trustCheck, Runnable action) {
-        PrivilegedFileCollector collector = new PrivilegedFileCollector(trustCheck);
-        ScopedValue.where(CURRENT, collector).run(action);
-        collector
-                .found
-                .entrySet()
-                .removeIf(
-                        each ->
-                                !(each.getValue() instanceof PrivilegedFileSet.Withheld)
-                                        && StartupFiles.isPublic(each.getKey()));
-        return new PrivilegedFileSet(collector.found);
+    /** Runs the action and records all files that it accesses through {@link StartupFiles}. */
+    public <T> T call(Supplier<T> action) {
+        return ScopedValue.where(CURRENT, this).call(action::get);
+    }
+
+    /** Returns the files recorded so far. */
+    public PrivilegedFileSet files() {
+        return new PrivilegedFileSet(found);
+    }
+
+    /** Excludes a path from being read. */
+    public void withhold(Path path, String reason) {
+        found.put(key(path), Entry.withheld(reason));
+    }
+
+    public boolean isWithheld(Path path) {
+        Entry entry = found.get(key(path));
+        return entry != null && entry.kind() == Kind.WITHHELD;
     }
 
     /** Resolves a path. If it is missing or withheld, records that and returns null. */
     private @Nullable Path resolve(Path path) {
         try {
-            return trustCheck.resolve(path);
+            if (!isWithheld(path)) {
+                return trustCheck.isPresent() ? trustCheck.get().resolve(path) : path.toRealPath();
+            }
         } catch (NoSuchFileException missing) {
-            found.put(path.toAbsolutePath(), new PrivilegedFileSet.Missing());
+            found.put(key(path), Entry.MISSING);
+        } catch (PathTrustCheck.UntrustedPathException modifiable) {
+            withhold(path, String.valueOf(modifiable.getMessage()));
         } catch (IOException refused) {
-            withhold(path, refused);
+            withhold(path, refused.toString());
         }
         return null;
-    }
-
-    private void withhold(Path path, IOException cause) {
-        String reason =
-                cause instanceof PathTrustCheck.UntrustedPathException
-                        ? cause.getMessage()
-                        : cause.toString();
-        found.put(path.toAbsolutePath(), new PrivilegedFileSet.Withheld(String.valueOf(reason)));
-    }
-
-    private boolean isWithheld(Path path) {
-        return found.get(path.toAbsolutePath()) instanceof PrivilegedFileSet.Withheld;
     }
 
     /**
@@ -75,7 +75,7 @@ public final class PrivilegedFileCollector {
      * certificate.
      */
     boolean exists(Path path) {
-        return resolve(path) != null || isWithheld(path);
+        return resolve(path) != null || (isWithheld(path) && Files.exists(path));
     }
 
     /**
@@ -101,8 +101,9 @@ public final class PrivilegedFileCollector {
     }
 
     byte[] bytes(Path file) throws IOException {
-        if (found.get(file.toAbsolutePath()) instanceof PrivilegedFileSet.File read) {
-            return read.content().toArray();
+        Entry known = found.get(key(file));
+        if (known != null && known.kind() == Kind.FILE) {
+            return known.content().toArray();
         }
         Path real = resolve(file);
         if (isWithheld(file)) {
@@ -114,18 +115,19 @@ public final class PrivilegedFileCollector {
         FileStamp stamp = FileStamp.of(real);
         try {
             byte[] content = NamedFiles.read(real);
-            found.put(file.toAbsolutePath(), new PrivilegedFileSet.File(stamp, Bytes.of(content)));
+            found.put(key(file), Entry.file(stamp, content));
             return content;
         } catch (IOException unreadable) {
-            withhold(file, unreadable);
+            withhold(file, unreadable.toString());
             throw unreadable;
         }
     }
 
     /** Lists a directory, including withheld entries so that they are not silently skipped. */
-    List<Path> names(Path directory) {
-        if (found.get(directory.toAbsolutePath()) instanceof PrivilegedFileSet.Directory listed) {
-            return listed.names();
+    List<String> names(Path directory) {
+        Entry known = found.get(key(directory));
+        if (known != null && known.kind() == Kind.DIRECTORY) {
+            return known.names();
         }
         Path real = resolve(directory);
         if (real == null) {
@@ -133,21 +135,21 @@ public final class PrivilegedFileCollector {
         }
         FileStamp stamp = FileStamp.of(real);
         try (Stream<Path> entries = Files.list(real)) {
-            List<Path> names =
-                    entries.map(Path::getFileName)
-                            .filter(name -> mayBeFile(directory.resolve(name)))
+            List<String> names =
+                    entries.filter(Files::isRegularFile)
+                            .map(Path::getFileName)
                             .sorted()
+                            .map(Path::toString)
                             .toList();
-            found.put(directory.toAbsolutePath(), new PrivilegedFileSet.Directory(stamp, names));
+            found.put(key(directory), Entry.directory(stamp, names));
             return names;
         } catch (IOException unreadable) {
-            withhold(directory, unreadable);
+            withhold(directory, unreadable.toString());
             return List.of();
         }
     }
 
-    private boolean mayBeFile(Path entry) {
-        Path real = resolve(entry);
-        return real == null ? isWithheld(entry) : Files.isRegularFile(real);
+    private static String key(Path path) {
+        return path.toAbsolutePath().toString();
     }
 }

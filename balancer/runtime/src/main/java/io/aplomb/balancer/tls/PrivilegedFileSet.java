@@ -1,130 +1,135 @@
 package io.aplomb.balancer.tls;
 
 import io.aplomb.base.Bytes;
-import java.io.DataInput;
-import java.io.DataOutput;
+import io.aplomb.linux.PathTrustCheck;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable set of the files that root collected for a configuration, for a process that lacks
- * permission to read them.
+ * The files that a supervisor has read for its data plane, by absolute path. Immutable.
+ *
+ * @param entries the results, including those for paths that do not exist
  */
-public final class PrivilegedFileSet {
+public record PrivilegedFileSet(Map<String, Entry> entries) {
+    public static final PrivilegedFileSet EMPTY = new PrivilegedFileSet(Map.of());
 
-    /** The result for one path. */
-    sealed interface Entry {}
-
-    record File(FileStamp stamp, Bytes content) implements Entry {}
+    /** The result for a path. */
+    enum Kind {
+        FILE,
+        DIRECTORY,
+        MISSING,
+        /** Not read; the data plane may read it with its own privileges. */
+        WITHHELD
+    }
 
     /**
-     * A directory listing.
+     * The result for one path.
      *
-     * @param names the names of its regular files
+     * @param content the content of a file
+     * @param names the regular files in a directory
+     * @param reason why the path was withheld
      */
-    record Directory(FileStamp stamp, List<Path> names) implements Entry {}
+    record Entry(Kind kind, FileStamp stamp, Bytes content, List<String> names, String reason) {
+        private static final Bytes NOTHING = Bytes.of(new byte[0]);
+        static final Entry MISSING =
+                new Entry(Kind.MISSING, FileStamp.ABSENT, NOTHING, List.of(), "");
 
-    record Missing() implements Entry {}
+        static Entry file(FileStamp stamp, byte[] content) {
+            return new Entry(Kind.FILE, stamp, Bytes.of(content), List.of(), "");
+        }
 
-    /** A path that root declined or failed to read. */
-    record Withheld(String reason) implements Entry {}
+        static Entry directory(FileStamp stamp, List<String> names) {
+            return new Entry(Kind.DIRECTORY, stamp, NOTHING, names, "");
+        }
 
-    private final Map<Path, Entry> entries;
-
-    /**
-     * Creates the set.
-     *
-     * @param entries the entries by absolute path
-     */
-    PrivilegedFileSet(Map<Path, Entry> entries) {
-        this.entries = Map.copyOf(entries);
-    }
-
-    Map<Path, Entry> entries() {
-        return entries;
-    }
-
-    /** Serializes the set in the format of {@link #read}. */
-    public void write(DataOutput out) throws IOException {
-        out.writeInt(entries.size());
-        for (Map.Entry<Path, Entry> each : entries.entrySet()) {
-            out.writeUTF(each.getKey().toString());
-            write(each.getValue(), out);
+        static Entry withheld(String reason) {
+            return new Entry(Kind.WITHHELD, FileStamp.ABSENT, NOTHING, List.of(), reason);
         }
     }
 
-    private static void write(Entry entry, DataOutput out) throws IOException {
-        switch (entry) {
-            case File(FileStamp stamp, Bytes content) -> {
-                byte[] bytes = content.toArray();
-                out.writeByte('f');
-                write(stamp, out);
-                out.writeInt(bytes.length);
-                out.write(bytes);
-            }
-            case Directory(FileStamp stamp, List<Path> names) -> {
-                out.writeByte('d');
-                write(stamp, out);
-                out.writeInt(names.size());
-                for (Path name : names) {
-                    out.writeUTF(name.toString());
-                }
-            }
-            case Missing _ -> out.writeByte('m');
-            case Withheld(String reason) -> {
-                out.writeByte('w');
-                out.writeUTF(reason);
-            }
-        }
+    public PrivilegedFileSet {
+        entries = Map.copyOf(entries);
     }
 
-    private static void write(FileStamp stamp, DataOutput out) throws IOException {
-        out.writeUTF(stamp.key());
-        out.writeLong(stamp.modified().to(TimeUnit.NANOSECONDS));
-        out.writeLong(stamp.sizeBytes());
+    /** Returns what the supervisor found at a path; null if it did not look, or withheld it. */
+    @Nullable Entry find(Path path) {
+        Entry entry = entries.isEmpty() ? null : entries.get(path.toAbsolutePath().toString());
+        return entry == null || entry.kind() == Kind.WITHHELD ? null : entry;
     }
 
-    /** Deserializes a set. The input comes from root, so its sizes are trusted. */
-    public static PrivilegedFileSet read(DataInput in) throws IOException {
-        Map<Path, Entry> entries = new HashMap<>();
-        for (int left = in.readInt(); left > 0; left--) {
-            entries.put(Path.of(in.readUTF()), entry(in));
-        }
-        return new PrivilegedFileSet(entries);
+    /** Returns the withheld paths with the reasons. */
+    public Map<Path, String> withheld() {
+        return entries.entrySet().stream()
+                .filter(each -> each.getValue().kind() == Kind.WITHHELD)
+                .collect(
+                        Collectors.toMap(
+                                each -> Path.of(each.getKey()), each -> each.getValue().reason()));
     }
 
-    private static Entry entry(DataInput in) throws IOException {
-        return switch (in.readByte()) {
-            case 'f' -> new File(stamp(in), content(in));
-            case 'd' -> new Directory(stamp(in), names(in));
-            case 'm' -> new Missing();
-            case 'w' -> new Withheld(in.readUTF());
-            default -> throw new IOException("unknown entry type");
-        };
+    /** Returns the union, in which the other set takes precedence. */
+    public PrivilegedFileSet with(PrivilegedFileSet other) {
+        Map<String, Entry> all = new HashMap<>(entries);
+        all.putAll(other.entries);
+        return new PrivilegedFileSet(all);
     }
 
-    private static FileStamp stamp(DataInput in) throws IOException {
-        return new FileStamp(
-                in.readUTF(), FileTime.from(in.readLong(), TimeUnit.NANOSECONDS), in.readLong());
+    /** Returns the union, in which the other set fills in missing and withheld entries. */
+    public PrivilegedFileSet orElse(PrivilegedFileSet other) {
+        Map<String, Entry> all = new HashMap<>(other.entries);
+        entries.forEach(
+                (path, entry) ->
+                        all.merge(
+                                path,
+                                entry,
+                                (old, own) -> own.kind() == Kind.WITHHELD ? old : own));
+        return new PrivilegedFileSet(all);
     }
 
-    private static Bytes content(DataInput in) throws IOException {
-        byte[] bytes = new byte[in.readInt()];
-        in.readFully(bytes);
-        return Bytes.of(bytes);
+    /** Returns the entries that are withheld or still match the disk. Reads no file. */
+    public PrivilegedFileSet unchanged() {
+        Map<String, Entry> rest = new HashMap<>(entries);
+        rest.entrySet()
+                .removeIf(
+                        each ->
+                                each.getValue().kind() != Kind.WITHHELD
+                                        && !each.getValue()
+                                                .stamp()
+                                                .equals(FileStamp.of(Path.of(each.getKey()))));
+        return new PrivilegedFileSet(rest);
     }
 
-    private static List<Path> names(DataInput in) throws IOException {
-        List<Path> names = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
-            names.add(Path.of(in.readUTF()));
-        }
-        return names;
+    /** Returns a copy in which the paths that a user can modify are withheld. */
+    public PrivilegedFileSet withholding(PathTrustCheck check) {
+        Map<String, Entry> checked = new HashMap<>(entries);
+        checked.replaceAll(
+                (path, entry) -> {
+                    try {
+                        var _ = check.resolve(Path.of(path));
+                        return entry;
+                    } catch (PathTrustCheck.UntrustedPathException modifiable) {
+                        return Entry.withheld(String.valueOf(modifiable.getMessage()));
+                    } catch (IOException missing) {
+                        return entry;
+                    }
+                });
+        return new PrivilegedFileSet(checked);
+    }
+
+    /** Returns whether both sets have the same paths and content, whatever the files' times. */
+    public boolean hasContentOf(PrivilegedFileSet other) {
+        return contents().equals(other.contents());
+    }
+
+    private Map<String, List<Object>> contents() {
+        Map<String, List<Object>> contents = new HashMap<>();
+        entries.forEach(
+                (path, entry) ->
+                        contents.put(path, List.of(entry.kind(), entry.content(), entry.names())));
+        return contents;
     }
 }

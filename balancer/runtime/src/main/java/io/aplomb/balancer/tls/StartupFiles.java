@@ -1,11 +1,15 @@
 package io.aplomb.balancer.tls;
 
+import io.aplomb.balancer.tls.PrivilegedFileSet.Entry;
+import io.aplomb.balancer.tls.PrivilegedFileSet.Kind;
 import io.aplomb.base.Bytes;
+import io.aplomb.host.file.ConfigurationCheck;
 import io.aplomb.host.file.NamedFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,8 +28,9 @@ import org.slf4j.LoggerFactory;
  * Reads TLS and configuration files, and caches those that root read at startup and the configured
  * {@code user} cannot read. These files stay open, so later writes to them are seen. A cached copy
  * is used only if permission is denied, and never if the file is known to have been replaced.
- * During a {@link PrivilegedFileRefresh}, the privileged process refreshes the copies; during a
- * {@link PrivilegedFileCollector}, this process is the privileged one.
+ *
+ * <p>In a data plane, the files that its supervisor supplied take the place of those on disk. In
+ * the supervisor, a {@link PrivilegedFileCollector} records them.
  *
  * <p>Static, because privileges apply to the whole process. Thread-safe.
  */
@@ -44,9 +48,7 @@ public final class StartupFiles {
     private static final Map<Path, Copy<List<Path>>> DIRECTORIES = new ConcurrentHashMap<>();
     private static final Set<Path> UNCHECKED = ConcurrentHashMap.newKeySet();
 
-    /** Paths whose copies came from the privileged process after startup. */
-    private static final Set<Path> RECEIVED = ConcurrentHashMap.newKeySet();
-
+    private static volatile PrivilegedFileSet supplied = PrivilegedFileSet.EMPTY;
     private static volatile boolean starting = true;
 
     private record Copy<T>(FileStamp stamp, T content) {}
@@ -69,7 +71,7 @@ public final class StartupFiles {
                 .forEach(StartupFiles::open);
     }
 
-    static boolean isPublic(Path file) {
+    private static boolean isPublic(Path file) {
         try {
             Path real = file.toRealPath();
             return Files.getPosixFilePermissions(real).contains(PosixFilePermission.OTHERS_READ)
@@ -131,52 +133,33 @@ public final class StartupFiles {
         return taken;
     }
 
-    /** Replaces a cached copy with the entry from the privileged process. */
-    static synchronized void adopt(Path path, PrivilegedFileSet.Entry entry) {
-        if (entry instanceof PrivilegedFileSet.Withheld) {
-            return;
-        }
-        close(path);
-        // The file watcher polls concurrently, so replace the copy without removing it first.
-        if (entry instanceof PrivilegedFileSet.File(FileStamp stamp, Bytes content)) {
-            FILES.put(path, new Copy<>(stamp, content));
-        } else {
-            FILES.remove(path);
-        }
-        if (entry instanceof PrivilegedFileSet.Directory(FileStamp stamp, List<Path> names)) {
-            DIRECTORIES.put(path, new Copy<>(stamp, names));
-        } else {
-            DIRECTORIES.remove(path);
-        }
-        RECEIVED.add(path);
-        UNCHECKED.remove(path);
+    /** Replaces the files of the supervisor. */
+    public static void supply(PrivilegedFileSet files) {
+        supplied = files;
     }
 
-    static synchronized void discardReceivedExcept(Set<Path> needed) {
-        Predicate<Path> outdated = path -> RECEIVED.contains(path) && !needed.contains(path);
-        FILES.keySet().removeIf(outdated);
-        DIRECTORIES.keySet().removeIf(outdated);
-        RECEIVED.retainAll(needed);
+    public static PrivilegedFileSet supplied() {
+        return supplied;
     }
 
     /**
-     * Asks the privileged process for an unreadable path, unless its copy is known to be current.
+     * Returns the content of a supplied file. A check first tries the disk, which tells it whether
+     * the file is private.
      */
-    private static void requestIfStale(Path path) {
-        if (!PrivilegedFileRefresh.CURRENT.isBound()
-                || Files.isReadable(path)
-                || Files.notExists(path)) {
-            return;
+    private static byte[] content(Path file, Entry entry) throws IOException {
+        if (ConfigurationCheck.isRunning()) {
+            try {
+                return NamedFiles.read(file);
+            } catch (AccessDeniedException denied) {
+                LOG.trace("checking with the supplied copy of {}", file);
+            }
         }
-        Copy<?> copy = copyOf(path);
-        if (copy == null || !copy.stamp().equals(FileStamp.of(path))) {
-            PrivilegedFileRefresh.CURRENT.get().request(key(path));
-        }
-    }
-
-    private static boolean isConfirmed(Path path) {
-        return PrivilegedFileRefresh.CURRENT.isBound()
-                && PrivilegedFileRefresh.CURRENT.get().isConfirmed(key(path));
+        return switch (entry.kind()) {
+            case FILE -> entry.content().toArray();
+            case DIRECTORY ->
+                    throw new FileSystemException(file.toString(), null, "Is a directory");
+            case MISSING, WITHHELD -> throw new NoSuchFileException(file.toString());
+        };
     }
 
     private static @Nullable Copy<?> copyOf(Path path) {
@@ -186,14 +169,17 @@ public final class StartupFiles {
 
     /** Returns whether a file has a cached copy and is not known to have been deleted. */
     private static boolean hasCopy(Path file) {
-        requestIfStale(file);
         return FILES.containsKey(key(file)) && !Files.notExists(file);
     }
 
     /** Returns whether a configured file can be read, directly or from its cached copy. */
     public static boolean isReadable(Path file) {
-        return PrivilegedFileCollector.CURRENT.isBound()
-                ? PrivilegedFileCollector.CURRENT.get().isReadable(file)
+        if (PrivilegedFileCollector.CURRENT.isBound()) {
+            return PrivilegedFileCollector.CURRENT.get().isReadable(file);
+        }
+        Entry entry = supplied.find(file);
+        return entry != null
+                ? entry.kind() != Kind.MISSING
                 : Files.isReadable(file) || hasCopy(file);
     }
 
@@ -202,17 +188,22 @@ public final class StartupFiles {
         if (PrivilegedFileCollector.CURRENT.isBound()) {
             return PrivilegedFileCollector.CURRENT.get().isDirectory(path);
         }
+        Entry entry = supplied.find(path);
+        if (entry != null) {
+            return entry.kind() == Kind.DIRECTORY;
+        }
         if (Files.exists(path)) {
             return Files.isDirectory(path);
         }
-        requestIfStale(path);
         return DIRECTORIES.containsKey(key(path)) && !Files.notExists(path);
     }
 
     static boolean exists(Path file) {
-        return PrivilegedFileCollector.CURRENT.isBound()
-                ? PrivilegedFileCollector.CURRENT.get().exists(file)
-                : Files.exists(file) || hasCopy(file);
+        if (PrivilegedFileCollector.CURRENT.isBound()) {
+            return PrivilegedFileCollector.CURRENT.get().exists(file);
+        }
+        Entry entry = supplied.find(file);
+        return entry != null ? entry.kind() != Kind.MISSING : Files.exists(file) || hasCopy(file);
     }
 
     /** Reads a file without using a possibly stale copy. Does not cache it at startup. */
@@ -220,11 +211,14 @@ public final class StartupFiles {
         if (PrivilegedFileCollector.CURRENT.isBound()) {
             return PrivilegedFileCollector.CURRENT.get().bytes(file);
         }
+        Entry entry = supplied.find(file);
+        if (entry != null) {
+            return content(file, entry);
+        }
         try {
             return NamedFiles.read(file);
         } catch (AccessDeniedException denied) {
-            requestIfStale(file);
-            if (Files.exists(file) || isConfirmed(file)) {
+            if (Files.exists(file)) {
                 return bytes(file);
             }
             throw denied;
@@ -236,8 +230,11 @@ public final class StartupFiles {
         if (PrivilegedFileCollector.CURRENT.isBound()) {
             return PrivilegedFileCollector.CURRENT.get().bytes(file);
         }
+        Entry entry = supplied.find(file);
+        if (entry != null) {
+            return content(file, entry);
+        }
         if (!Files.isReadable(file)) {
-            requestIfStale(file);
             refresh(key(file));
         }
         return read(file, FILES, path -> Bytes.of(Files.readAllBytes(path))).toArray();
@@ -269,12 +266,17 @@ public final class StartupFiles {
 
     /** Returns the regular files of a directory in name order. */
     public static List<Path> list(Path directory) throws IOException {
-        requestIfStale(directory);
-        List<Path> names =
-                PrivilegedFileCollector.CURRENT.isBound()
-                        ? PrivilegedFileCollector.CURRENT.get().names(directory)
-                        : read(directory, DIRECTORIES, StartupFiles::names);
-        return names.stream().map(directory::resolve).toList();
+        if (PrivilegedFileCollector.CURRENT.isBound()) {
+            return PrivilegedFileCollector.CURRENT.get().names(directory).stream()
+                    .map(directory::resolve)
+                    .toList();
+        }
+        Entry entry = supplied.find(directory);
+        return entry != null && entry.kind() == Kind.DIRECTORY
+                ? entry.names().stream().map(directory::resolve).toList()
+                : read(directory, DIRECTORIES, StartupFiles::names).stream()
+                        .map(directory::resolve)
+                        .toList();
     }
 
     private static List<Path> names(Path directory) throws IOException {
@@ -288,6 +290,10 @@ public final class StartupFiles {
 
     /** Returns a path's stamp. A path that has become inaccessible counts as unchanged. */
     static FileStamp stamp(Path path) {
+        Entry entry = supplied.find(path);
+        if (entry != null) {
+            return entry.stamp();
+        }
         FileStamp now = FileStamp.of(path);
         Copy<?> copy = copyOf(path);
         return copy != null && now.equals(FileStamp.ABSENT) && !Files.notExists(path)
@@ -310,13 +316,7 @@ public final class StartupFiles {
         } catch (AccessDeniedException denied) {
             Copy<T> copy = copies.get(key(path));
             if (copy == null) {
-                boolean missing =
-                        PrivilegedFileRefresh.CURRENT.isBound()
-                                && PrivilegedFileRefresh.CURRENT.get().isKnownMissing(key(path));
-                throw missing ? new NoSuchFileException(path.toString()) : denied;
-            }
-            if (isConfirmed(path)) {
-                return copy.content();
+                throw denied;
             }
             if (now.equals(FileStamp.ABSENT)) {
                 UNCHECKED.add(key(path));

@@ -19,8 +19,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sockets received from a previous process, or bound by the privileged process for a reload, held
- * until bind lines claim them. Not thread-safe.
+ * Sockets received from a previous process, or bound by a supervisor, held until bind lines claim
+ * them. Not thread-safe.
  */
 public final class InheritedSockets implements AutoCloseable {
 
@@ -35,6 +35,7 @@ public final class InheritedSockets implements AutoCloseable {
     private final Map<Name, List<Integer>> byName = new HashMap<>();
 
     private final Map<String, List<Integer>> byLine = new HashMap<>();
+    private boolean supervised;
 
     /** The socket properties that cannot change after binding. */
     private record Name(SocketAddress address, String device, boolean v6Only, long network) {
@@ -45,7 +46,8 @@ public final class InheritedSockets implements AutoCloseable {
 
     private InheritedSockets() {}
 
-    InheritedSockets(List<Integer> descriptors) throws IOException {
+    /** Takes ownership of the listening sockets of a previous process. */
+    public InheritedSockets(List<Integer> descriptors) throws IOException {
         long ownNetwork = network(null);
         List<Integer> unusable = new ArrayList<>();
         for (int descriptor : descriptors) {
@@ -69,7 +71,13 @@ public final class InheritedSockets implements AutoCloseable {
     public static InheritedSockets bound(Map<String, List<Integer>> descriptors) {
         InheritedSockets sockets = new InheritedSockets();
         sockets.byLine.putAll(descriptors);
+        sockets.supervised = true;
         return sockets;
+    }
+
+    /** Returns whether a supervisor bound the sockets, and so manages their files. */
+    boolean isSupervised() {
+        return supervised;
     }
 
     /**
@@ -126,7 +134,7 @@ public final class InheritedSockets implements AutoCloseable {
 
     /** Removes and returns the descriptors that match a bind line. The caller takes ownership. */
     List<Integer> take(Bind bind, Transport transport) throws IOException {
-        if (!byLine.isEmpty()) {
+        if (supervised) {
             return Objects.requireNonNullElse(byLine.remove(BoundSockets.name(bind)), List.of());
         }
         if (byName.isEmpty()) {

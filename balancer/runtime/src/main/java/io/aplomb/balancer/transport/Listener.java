@@ -3,6 +3,7 @@ package io.aplomb.balancer.transport;
 import io.netty.channel.Channel;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.channel.unix.ServerDomainSocketChannel;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.util.ArrayList;
@@ -74,7 +75,10 @@ public final class Listener {
             file.disown();
         }
         return acceptors.stream()
-                .limit(file == null ? acceptors.size() : 1)
+                .limit(
+                        acceptors.getFirst().channel() instanceof ServerDomainSocketChannel
+                                ? 1
+                                : acceptors.size())
                 .map(Acceptor::channel)
                 .toList();
     }

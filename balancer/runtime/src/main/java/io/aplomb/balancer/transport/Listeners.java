@@ -49,7 +49,7 @@ public final class Listeners {
             throws BindFailure {
         Listener listener = new Listener(admission, loops, backlog(bind));
         // A kernel-assigned port would change after a pause.
-        if (BoundSockets.isSupported(bind) && transport == Transport.EPOLL) {
+        if (BoundSockets.hasFixedPort(bind) && transport == Transport.EPOLL) {
             listener.ownPort();
         }
         try {
@@ -58,6 +58,11 @@ public final class Listeners {
                             ? inherited.take(bind, transport)
                             : onLoop(() -> inherited.take(bind, transport));
             if (!inheritedDescriptors.isEmpty()) {
+                if (!inherited.isSupervised()
+                        && bind.endpoint() instanceof EndpointSpec.Unix(String path)) {
+                    // The path gets a new socket, with this bind line's owner and mode.
+                    openUnix(listener, bind, path);
+                }
                 takeOver(listener, bind, inheritedDescriptors);
                 return listener;
             }
@@ -90,10 +95,6 @@ public final class Listeners {
     /** Accepts from all the sockets of a previous process, since each has its own backlog. */
     private void takeOver(Listener listener, Bind bind, List<Integer> inheritedDescriptors)
             throws IOException {
-        if (bind.endpoint() instanceof EndpointSpec.Unix(String path)) {
-            // The path gets a new socket, with this bind line's owner and mode.
-            openUnix(listener, bind, path);
-        }
         for (int i = 0; i < inheritedDescriptors.size(); i++) {
             Loop home = loops.get(i % loops.size());
             Descriptors.listen(inheritedDescriptors.get(i), backlog(bind));
@@ -242,7 +243,7 @@ public final class Listeners {
         return configured == 0 ? loops : Math.min(configured, loops);
     }
 
-    private static int backlog(Bind bind) {
+    static int backlog(Bind bind) {
         return bind.backlog() > 0 ? bind.backlog() : DEFAULT_BACKLOG;
     }
 }

@@ -165,6 +165,20 @@ public final class SocketTransfer {
         }
     }
 
+    /** Duplicates descriptors: all of them, or none. */
+    public static List<Integer> duplicates(List<Integer> descriptors) throws IOException {
+        List<Integer> copies = new ArrayList<>();
+        try {
+            for (int descriptor : descriptors) {
+                copies.add(Descriptors.dupCloseOnExec(descriptor, MIN_DUPLICATE_FD));
+            }
+            return copies;
+        } catch (IOException refused) {
+            closeAll(copies);
+            throw refused;
+        }
+    }
+
     /** Duplicates the descriptor of an open channel. Does not block. */
     public static int copy(Channel channel) throws IOException {
         if (!(channel instanceof UnixChannel unix)) {

@@ -82,7 +82,8 @@ final class ServerUnderTest implements AutoCloseable {
             throws ServerStartException {
         ServerOptions options = new ServerOptions(2, Transport.best(), "test", EventSink.NONE);
         return new ServerUnderTest(
-                ProxyServer.start(config, options, MachineClock.INSTANCE, inherited));
+                ProxyServer.start(
+                        config, options, MachineClock.INSTANCE, ProxyServer.Startup.of(inherited)));
     }
 
     void reload(String config) throws ServerStartException {

@@ -59,8 +59,14 @@ final class CacheService {
     }
 
     private ProxyConfig withPolicy(String text) throws CommandException {
+        return withPolicy(text, options, programs, () -> {});
+    }
+
+    /** Compiles a balancer configuration, and gives its cache the programs as the policy. */
+    static ProxyConfig withPolicy(String text, Options options, Programs programs, Runnable onClose)
+            throws CommandException {
         ProxyConfig config = compile(text);
-        VclCache program = new VclCache(programs, new VclFilters(programs::parameters), () -> {});
+        VclCache program = new VclCache(programs, new VclFilters(programs::parameters), onClose);
         return config.withCaches(
                 List.of(
                         config.caches()

@@ -29,26 +29,29 @@ final class ParamsFile {
 
     /** Returns the command line that the service would build from the file. */
     static List<String> arguments(String file) throws CommandException {
-        Map<String, String> values = new HashMap<>();
         try {
-            Matcher match =
-                    ASSIGNMENT.matcher(
-                            Files.readString(Path.of(file), ISO_8859_1).replace("\\\n", " "));
-            while (match.find()) {
-                String value =
-                        match.group(2) != null
-                                ? match.group(2)
-                                : requireNonNullElse(match.group(3), match.group(4));
-                values.put(
-                        match.group(1),
-                        VARIABLE.matcher(value)
-                                .replaceAll(
-                                        name ->
-                                                Matcher.quoteReplacement(
-                                                        values.getOrDefault(name.group(1), ""))));
-            }
+            return argumentsOf(Files.readString(Path.of(file), ISO_8859_1));
         } catch (IOException e) {
             throw new CommandException("cannot read " + file + ": " + e, e);
+        }
+    }
+
+    /** Like {@link #arguments}, for the content of the file. */
+    static List<String> argumentsOf(String content) {
+        Map<String, String> values = new HashMap<>();
+        Matcher match = ASSIGNMENT.matcher(content.replace("\\\n", " "));
+        while (match.find()) {
+            String value =
+                    match.group(2) != null
+                            ? match.group(2)
+                            : requireNonNullElse(match.group(3), match.group(4));
+            values.put(
+                    match.group(1),
+                    VARIABLE.matcher(value)
+                            .replaceAll(
+                                    name ->
+                                            Matcher.quoteReplacement(
+                                                    values.getOrDefault(name.group(1), ""))));
         }
         List<String> extra =
                 Stream.of(values.getOrDefault("DAEMON_OPTS", "").split("\\s+"))

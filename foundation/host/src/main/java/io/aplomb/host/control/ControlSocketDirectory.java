@@ -3,8 +3,8 @@ package io.aplomb.host.control;
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.host.logging.LogLine;
+import io.aplomb.host.rpc.RpcClient;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 
 /**
  * Finds this machine's Aplomb processes by their control sockets and sends them requests.
@@ -29,32 +28,20 @@ public final class ControlSocketDirectory {
 
     private static final List<String> CACHING_COMPONENTS = List.of("proxy", "cache");
 
-    private final Supplier<List<Path>> directories;
+    private final Map<String, String> environment;
 
     /**
-     * @param environment locates the runtime directories
+     * @param environment locates the runtime directory; those of other users are not searched
      */
     public ControlSocketDirectory(Map<String, String> environment) {
-        this(() -> RuntimeDirectory.all(environment));
-    }
-
-    private ControlSocketDirectory(Supplier<List<Path>> directories) {
-        this.directories = directories;
-    }
-
-    /**
-     * Returns a view of the current user's processes only, for callers that must not trust other
-     * users.
-     */
-    public static ControlSocketDirectory ofCurrentUser(Map<String, String> environment) {
-        return new ControlSocketDirectory(() -> RuntimeDirectory.of(environment).stream().toList());
+        this.environment = Map.copyOf(environment);
     }
 
     /** Returns the status of every process that responds, ordered by socket name. */
     public List<ProcessStatusReport> statuses() {
         List<Callable<ProcessStatusReport>> calls = new ArrayList<>();
         for (Path socket : sockets()) {
-            calls.add(() -> ask(socket, List.of(ControlSocket.STATUS), ProcessStatusReport.class));
+            calls.add(() -> service(socket).status());
         }
         return ParallelCalls.invokeAll(calls, STATUS_TIMEOUT).stream()
                 .flatMap(Optional::stream)
@@ -83,10 +70,9 @@ public final class ControlSocketDirectory {
      * @return empty if it applies to nothing on this machine
      */
     public Optional<ActionOutcome> act(Action action, String author) {
-        List<String> arguments = List.of(ControlSocket.ACT, PlatformJson.write(action), author);
         List<Callable<Optional<ActionOutcome>>> calls = new ArrayList<>();
         for (Path socket : sockets()) {
-            calls.add(() -> outcome(socket, arguments));
+            calls.add(() -> outcome(() -> service(socket).act(action, author)));
         }
         return combine(
                 ParallelCalls.invokeAll(calls, ACTION_TIMEOUT).stream()
@@ -100,8 +86,6 @@ public final class ControlSocketDirectory {
      * process without a cache is omitted; one that does not answer has a failed outcome.
      */
     public Map<Long, ActionOutcome> cache(List<String> command) {
-        List<String> arguments = new ArrayList<>(List.of(ControlSocket.CACHE));
-        arguments.addAll(command);
         List<Path> sockets =
                 sockets().stream()
                         .filter(
@@ -111,7 +95,7 @@ public final class ControlSocketDirectory {
                                                 && !ControlSocketFiles.isStale(socket))
                         .toList();
         List<Callable<Optional<ActionOutcome>>> calls = new ArrayList<>();
-        sockets.forEach(socket -> calls.add(() -> outcome(socket, arguments)));
+        sockets.forEach(socket -> calls.add(() -> outcome(() -> service(socket).cache(command))));
         List<Optional<Optional<ActionOutcome>>> results =
                 ParallelCalls.invokeAll(calls, ACTION_TIMEOUT);
         Map<Long, ActionOutcome> byProcess = new TreeMap<>();
@@ -143,7 +127,7 @@ public final class ControlSocketDirectory {
      * @throws IOException if no process with that PID responds
      */
     public ActionOutcome reload(long processId) throws IOException {
-        return ask(socket(processId), List.of(ControlSocket.RELOAD), ActionOutcome.class);
+        return service(socket(processId)).reload();
     }
 
     /**
@@ -152,16 +136,12 @@ public final class ControlSocketDirectory {
      * @throws IOException if no process with that PID responds
      */
     public ActionOutcome check(long processId, Path file, byte[] content) throws IOException {
-        String text = new String(content, StandardCharsets.ISO_8859_1);
-        return ask(
-                socket(processId),
-                List.of(ControlSocket.CHECK, file.toString(), text),
-                ActionOutcome.class);
+        return service(socket(processId)).check(file, content);
     }
 
     /** Returns a process's recent log lines, oldest first. */
     public List<LogLine> log(long processId) throws IOException {
-        return List.of(ask(socket(processId), List.of(ControlSocket.LOG_LINES), LogLine[].class));
+        return service(socket(processId)).log();
     }
 
     private Path socket(long processId) throws IOException {
@@ -174,7 +154,7 @@ public final class ControlSocketDirectory {
     }
 
     private List<Path> sockets() {
-        return directories.get().stream()
+        return RuntimeDirectory.trusted(environment).stream()
                 .flatMap(directory -> ControlSocketFiles.sockets(directory).stream())
                 .toList();
     }
@@ -183,23 +163,16 @@ public final class ControlSocketDirectory {
      * Sends an action to one process. An error response counts as a failed outcome, so that it is
      * reported.
      */
-    private static Optional<ActionOutcome> outcome(Path socket, List<String> arguments)
-            throws IOException {
-        BufferingCaller.CommandResult result = BufferingCaller.ask(socket, arguments, Map.of());
-        return switch (result.code()) {
-            case ControlSocket.OK ->
-                    Optional.of(PlatformJson.read(result.output(), ActionOutcome.class));
-            case ControlSocket.NOT_APPLICABLE -> Optional.empty();
-            default -> Optional.of(new ActionOutcome(false, result.errors()));
-        };
+    private static Optional<ActionOutcome> outcome(Callable<Optional<ActionOutcome>> call)
+            throws Exception {
+        try {
+            return call.call();
+        } catch (RpcClient.CallFailedException failed) {
+            return Optional.of(new ActionOutcome(false, String.valueOf(failed.getMessage())));
+        }
     }
 
-    private static <T> T ask(Path socket, List<String> arguments, Class<T> type)
-            throws IOException {
-        BufferingCaller.CommandResult result = BufferingCaller.ask(socket, arguments, Map.of());
-        if (result.code() != ControlSocket.OK) {
-            throw new IOException(result.errors());
-        }
-        return PlatformJson.read(result.output(), type);
+    private static ManagedService service(Path socket) {
+        return ControlOperations.remote(RpcClient.of(socket));
     }
 }

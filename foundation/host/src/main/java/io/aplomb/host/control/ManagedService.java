@@ -41,12 +41,12 @@ public interface ManagedService {
     ActionOutcome check(Path file, byte[] content) throws IOException;
 
     /** Returns the recent log lines, oldest first. */
-    default List<LogLine> log() {
+    default List<LogLine> log() throws IOException {
         return RecentLines.all();
     }
 
     /** Runs a subcommand of {@code aplomb cache}. Returns empty if this process has no cache. */
-    default Optional<ActionOutcome> cache(List<String> arguments) {
+    default Optional<ActionOutcome> cache(List<String> arguments) throws IOException {
         return Optional.empty();
     }
 }

@@ -1,48 +1,15 @@
 package io.aplomb.host.control;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonDeserializationContext;
-import com.google.gson.JsonDeserializer;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonSerializationContext;
-import com.google.gson.JsonSerializer;
-import com.google.gson.TypeAdapter;
-import com.google.gson.TypeAdapterFactory;
-import com.google.gson.reflect.TypeToken;
-import com.google.gson.stream.JsonReader;
-import com.google.gson.stream.JsonToken;
-import com.google.gson.stream.JsonWriter;
-import io.aplomb.api.platform.Action;
+import io.aplomb.host.rpc.Json;
 import java.io.IOException;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/**
- * JSON codec for the platform records exchanged between processes and machines. Components and enum
- * constants are written by name, and actions carry a {@code kind}. Thread-safe.
- */
+/** The {@link Json} form of the platform records that machines exchange. Thread-safe. */
 public final class PlatformJson {
-
-    private static final String KIND = "kind";
-
-    private static final Gson GSON =
-            new GsonBuilder()
-                    .disableHtmlEscaping()
-                    .serializeNulls()
-                    .registerTypeAdapterFactory(new OptionalAdapterFactory())
-                    .registerTypeAdapter(Action.class, new ActionAdapter())
-                    .create();
-
     private PlatformJson() {}
 
     /** Serializes a value to one line, without a line terminator. */
     public static String write(Object value) {
-        return GSON.toJson(value, value instanceof Action ? Action.class : value.getClass());
+        return Json.write(value);
     }
 
     /**
@@ -51,86 +18,6 @@ public final class PlatformJson {
      * @throws IOException if the text is invalid, for example because it comes from another version
      */
     public static <T> T read(String text, Class<T> type) throws IOException {
-        try {
-            T value = GSON.fromJson(text, type);
-            if (value == null) {
-                throw new IOException("empty response instead of " + type.getSimpleName());
-            }
-            return value;
-        } catch (JsonParseException | NullPointerException | IllegalArgumentException malformed) {
-            throw new IOException(
-                    "invalid %s, perhaps from another version: %s"
-                            .formatted(type.getSimpleName(), malformed.getMessage()),
-                    malformed);
-        } catch (RuntimeException refused) {
-            // Gson wraps exceptions thrown by a record's constructor.
-            throw new IOException(
-                    "invalid %s: %s".formatted(type.getSimpleName(), refused.getMessage()),
-                    refused);
-        }
-    }
-
-    /**
-     * Writes an empty optional as an explicit null; if it were omitted, the record would be read
-     * back with a null component.
-     */
-    private static final class OptionalAdapterFactory implements TypeAdapterFactory {
-
-        @Override
-        @SuppressWarnings("unchecked") // The type token guarantees that T is an Optional.
-        public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
-            return type.getRawType() == Optional.class
-                            && type.getType() instanceof ParameterizedType wrapped
-                    ? (TypeAdapter<T>)
-                            adapter(
-                                    gson.getAdapter(
-                                            TypeToken.get(wrapped.getActualTypeArguments()[0])))
-                    : null;
-        }
-
-        private static <V> TypeAdapter<Optional<V>> adapter(TypeAdapter<V> inner) {
-            return new TypeAdapter<>() {
-                @Override
-                public void write(JsonWriter out, Optional<V> value) throws IOException {
-                    if (value.isPresent()) {
-                        inner.write(out, value.get());
-                    } else {
-                        JsonWriter _ = out.nullValue();
-                    }
-                }
-
-                @Override
-                public Optional<V> read(JsonReader in) throws IOException {
-                    if (in.peek() == JsonToken.NULL) {
-                        in.nextNull();
-                        return Optional.empty();
-                    }
-                    return Optional.of(inner.read(in));
-                }
-            };
-        }
-    }
-
-    /** Uses the record's simple name as the action's kind. */
-    private static final class ActionAdapter
-            implements JsonSerializer<Action>, JsonDeserializer<Action> {
-
-        @Override
-        public JsonElement serialize(Action action, Type type, JsonSerializationContext context) {
-            JsonObject json = context.serialize(action, action.getClass()).getAsJsonObject();
-            json.addProperty(KIND, action.getClass().getSimpleName());
-            return json;
-        }
-
-        @Override
-        public Action deserialize(JsonElement json, Type type, JsonDeserializationContext context) {
-            JsonElement kind = json.getAsJsonObject().get(KIND);
-            for (Class<?> each : Action.class.getPermittedSubclasses()) {
-                if (kind != null && each.getSimpleName().equals(kind.getAsString())) {
-                    return (Action) context.deserialize(json, each);
-                }
-            }
-            throw new JsonParseException("there is no action " + kind);
-        }
+        return Json.read(text, type);
     }
 }

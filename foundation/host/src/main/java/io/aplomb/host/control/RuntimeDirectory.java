@@ -2,15 +2,12 @@ package io.aplomb.host.control;
 
 import io.aplomb.host.process.StateLocation;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,11 +26,7 @@ public final class RuntimeDirectory {
 
     private static final String NAME = "aplomb";
     private static final Path SYSTEM_DIRECTORY = Path.of("/run/aplomb");
-    private static final Path USER_DIRECTORIES = Path.of("/run/user");
     private static final Path TEMPORARY = Path.of("/tmp");
-
-    /** There is one per logged-in user; real machines have far fewer. */
-    private static final int MAX_DIRECTORIES = 256;
 
     private RuntimeDirectory() {}
 
@@ -59,14 +52,20 @@ public final class RuntimeDirectory {
                         : Path.of(runtime, NAME));
     }
 
-    /** Returns the directories to search for processes. Root sees those of all users. */
-    static List<Path> all(Map<String, String> environment) {
-        List<Path> directories = new ArrayList<>(of(environment).stream().toList());
-        if (isRoot() && named(environment).isEmpty()) {
-            directories.addAll(inside(USER_DIRECTORIES, "*", NAME));
-            directories.addAll(inside(TEMPORARY, NAME + "-*", ""));
+    /**
+     * Returns the directory in which to look for processes. Unless the environment names it, it
+     * must be private, so that no other user can pose as a process of this one.
+     */
+    static Optional<Path> trusted(Map<String, String> environment) {
+        Optional<Path> directory = of(environment);
+        try {
+            if (directory.isPresent() && named(environment).isEmpty()) {
+                checkPrivate(directory.get());
+            }
+            return directory;
+        } catch (IOException missingOrForeign) {
+            return Optional.empty();
         }
-        return directories;
     }
 
     /**
@@ -91,29 +90,13 @@ public final class RuntimeDirectory {
         return System.getProperty("user.name", "").equals("root");
     }
 
-    private static List<Path> inside(Path directory, String pattern, String below) {
-        List<Path> found = new ArrayList<>();
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, pattern)) {
-            for (Path entry : entries) {
-                Path candidate = below.isEmpty() ? entry : entry.resolve(below);
-                if (found.size() < MAX_DIRECTORIES
-                        && Files.isDirectory(candidate, LinkOption.NOFOLLOW_LINKS)) {
-                    found.add(candidate);
-                }
-            }
-        } catch (IOException unreadable) {
-            return found;
-        }
-        return found;
-    }
-
     /**
      * Creates the directory if it is missing.
      *
      * @throws IOException if that fails, or if other users could place sockets in it; in /tmp
      *     another user may have created it first
      */
-    static void create(Path directory) throws IOException {
+    public static void create(Path directory) throws IOException {
         if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             Path parent = directory.getParent();
             if (parent != null) {
@@ -125,6 +108,10 @@ public final class RuntimeDirectory {
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString(permissions)));
         }
+        checkPrivate(directory);
+    }
+
+    private static void checkPrivate(Path directory) throws IOException {
         PosixFileAttributes attributes =
                 Files.readAttributes(
                         directory, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);

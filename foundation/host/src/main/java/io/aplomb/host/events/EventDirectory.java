@@ -1,6 +1,8 @@
 package io.aplomb.host.events;
 
 import io.aplomb.host.process.StateLocation;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -35,5 +37,14 @@ public final class EventDirectory {
     /** Returns the event directory within a state directory. */
     public static Path inState(Path state) {
         return state.resolve("events");
+    }
+
+    /** Creates the directory if it is missing, and returns whether it exists now. */
+    public static boolean create(Path directory) {
+        try {
+            return Files.isDirectory(Files.createDirectories(directory));
+        } catch (IOException refused) {
+            return false;
+        }
     }
 }

@@ -82,7 +82,8 @@ public final class ConfigurationCheck {
         return new ActionOutcome(outcome.done(), check.restrict(outcome.text()));
     }
 
-    static boolean isRunning() {
+    /** Returns whether the calling thread is running a check. */
+    public static boolean isRunning() {
         return CURRENT.isBound();
     }
 

@@ -65,6 +65,11 @@ public final class Daemon {
         }
     }
 
+    /** Returns whether {@link #launch} started the process that has this environment. */
+    public static boolean isChild(Map<String, String> environment) {
+        return environment.containsKey(MARKER);
+    }
+
     /** Returns the pipe to the waiting parent, if {@link #launch} started this process. */
     public static Optional<Child> child(Map<String, String> environment) {
         String pipe = environment.get(MARKER);

@@ -82,6 +82,38 @@ public final class Privileges {
         return drops ? uid : OptionalInt.empty();
     }
 
+    /**
+     * Returns the numeric identity that this process can switch to, in which a user without a group
+     * has its primary group, or else the group with its own number. Both IDs are -1 if there is
+     * nothing to switch to.
+     *
+     * @throws IOException if a name is unknown
+     */
+    public static Identity resolve(Identity identity) throws IOException {
+        OptionalInt uid = id(identity.uid(), identity.user(), USERS, "user");
+        OptionalInt gid = id(identity.gid(), identity.group(), GROUPS, "group");
+        if (gid.isEmpty() && uid.isPresent()) {
+            gid = OptionalInt.of(primaryGroup(uid.getAsInt()));
+        }
+        return Processes.getuid() != ROOT
+                        || isMissing(gid, IdMap.groups())
+                        || isMissing(uid, IdMap.users())
+                ? new Identity(null, null, -1, -1)
+                : new Identity(null, null, uid.orElse(-1), gid.orElse(-1));
+    }
+
+    private static int primaryGroup(int uid) throws IOException {
+        return Files.readAllLines(USERS, StandardCharsets.ISO_8859_1).stream()
+                .map(line -> line.split(":", -1))
+                .filter(
+                        fields ->
+                                fields.length > ID_FIELD + 1
+                                        && fields[ID_FIELD].equals(Integer.toString(uid)))
+                .map(fields -> Integer.valueOf(fields[ID_FIELD + 1]))
+                .findFirst()
+                .orElse(uid);
+    }
+
     private static boolean isMissing(OptionalInt id, IdMap idMap) {
         return id.isPresent() && !idMap.has(id.getAsInt());
     }

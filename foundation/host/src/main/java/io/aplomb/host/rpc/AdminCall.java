@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -27,6 +28,7 @@ final class AdminCall {
 
     private final SocketChannel channel;
     private final AdminHandler handler;
+    private final Operations operations;
     private final OutputStream toCaller;
 
     /** Sentinel that marks the end of the stream in the reply queue. */
@@ -38,7 +40,8 @@ final class AdminCall {
      */
     private final BlockingQueue<Frame> replies = new ArrayBlockingQueue<>(2);
 
-    AdminCall(SocketChannel channel, AdminHandler handler) {
+    AdminCall(SocketChannel channel, AdminHandler handler, Operations operations) {
+        this.operations = operations;
         this.channel = channel;
         this.handler = handler;
         this.toCaller = new ChannelOutput(channel);
@@ -70,6 +73,10 @@ final class AdminCall {
         InputStream in = new BufferedInputStream(Channels.newInputStream(channel));
         Frame first = Frame.read(in);
         if (first == null) {
+            return;
+        }
+        if (first.kind() == Frame.Kind.CALL) {
+            operations.answer(first, List.of()).frame().write(toCaller);
             return;
         }
         AdminRequest request;

@@ -9,8 +9,12 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.attribute.UserPrincipalLookupService;
 import java.util.Optional;
+import jdk.net.ExtendedSocketOptions;
 
 /** Client for the admin socket. */
 public final class AdminClient {
@@ -50,7 +54,30 @@ public final class AdminClient {
         }
     }
 
-    private static SocketChannel connect(Path socket) throws IOException {
+    /**
+     * Connects to a server of root, of this user, or of the owner of the socket's directory. The
+     * caller chose that directory, and so trusts its owner.
+     */
+    static SocketChannel connect(Path socket) throws IOException {
+        SocketChannel channel = open(socket);
+        try {
+            UserPrincipal peer = channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user();
+            UserPrincipalLookupService users =
+                    socket.getFileSystem().getUserPrincipalLookupService();
+            if (peer.equals(Files.getOwner(socket.toAbsolutePath().resolveSibling(".")))
+                    || peer.equals(users.lookupPrincipalByName("0"))
+                    || peer.getName().equals(System.getProperty("user.name"))) {
+                return channel;
+            }
+            throw new IOException(
+                    socket + ": the process that listens there belongs to " + peer.getName());
+        } catch (IOException refused) {
+            channel.close();
+            throw refused;
+        }
+    }
+
+    private static SocketChannel open(Path socket) throws IOException {
         SocketChannel channel = SocketChannel.open(java.net.StandardProtocolFamily.UNIX);
         try {
             boolean _ = channel.connect(UnixDomainSocketAddress.of(socket));
@@ -60,7 +87,7 @@ public final class AdminClient {
             throw new NotListeningException(socket, notListening);
         } catch (IOException refused) {
             channel.close();
-            throw java.nio.file.Files.exists(socket)
+            throw Files.exists(socket)
                     ? new IOException(socket + ": " + refused.getMessage(), refused)
                     : new NotListeningException(socket, refused);
         }
@@ -109,7 +136,7 @@ public final class AdminClient {
                                     encode(
                                             caller.key(Long.parseLong(frame.text()))
                                                     .map(String::valueOf)));
-            case REQUEST, CONTENT, FAILED ->
+            case REQUEST, CONTENT, FAILED, CALL, RESULT, DESCRIPTORS ->
                     throw new IOException("unexpected message from the daemon: " + frame.kind());
         }
         return Optional.empty();

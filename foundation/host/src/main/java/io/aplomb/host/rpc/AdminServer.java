@@ -49,6 +49,7 @@ public final class AdminServer implements AutoCloseable {
     private final Path path;
     private final ServerSocketChannel listener;
     private final AdminHandler handler;
+    private final Operations operations;
 
     /**
      * Resolved at startup, because the process may later switch user and lose access to the socket
@@ -63,11 +64,13 @@ public final class AdminServer implements AutoCloseable {
             Path path,
             ServerSocketChannel listener,
             AdminHandler handler,
+            Operations operations,
             Set<UserPrincipal> authorizedUsers) {
         this.authorizedUsers = authorizedUsers;
         this.path = path;
         this.listener = listener;
         this.handler = handler;
+        this.operations = operations;
     }
 
     /**
@@ -77,6 +80,23 @@ public final class AdminServer implements AutoCloseable {
      *     is suitable for the operator
      */
     public static AdminServer open(Path path, AdminHandler handler) throws IOException {
+        return open(path, handler, new Operations());
+    }
+
+    /** Like {@link #open(Path, AdminHandler)}, for a process that has operations only. */
+    public static AdminServer open(Path path, Operations operations) throws IOException {
+        return open(
+                path,
+                caller -> {
+                    caller.err().println("Error: this process accepts no command lines");
+                    return 1;
+                },
+                operations);
+    }
+
+    /** Like {@link #open(Path, AdminHandler)}, for both command lines and operations. */
+    public static AdminServer open(Path path, AdminHandler handler, Operations operations)
+            throws IOException {
         if (path.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8).length
                 > MAX_PATH_BYTES) {
             throw new IOException(
@@ -99,7 +119,7 @@ public final class AdminServer implements AutoCloseable {
             listener.close();
             throw new IOException(path + ": " + refused.getMessage(), refused);
         }
-        AdminServer server = new AdminServer(path, listener, handler, authorizedUsers);
+        AdminServer server = new AdminServer(path, listener, handler, operations, authorizedUsers);
         Thread.ofVirtual().name("admin").start(server::serve);
         return server;
     }
@@ -151,7 +171,7 @@ public final class AdminServer implements AutoCloseable {
     private void handleConnection(SocketChannel caller) {
         try (caller) {
             if (isAuthorized(caller)) {
-                new AdminCall(caller, handler).run();
+                new AdminCall(caller, handler, operations).run();
             } else {
                 new Frame(Frame.Kind.ERR, "Error: permission denied\n".getBytes(UTF_8))
                         .write(java.nio.channels.Channels.newOutputStream(caller));

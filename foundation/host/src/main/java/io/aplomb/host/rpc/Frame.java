@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,12 +50,20 @@ record Frame(Kind kind, byte[] content) {
         WRITE,
         /** Either direction: the content of a file, or other requested text. */
         CONTENT,
-        /** Client to server: the reason why a request failed. */
+        /** Either direction: the reason why a request failed. */
         FAILED,
         /** Server to client: a prompt. The first byte indicates whether the input is secret. */
         ASK,
         /** Server to client: the number of milliseconds to wait for a key press. */
-        KEY
+        KEY,
+        /**
+         * Client to server, instead of a command line: the version, an operation and its request.
+         */
+        CALL,
+        /** Server to client: the response to a call. */
+        RESULT,
+        /** Either direction: no content, but file descriptors for the next call or response. */
+        DESCRIPTORS
     }
 
     static Frame of(Kind kind, String text) {
@@ -66,13 +75,16 @@ record Frame(Kind kind, byte[] content) {
     }
 
     void write(OutputStream out) throws IOException {
-        ByteArrayOutputStream buffer = new ByteArrayOutputStream(content.length + 5);
-        DataOutputStream data = new DataOutputStream(buffer);
-        data.writeByte(kind.ordinal());
-        data.writeInt(content.length);
-        data.write(content);
-        out.write(buffer.toByteArray());
+        out.write(bytes());
         out.flush();
+    }
+
+    byte[] bytes() {
+        return ByteBuffer.allocate(1 + Integer.BYTES + content.length)
+                .put((byte) kind.ordinal())
+                .putInt(content.length)
+                .put(content)
+                .array();
     }
 
     /**
@@ -81,6 +93,10 @@ record Frame(Kind kind, byte[] content) {
      * @throws IOException if the frame is malformed or truncated
      */
     static @Nullable Frame read(InputStream in) throws IOException {
+        return read(in, MAX_BYTES);
+    }
+
+    static @Nullable Frame read(InputStream in, int limitBytes) throws IOException {
         int kind = in.read();
         if (kind < 0) {
             return null;
@@ -89,7 +105,7 @@ record Frame(Kind kind, byte[] content) {
             throw new IOException("unknown message kind " + kind);
         }
         int length = new DataInputStream(in).readInt();
-        if (length < 0 || length > MAX_BYTES) {
+        if (length < 0 || length > limitBytes) {
             throw new IOException("a message of " + length + " bytes is too long");
         }
         byte[] content = in.readNBytes(length);
@@ -97,6 +113,32 @@ record Frame(Kind kind, byte[] content) {
             throw new EOFException("the message is truncated");
         }
         return new Frame(Kind.values()[kind], content);
+    }
+
+    /** The content of a {@link Kind#CALL} frame. */
+    record Call(String operation, String json) {}
+
+    static <Q> Frame call(Operation<Q, ?> operation, Q request) {
+        return of(Kind.CALL, VERSION + " " + operation.name() + " " + Json.write(request));
+    }
+
+    Call call() throws IOException {
+        String[] parts = text().split(" ", 3);
+        if (kind != Kind.CALL || parts.length < 3 || !parts[0].equals(Integer.toString(VERSION))) {
+            throw new IOException("the two processes use different versions of the local protocol");
+        }
+        return new Call(parts[1], parts[2]);
+    }
+
+    /** Decodes the answer to a call, which is null if the server has closed the connection. */
+    static <R> R result(Operation<?, R> operation, @Nullable Frame answer) throws IOException {
+        if (answer == null) {
+            throw new EOFException("the process closed the connection before replying");
+        }
+        if (answer.kind() != Kind.RESULT) {
+            throw new RpcClient.CallFailedException(answer.text());
+        }
+        return Json.read(answer.text(), operation.response());
     }
 
     static Frame request(AdminRequest request) {

@@ -1,6 +1,7 @@
 /**
- * Admin socket of the daemon: a unix socket that only its owner and root may use. Each connection
- * carries one command line and its output.
+ * The local protocol, on unix sockets that only their owner and root may use. Each side checks the
+ * other's credentials. A connection carries typed {@link io.aplomb.host.rpc.Operation} calls
+ * between processes, or one command line of a user and its output.
  *
  * <p>The daemon never opens a file on behalf of a client. It asks the client process to do so, so
  * that the client's permissions and working directory apply.

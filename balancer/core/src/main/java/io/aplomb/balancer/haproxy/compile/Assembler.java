@@ -8,6 +8,7 @@ import io.aplomb.balancer.model.Captures;
 import io.aplomb.balancer.model.CookiePersistence;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.ErrorReplies;
+import io.aplomb.balancer.model.HoldLimits;
 import io.aplomb.balancer.model.LogForward;
 import io.aplomb.balancer.model.LogRing;
 import io.aplomb.balancer.model.LogServices;
@@ -17,6 +18,7 @@ import io.aplomb.balancer.model.Monitor;
 import io.aplomb.balancer.model.PeersSection;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.model.RouteName;
 import io.aplomb.balancer.model.RuleSets;
 import io.aplomb.balancer.model.RuntimeParser;
 import io.aplomb.balancer.model.Server;
@@ -298,10 +300,11 @@ final class Assembler {
 
     private BackendPart backend(ProxyDraft draft) {
         BackendDraft backend = draft.backend;
+        List<Server> servers = servers(backend);
         return new BackendPart(
                 backend.balance,
                 backend.hashType,
-                servers(backend),
+                servers,
                 backend.useServers,
                 cookie(backend),
                 backend.persistRules,
@@ -324,7 +327,19 @@ final class Assembler {
                 backend.fastCgiApp == null
                         ? null
                         : load.shared().fastCgiApps.get(backend.fastCgiApp.text()),
-                backend.hold);
+                hold(backend, servers));
+    }
+
+    private static @Nullable HoldLimits hold(BackendDraft backend, List<Server> servers) {
+        boolean routed =
+                servers.stream()
+                        .anyMatch(
+                                server ->
+                                        server.naming() != null
+                                                && RouteName.of(server.naming().name()) != null);
+        return routed && backend.hold == null && !backend.holdDisabled
+                ? HoldLimits.FOR_ROUTES
+                : backend.hold;
     }
 
     /** Returns the server state file (manual 4.2 "load-server-state-from-file"). */

@@ -76,6 +76,10 @@ final class BackendDraft {
     boolean explicitBalance;
 
     @Nullable HoldLimits hold;
+
+    /** Whether {@code no option hold} was given. */
+    boolean holdDisabled;
+
     ConnectOptions.@Nullable Source source;
     SocketDraft sockets = new SocketDraft();
     ServerDraft defaultServer = new ServerDraft();
@@ -120,6 +124,7 @@ final class BackendDraft {
         copy.serverStateName = serverStateName;
         copy.serverStateOrigin = serverStateOrigin;
         copy.hold = hold;
+        copy.holdDisabled = holdDisabled;
         copy.source = source;
         copy.sockets = sockets.copy();
         copy.defaultServer = defaultServer.copy();

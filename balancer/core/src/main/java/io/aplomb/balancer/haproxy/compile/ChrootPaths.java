@@ -7,15 +7,15 @@ import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.model.EndpointSpec;
 
 /**
- * Effect of {@code chroot} on socket paths. Aplomb does not chroot, but HAProxy connects to unix
- * sockets from inside that directory, so configurations name them relative to it (manual 4.2
- * "server", "log").
+ * Effect of {@code chroot} on socket paths. Aplomb limits file access but keeps its root directory,
+ * whereas HAProxy connects to unix sockets from inside that directory, so configurations name them
+ * relative to it (manual 4.2 "server", "log").
  */
 final class ChrootPaths {
 
     private ChrootPaths() {}
 
-    /** Reads the directory from the unfiltered tree, because the keyword has no handler. */
+    /** Reads the directory before any line that names a socket. */
     static void read(ConfigTree tree, LoadContext load) {
         for (Section global : tree.of(SectionKind.GLOBAL)) {
             for (Statement statement : global.statements()) {

@@ -40,6 +40,7 @@ final class GlobalDirectives {
                 "pidfile",
                 (line, global) ->
                         global.pidFile = ByteStrings.decodeUtf8(soleArgument(line, "a path")));
+        registry.on("chroot", (line, _) -> soleArgument(line, "a directory")); // see ChrootPaths
         registry.on("user", (line, global) -> global.user = soleArgument(line, "a user name"));
         registry.on("group", (line, global) -> global.group = soleArgument(line, "a group name"));
         registry.on("uid", (line, global) -> global.uid = number(line, "a user number"));

@@ -130,6 +130,7 @@ final class OptionDirectives {
         if (line.isModified()) {
             line.end();
             proxy.backend.hold = null;
+            proxy.backend.holdDisabled = true;
             return;
         }
         ConfigToken time = line.take("a time such as 30s");

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.Resolvers;
+import io.aplomb.balancer.model.RouteName;
 import io.aplomb.balancer.model.ServerName;
 import io.aplomb.balancer.model.ServerName.InitAddress;
 import io.aplomb.base.net.IpNetwork;
@@ -43,6 +44,10 @@ final class ServerDnsDraft {
     }
 
     ServerName build(String name) {
+        if (RouteName.of(name) != null) {
+            return new ServerName(
+                    name, List.of(new InitAddress.Deferred()), null, true, List.of(), false, false);
+        }
         return new ServerName(
                 name,
                 initAddresses(name),

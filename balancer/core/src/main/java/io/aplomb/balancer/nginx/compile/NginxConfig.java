@@ -94,6 +94,14 @@ public final class NginxConfig {
         SectionDraft global = new SectionDraft(SectionKind.GLOBAL, first, "");
         global.add(first, "h1-dialect", "rfc");
         findings.each(() -> HeadSizes.write(directives, global, findings));
+        for (Directive each : directives) {
+            if (each.is("user")) {
+                global.add(each.name(), "user", each.arguments().getFirst().text());
+                each.arguments().stream()
+                        .skip(1)
+                        .forEach(group -> global.add(each.name(), "group", group.text()));
+            }
+        }
         List<Directive> http = new ArrayList<>(directives);
         directives.stream()
                 .filter(each -> each.is("http"))

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The command line's interface to the proxy engine: loads a configuration, then starts and controls
@@ -150,6 +151,17 @@ public interface ProxyProgram {
         public Reload {
             notices = List.copyOf(notices);
         }
+
+        /** Returns a copy with additional warnings. */
+        public Reload withWarnings(List<String> warnings) {
+            return new Reload(
+                    applied,
+                    Stream.concat(
+                                    notices.stream(),
+                                    warnings.stream()
+                                            .map(text -> new Notice(Severity.WARNING, text)))
+                            .toList());
+        }
     }
 
     /** The severity of a notice, named as in HAProxy. */
@@ -166,6 +178,11 @@ public interface ProxyProgram {
 
     /** A diagnostic for the operator. The text includes the file and line. */
     record Notice(Severity severity, String text) {
+
+        /** Joins the texts of notices with line feeds. */
+        public static String texts(List<Notice> notices) {
+            return notices.stream().map(Notice::text).collect(Collectors.joining("\n"));
+        }
 
         /** Formats notices as they are printed, each with a line terminator. */
         public static String lines(List<Notice> notices) {

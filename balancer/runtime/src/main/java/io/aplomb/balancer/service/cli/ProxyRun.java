@@ -123,7 +123,7 @@ public final class ProxyRun {
         return holds ? OK : FAILED;
     }
 
-    static Setup setup(HaproxyArguments arguments, Map<String, String> environment) {
+    private static Setup setup(HaproxyArguments arguments, Map<String, String> environment) {
         Path directory = Path.of(arguments.directory().orElse("")).toAbsolutePath().normalize();
         return new Setup(
                 arguments.files().stream().map(directory::resolve).toList(),

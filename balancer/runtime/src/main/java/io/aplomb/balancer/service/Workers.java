@@ -1,0 +1,230 @@
+package io.aplomb.balancer.service;
+
+import static io.aplomb.host.rpc.Operation.EMPTY;
+
+import io.aplomb.api.route.Route;
+import io.aplomb.balancer.engine.RouteTable;
+import io.aplomb.balancer.service.WorkerProtocol.Applied;
+import io.aplomb.balancer.tls.PrivilegedFileSet;
+import io.aplomb.balancer.transport.SocketTransfer;
+import io.aplomb.host.control.ProcessRegistry;
+import io.aplomb.host.process.Daemon;
+import io.aplomb.host.process.TemporaryDirectory;
+import io.aplomb.host.rpc.DescriptorConnection;
+import io.aplomb.host.rpc.Message;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.linux.UnixSockets;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The processes of one data plane: one that accepts connections, and those that it has replaced and
+ * that still finish theirs. All of them receive the routes. Thread-safe; the supervisor serializes
+ * the methods that start or stop processes.
+ */
+final class Workers {
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.proxy");
+
+    private final Supervisor.Options options;
+    private final SupervisorFiles files;
+    private final Runnable onExit;
+    private final List<WorkerProcess> all = new CopyOnWriteArrayList<>();
+    private final AtomicReference<@Nullable WorkerProcess> serving = new AtomicReference<>();
+    private final AtomicReference<RouteTable> routes;
+
+    /**
+     * @param onExit called on a thread of its own after any process has exited
+     */
+    Workers(Supervisor.Options options, SupervisorFiles files, Runnable onExit) {
+        this.options = options;
+        this.files = files;
+        this.onExit = onExit;
+        this.routes = new AtomicReference<>(files.routes());
+    }
+
+    Optional<WorkerProcess> serving() {
+        return Optional.ofNullable(serving.get());
+    }
+
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    void routes(List<Route> latest) {
+        RouteTable before = routes.getAndUpdate(table -> table.update(latest));
+        if (!before.equals(routes.get())) {
+            all.forEach(WorkerProcess::routesChanged);
+            Thread.startVirtualThread(() -> files.saveRoutes(routes::get));
+        }
+    }
+
+    /**
+     * Adopts the processes of an earlier supervisor, and takes the sockets of the newest that still
+     * has them. A supervisor that died during a replacement may have left several that accept.
+     */
+    void adopt(ListeningSockets sockets) {
+        List<WorkerProcess> found =
+                files.workers().stream()
+                        .flatMap(each -> WorkerProcess.adopt(each).stream())
+                        .toList();
+        all.addAll(found);
+        for (WorkerProcess worker : found.reversed()) {
+            try {
+                if (serving.get() == null) {
+                    takeSockets(worker, sockets);
+                } else {
+                    retire(worker);
+                }
+            } catch (IOException unusable) {
+                LOG.warn(
+                        "stopping data plane {}: {}",
+                        worker.identity().pid(),
+                        unusable.getMessage());
+                WorkerProcess.stopAll(List.of(worker));
+            }
+        }
+        found.forEach(worker -> worker.monitor(routes::get, this::exited));
+    }
+
+    private void takeSockets(WorkerProcess worker, ListeningSockets sockets) throws IOException {
+        Message<WorkerProtocol.SocketNames> held =
+                worker.exchange(WorkerProtocol.SOCKETS, Message.of(EMPTY));
+        sockets.addAll(held.value().names(), held.descriptors());
+        if (!held.value().retired()) {
+            serving.set(worker);
+        }
+    }
+
+    /** Starts a process. If it serves, the previous one is told to finish its connections. */
+    Applied start(Deployment deployment, ListeningSockets sockets) throws IOException {
+        Path temporary = TemporaryDirectory.create("aplomb-libraries-");
+        try {
+            WorkerProcess worker =
+                    WorkerProcess.spawn(
+                            deployment, options.master().isPresent(), files.newSocket(), temporary);
+            all.add(worker);
+            save();
+            if (options.master().isEmpty()) {
+                ProcessRegistry.register(
+                        options.setup().environment(),
+                        "proxy",
+                        worker.identity().pid(),
+                        options.setup().files());
+            }
+            worker.monitor(routes::get, this::exited);
+            return activate(worker, deployment, sockets);
+        } finally {
+            SupervisorFiles.delete(temporary);
+        }
+    }
+
+    private Applied activate(WorkerProcess worker, Deployment deployment, ListeningSockets sockets)
+            throws IOException {
+        boolean serves = false;
+        try {
+            worker.sendRoutes(routes::get);
+            Applied applied = sendStart(worker, deployment, sockets);
+            serves = applied.result().applied();
+            return applied;
+        } finally {
+            if (serves) {
+                Optional.ofNullable(serving.getAndSet(worker)).ifPresent(Workers::retire);
+                if (!all.contains(worker)) {
+                    exited(worker);
+                }
+            } else {
+                WorkerProcess.stopAll(List.of(worker));
+            }
+        }
+    }
+
+    private Applied sendStart(WorkerProcess worker, Deployment deployment, ListeningSockets sockets)
+            throws IOException {
+        List<Integer> descriptors = new ArrayList<>(sockets.descriptors());
+        List<Integer> toMaster = new ArrayList<>();
+        int master = 0;
+        if (options.master().isPresent()) {
+            List<Integer> pair = UnixSockets.pair();
+            new DescriptorConnection(pair.getFirst()).serve(options.master().get());
+            toMaster.add(pair.getLast());
+            master = Math.toIntExact(ProcessHandle.current().pid());
+        }
+        descriptors.addAll(toMaster);
+        boolean background = master != 0 && Daemon.isChild(options.setup().environment());
+        try {
+            WorkerProtocol.Start start =
+                    new WorkerProtocol.Start(deployment, sockets.names(), master, background);
+            return valueOf(
+                    worker.exchange(WorkerProtocol.START, new Message<>(start, descriptors)));
+        } finally {
+            SocketTransfer.closeAll(toMaster);
+        }
+    }
+
+    /** Makes a running process load a configuration. */
+    Applied load(WorkerProcess worker, PrivilegedFileSet supplied, ListeningSockets sockets)
+            throws IOException {
+        WorkerProtocol.Load load =
+                new WorkerProtocol.Load(options.setup(), supplied, sockets.names());
+        return valueOf(
+                worker.exchange(WorkerProtocol.LOAD, new Message<>(load, sockets.descriptors())));
+    }
+
+    private static Applied valueOf(Message<Applied> response) {
+        SocketTransfer.closeAll(response.descriptors());
+        return response.value();
+    }
+
+    private static void retire(WorkerProcess worker) {
+        try {
+            var _ = worker.call(WorkerProtocol.RETIRE, EMPTY);
+        } catch (IOException failure) {
+            // A process without connections may exit before it replies.
+            LOG.debug("stopping data plane {}: {}", worker.identity().pid(), failure.getMessage());
+            WorkerProcess.stopAll(List.of(worker));
+        }
+    }
+
+    /** Sends a request to the process that serves, if any. Returns whether it was answered. */
+    <Q> boolean tell(Operation<Q, Operation.Empty> operation, Q request) {
+        WorkerProcess worker = serving.get();
+        try {
+            return worker != null && worker.call(operation, request).equals(EMPTY);
+        } catch (IOException failure) {
+            LOG.debug(
+                    "the data plane did not answer '{}': {}",
+                    operation.name(),
+                    failure.getMessage());
+            return false;
+        }
+    }
+
+    private void exited(WorkerProcess worker) {
+        all.remove(worker);
+        serving.compareAndSet(worker, null);
+        save();
+        onExit.run();
+    }
+
+    private synchronized void save() {
+        files.save(all.stream().map(WorkerProcess::identity).toList());
+    }
+
+    void stop() {
+        WorkerProcess.stopAll(List.copyOf(all));
+    }
+
+    void release() {
+        all.forEach(WorkerProcess::release);
+        serving.set(null);
+        files.saveRoutes(routes::get);
+    }
+}
