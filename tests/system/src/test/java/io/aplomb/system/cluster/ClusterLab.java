@@ -270,7 +270,7 @@ public final class ClusterLab implements AutoCloseable {
     }
 
     private static boolean namesWatchdog(String argument) {
-        return argument.startsWith("io.aplomb.cluster.watchdog.");
+        return argument.equals("io.aplomb.daemon.watchdog.WatchdogMain");
     }
 
     /** Starts the daemon of a machine. */
