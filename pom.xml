@@ -56,6 +56,7 @@
         <acme4j.version>3.5.1</acme4j.version>
         <hash4j.version>0.25.0</hash4j.version>
         <re2j.version>1.8</re2j.version>
+        <helidon.version>4.5.0</helidon.version>
         <angus-mail.version>2.0.4</angus-mail.version>
         <archunit.version>1.5.0</archunit.version>
         <assertj.version>3.27.7</assertj.version>
@@ -266,6 +267,41 @@
                 <groupId>net.bytebuddy</groupId>
                 <artifactId>byte-buddy</artifactId>
                 <version>${byte-buddy.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.helidon.webserver</groupId>
+                <artifactId>helidon-webserver</artifactId>
+                <version>${helidon.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.helidon.common</groupId>
+                <artifactId>helidon-common</artifactId>
+                <version>${helidon.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.helidon.common</groupId>
+                <artifactId>helidon-common-socket</artifactId>
+                <version>${helidon.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.helidon.common</groupId>
+                <artifactId>helidon-common-tls</artifactId>
+                <version>${helidon.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.helidon.http</groupId>
+                <artifactId>helidon-http</artifactId>
+                <version>${helidon.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.helidon.http.encoding</groupId>
+                <artifactId>helidon-http-encoding</artifactId>
+                <version>${helidon.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.helidon.http.media</groupId>
+                <artifactId>helidon-http-media</artifactId>
+                <version>${helidon.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.google.re2j</groupId>

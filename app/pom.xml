@@ -114,6 +114,7 @@
                                         <exclude>META-INF/*.RSA</exclude>
                                         <exclude>META-INF/MANIFEST.MF</exclude>
                                         <exclude>META-INF/INDEX.LIST</exclude>
+                                        <exclude>META-INF/helidon/**</exclude>
                                         <exclude>META-INF/maven/**</exclude>
                                         <exclude>META-INF/proguard/**</exclude>
                                         <exclude>META-INF/native-image/**</exclude>

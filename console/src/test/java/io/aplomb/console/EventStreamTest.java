@@ -82,6 +82,10 @@ class EventStreamTest {
             assertThat(reaches(viewer, "event: platform")).isTrue();
             assertThat(reaches(viewer, "event: patch")).isTrue();
             assertThat(reaches(viewer, "event: patch")).isTrue();
+
+            // At the end of the stream, the decoder verifies the trailer.
+            assertThat(console.tokens().remove(Role.VIEWER.label())).isTrue();
+            assertThat(reaches(viewer, "never")).isFalse();
         }
     }
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests browser sessions and their protections. */
 class SessionTest {
 
+    private static final String KEY = "Aplomb-Session-Key";
     private static final Pattern INLINE_SCRIPT =
             Pattern.compile("<script(?![^>]*\\ssrc=)|\\son[a-z]+=|javascript:");
 
@@ -50,11 +51,40 @@ class SessionTest {
         return "{\"token\":\"" + token + "\"}";
     }
 
-    private HttpResponse<String> withCookie(String cookie, String method, String path)
+    private HttpRequest.Builder withCookie(HttpResponse<?> login, String method, String path) {
+        String cookie = login.headers().firstValue("Set-Cookie").orElseThrow();
+        return console.request(method, RunningConsole.API + path, "")
+                .header("Cookie", cookie.substring(0, cookie.indexOf(';')));
+    }
+
+    private HttpResponse<String> inSession(HttpResponse<?> login, String method, String path)
             throws Exception {
-        String pair = cookie.substring(0, cookie.indexOf(';'));
         return console.send(
-                console.request(method, RunningConsole.API + path, "").header("Cookie", pair));
+                withCookie(login, method, path)
+                        .header(KEY, login.headers().firstValue(KEY).orElseThrow()));
+    }
+
+    /** A browser sends the cookie to every port of the host, so any local user can obtain it. */
+    @Test
+    void cookieOrKeyAlone_grantsNothing() throws Exception {
+        var answer =
+                console.ask(Optional.empty(), "POST", "/session", logIn(console.token(Role.ADMIN)));
+        String key = answer.headers().firstValue(KEY).orElseThrow();
+
+        assertThat(console.send(withCookie(answer, "GET", "/tokens")).statusCode()).isEqualTo(401);
+        assertThat(
+                        console.send(withCookie(answer, "GET", "/tokens").header(KEY, "guess"))
+                                .statusCode())
+                .isEqualTo(401);
+        assertThat(console.send(withCookie(answer, "GET", "/events?key=")).statusCode())
+                .isEqualTo(401);
+        assertThat(
+                        console.send(
+                                        console.request("GET", RunningConsole.API + "/tokens", "")
+                                                .header(KEY, key))
+                                .statusCode())
+                .isEqualTo(401);
+        assertThat(inSession(answer, "GET", "/tokens").statusCode()).isEqualTo(200);
     }
 
     @Test
@@ -67,13 +97,13 @@ class SessionTest {
         assertThat(cookie)
                 .startsWith("aplomb-session-" + console.port() + "=")
                 .endsWith("; Path=/; HttpOnly; SameSite=Strict");
-        assertThat(withCookie(cookie, "GET", "/logs/witness").statusCode()).isEqualTo(200);
+        assertThat(inSession(answer, "GET", "/logs/witness").statusCode()).isEqualTo(200);
 
         // The token is recreated with a lower role, which takes effect on the next request.
         assertThat(console.tokens().remove("operator")).isTrue();
         assertThat(console.tokens().add("operator", Role.VIEWER)).isPresent();
-        assertThat(withCookie(cookie, "GET", "/logs/witness").statusCode()).isEqualTo(401);
-        assertThat(withCookie(cookie, "GET", "/platform").statusCode()).isEqualTo(401);
+        assertThat(inSession(answer, "GET", "/logs/witness").statusCode()).isEqualTo(401);
+        assertThat(inSession(answer, "GET", "/platform").statusCode()).isEqualTo(401);
     }
 
     @Test
@@ -81,10 +111,9 @@ class SessionTest {
         var answer =
                 console.ask(
                         Optional.empty(), "POST", "/session", logIn(console.token(Role.VIEWER)));
-        String cookie = answer.headers().firstValue("Set-Cookie").orElseThrow();
-        assertThat(withCookie(cookie, "GET", "/session").statusCode()).isEqualTo(200);
-        assertThat(withCookie(cookie, "DELETE", "/session").statusCode()).isEqualTo(200);
-        assertThat(withCookie(cookie, "GET", "/session").statusCode()).isEqualTo(401);
+        assertThat(inSession(answer, "GET", "/session").statusCode()).isEqualTo(200);
+        assertThat(inSession(answer, "DELETE", "/session").statusCode()).isEqualTo(200);
+        assertThat(inSession(answer, "GET", "/session").statusCode()).isEqualTo(401);
     }
 
     @Test

@@ -68,7 +68,7 @@ public final class Sessions {
     /**
      * Opens a session for a token or invitation code.
      *
-     * @return the session identifier for the cookie; empty if the token is invalid
+     * @return the session identifier, each half of which is a secret; empty if the token is invalid
      */
     public synchronized Optional<String> open(String token) throws IOException {
         String tokenHash = redeemInvitation(Secret.hash(token));
@@ -87,7 +87,7 @@ public final class Sessions {
         } else if (sessions.size() >= MAX_SESSIONS) {
             sessions.remove(sessions.keySet().iterator().next());
         }
-        String identifier = Secret.generate();
+        String identifier = Secret.generate() + Secret.generate();
         sessions.put(Secret.hash(identifier), new Session(tokenHash, clock.monotonicNs()));
         return Optional.of(identifier);
     }

@@ -134,7 +134,8 @@ final class AccessOperations {
         Caller caller =
                 services.sessions().caller(identifier).orElseThrow(Authenticator::invalidToken);
         return JsonResponses.reply(caller)
-                .with("Set-Cookie", SessionCookie.set(call.request(), identifier));
+                .with("Set-Cookie", SessionCookie.set(call.request(), identifier))
+                .with(SessionCookie.KEY_FIELD, SessionCookie.key(identifier));
     }
 
     private Reply logOut(ApiCall call) {

@@ -82,6 +82,7 @@ public final class Api {
         Optional<Caller> caller = Optional.empty();
         try {
             caller = authenticator.caller(request);
+            caller.ifPresent(_ -> request.client().authenticated());
             authorize(operation, caller);
             return call(operation, request, caller, segments);
         } catch (HttpStatusException refused) {

@@ -191,7 +191,8 @@ final class OpenApi {
         session.addProperty("name", "aplomb-session");
         session.addProperty(
                 DESCRIPTION,
-                "Set by POST /session. The requested port is appended to the cookie name.");
+                "Set by POST /session. The requested port is appended to the cookie name. Valid only"
+                        + " with the header Aplomb-Session-Key of that response.");
         JsonObject schemes = new JsonObject();
         schemes.add("token", token);
         schemes.add("session", session);

@@ -3,6 +3,8 @@ package io.aplomb.console.http;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
@@ -53,5 +55,18 @@ public final class Gzip {
             } while (size == step.length);
             return bytes.toByteArray();
         }
+    }
+
+    /**
+     * Returns the bytes that end a stream: an empty final block, and the checksum and length of the
+     * uncompressed data (RFC 1952, section 2.3).
+     */
+    public static byte[] trailer(long crc32, long sizeBytes) {
+        return ByteBuffer.allocate(2 + 2 * Integer.BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(new byte[] {3, 0})
+                .putInt((int) crc32)
+                .putInt((int) sizeBytes)
+                .array();
     }
 }

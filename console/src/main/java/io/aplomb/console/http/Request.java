@@ -1,13 +1,12 @@
 package io.aplomb.console.http;
 
-import com.sun.net.httpserver.Headers;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -17,6 +16,7 @@ import java.util.regex.Pattern;
  *
  * @param path the raw, percent-encoded path
  * @param query the raw query without the question mark; empty if there is none
+ * @param fields the values of the header fields, by lower-case name
  * @param from the client's address
  * @param encrypted whether the request arrived over TLS
  */
@@ -24,10 +24,10 @@ public record Request(
         String method,
         String path,
         String query,
-        Headers headers,
+        Map<String, List<String>> fields,
         InetAddress from,
         boolean encrypted,
-        InputStream content) {
+        Client client) {
 
     /** More than any client needs; bounds the size of the parameter map. */
     private static final int MAX_PARAMETERS = 32;
@@ -36,9 +36,23 @@ public record Request(
     private static final Pattern GZIP =
             Pattern.compile("gzip(\\s*;\\s*q=(1.*|0\\.0*[1-9].*))?", Pattern.CASE_INSENSITIVE);
 
+    /** The connection on which a request arrived. */
+    public interface Client {
+        /** Reads at most this many bytes of the body. Called at most once. */
+        byte[] read(int maxBytes) throws IOException;
+
+        /** Notes that the client has valid credentials, so that strangers do not displace it. */
+        default void authenticated() {}
+    }
+
+    /** Returns all values of a header field. */
+    public List<String> values(String name) {
+        return fields.getOrDefault(name.toLowerCase(Locale.ROOT), List.of());
+    }
+
     /** Returns the first value of a header field. */
     public Optional<String> field(String name) {
-        return Optional.ofNullable(headers.getFirst(name));
+        return values(name).stream().findFirst();
     }
 
     /** Returns whether the client accepts gzip (RFC 9110, section 12.5.3). */
@@ -82,7 +96,7 @@ public record Request(
      */
     public byte[] body(int maxBytes) throws HttpStatusException {
         try {
-            byte[] body = content.readNBytes(maxBytes + 1);
+            byte[] body = client.read(maxBytes + 1);
             if (body.length > maxBytes) {
                 throw new HttpStatusException(
                         HttpStatusException.TOO_LARGE,

@@ -8,6 +8,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.zip.CRC32;
 
 /**
  * One event stream client, with a bounded queue between the sampler, which never blocks, and the
@@ -24,10 +25,16 @@ final class Viewer {
     /** An SSE comment, which keeps intermediate proxies from timing the stream out. */
     private static final byte[] HEARTBEAT = ":\n\n".getBytes(StandardCharsets.UTF_8);
 
-    private final BlockingQueue<byte[]> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
+    /** An event as text, and as it is sent. */
+    @SuppressWarnings("ArrayRecordComponent") // Chunks are never compared.
+    private record Chunk(byte[] plain, byte[] encoded) {}
+
+    private final BlockingQueue<Chunk> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
     private final BooleanSupplier allowed;
     private final boolean gzip;
-    private final byte[] heartbeat;
+    private final Chunk heartbeat;
+    private final CRC32 checksum = new CRC32();
+    private long sentBytes;
     private volatile boolean closed;
 
     /** Whether a full snapshot has been queued. Guarded by the lock of {@link Viewers}. */
@@ -40,7 +47,7 @@ final class Viewer {
     Viewer(BooleanSupplier allowed, boolean gzip) {
         this.allowed = allowed;
         this.gzip = gzip;
-        this.heartbeat = gzip ? Gzip.compressChunk(HEARTBEAT) : HEARTBEAT;
+        this.heartbeat = new Chunk(HEARTBEAT, gzip ? Gzip.compressChunk(HEARTBEAT) : HEARTBEAT);
     }
 
     boolean hasSnapshot() {
@@ -54,7 +61,7 @@ final class Viewer {
 
     /** Queues an event without blocking, and ends the stream if the queue is full. */
     void offer(ServerSentEvent event) {
-        if (!waiting.offer(event.bytes(gzip))) {
+        if (!waiting.offer(new Chunk(event.bytes(false), event.bytes(gzip)))) {
             closed = true;
         }
     }
@@ -74,13 +81,22 @@ final class Viewer {
         if (gzip) {
             sink.send(Gzip.header());
         }
-        sink.send(heartbeat);
+        send(heartbeat, sink);
         while (!closed) {
-            byte[] event = waiting.poll(HEARTBEAT_S, TimeUnit.SECONDS);
+            Chunk event = waiting.poll(HEARTBEAT_S, TimeUnit.SECONDS);
             if (closed || !allowed.getAsBoolean()) {
-                return;
+                break;
             }
-            sink.send(event == null ? heartbeat : event);
+            send(event == null ? heartbeat : event, sink);
         }
+        if (gzip) {
+            sink.send(Gzip.trailer(checksum.getValue(), sentBytes));
+        }
+    }
+
+    private void send(Chunk chunk, Sink sink) throws IOException {
+        sink.send(chunk.encoded());
+        checksum.update(chunk.plain());
+        sentBytes += chunk.plain().length;
     }
 }

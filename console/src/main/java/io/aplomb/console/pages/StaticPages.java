@@ -44,9 +44,12 @@ public final class StaticPages {
                     "lib/uPlot.esm.js", WEBJARS + "uplot/1.6.30/dist/uPlot.esm.js",
                     "lib/uPlot.min.css", WEBJARS + "uplot/1.6.30/dist/uPlot.min.css");
 
-    /** No segment may start with a dot, which prevents path traversal. */
+    /**
+     * No segment may start with a dot, which prevents path traversal. The depth is bounded because
+     * each repetition of a group uses stack.
+     */
     private static final Pattern PATH =
-            Pattern.compile("([A-Za-z0-9_-][A-Za-z0-9._-]*/)*[A-Za-z0-9_-][A-Za-z0-9._-]*");
+            Pattern.compile("([A-Za-z0-9_-][A-Za-z0-9._-]*/){0,3}[A-Za-z0-9_-][A-Za-z0-9._-]*");
 
     private static final Map<String, String> TYPES =
             Map.ofEntries(

@@ -13,6 +13,12 @@ export class ApiError extends Error {
 }
 
 const TIMEOUT_MS = 60_000; // an action may wait for a cluster to settle
+const KEY_FIELD = 'Aplomb-Session-Key';
+
+/** Returns the half of the session's secret that, unlike the cookie, no other port of this host receives. */
+export function sessionKey() {
+  return localStorage.getItem(KEY_FIELD) ?? '';
+}
 
 /**
  * Calls the API and returns the JSON response. A "not done" outcome is returned, not thrown.
@@ -22,7 +28,7 @@ export async function callApi(method, path, body, lastAttempt = method !== 'GET'
   try {
     response = await fetch('api/v1' + path, {
       method,
-      headers: body === undefined ? {} : {'Content-Type': 'application/json'},
+      headers: {[KEY_FIELD]: sessionKey(), ...(body === undefined ? {} : {'Content-Type': 'application/json'})},
       body: body === undefined ? undefined : JSON.stringify(body),
       signal: AbortSignal.timeout(TIMEOUT_MS),
     });
@@ -30,6 +36,7 @@ export async function callApi(method, path, body, lastAttempt = method !== 'GET'
     if (!lastAttempt) return callApi(method, path, body, true); // browsers abort requests when the network changes, so retry once
     throw new ApiError(0, t('error.unreachable'), t('error.unreachable.advice'));
   }
+  if (response.headers.has(KEY_FIELD)) localStorage.setItem(KEY_FIELD, response.headers.get(KEY_FIELD));
   const text = await response.text();
   let json = null;
   try {

@@ -1,6 +1,6 @@
 // Live platform updates through server-sent events, with automatic reconnection.
 
-import {callApi} from './api.js';
+import {callApi, sessionKey} from './api.js';
 import {patched} from './patch.js';
 import {change, state} from './store.js';
 
@@ -14,7 +14,7 @@ let timer = 0;
 /** Opens the event stream and keeps reconnecting until stop is called. */
 export function listen() {
   stop();
-  source = new EventSource('api/v1/events');
+  source = new EventSource('api/v1/events?key=' + sessionKey());
   source.addEventListener('platform', event => onSnapshot(JSON.parse(event.data)));
   source.addEventListener('patch', event => {
     try {

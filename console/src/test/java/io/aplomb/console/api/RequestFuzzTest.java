@@ -3,7 +3,6 @@ package io.aplomb.console.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import com.sun.net.httpserver.Headers;
 import io.aplomb.console.access.OriginCheck;
 import io.aplomb.console.access.SessionCookie;
 import io.aplomb.console.api.AccessOperations.NewToken;
@@ -14,7 +13,10 @@ import io.aplomb.console.http.Request;
 import java.io.ByteArrayInputStream;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 /**
  * Fuzz target for everything that parses client input. The committed inputs run with every build;
@@ -34,9 +36,12 @@ class RequestFuzzTest {
     @FuzzTest(maxDuration = "60s")
     void request(byte[] input) throws HttpStatusException {
         String[] lines = new String(input, StandardCharsets.ISO_8859_1).split("\n", 6);
-        Headers head = new Headers();
+        Map<String, List<String>> head =
+                new HashMap<>(Map.of("aplomb-session-key", List.of("key")));
         for (int i = 1; i < Math.min(lines.length, FIELDS.size() + 1); i++) {
-            head.set(FIELDS.get(i - 1), lines[i].replace("\r", ""));
+            head.put(
+                    FIELDS.get(i - 1).toLowerCase(Locale.ROOT),
+                    List.of(lines[i].replace("\r", "")));
         }
         String[] address = ("/" + lines[0]).split("\\?", 2);
         byte[] body = lines[lines.length - 1].getBytes(StandardCharsets.ISO_8859_1);
@@ -48,7 +53,7 @@ class RequestFuzzTest {
                         head,
                         InetAddress.getLoopbackAddress(),
                         false,
-                        new ByteArrayInputStream(body));
+                        new ByteArrayInputStream(body)::readNBytes);
         isReadOrRefused(
                 () -> {
                     assertThat(request.segments()).isNotEmpty();
