@@ -89,6 +89,7 @@ class ArchitectureTest {
                     "com.fasterxml.jackson.core.",
                     "com.google.gson.",
                     "com.google.protobuf.",
+                    "com.google.re2j.",
                     "io.aplomb.",
                     "io.netty.buffer.",
                     "org.bouncycastle.asn1.",
