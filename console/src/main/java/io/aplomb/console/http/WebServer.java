@@ -78,6 +78,8 @@ public final class WebServer implements Closeable {
             InetSocketAddress address, Optional<SSLContext> tls, Handler handler)
             throws IOException {
         HELIDON_LOG.setLevel(Level.OFF);
+        // Otherwise Helidon scans the whole jar for its extensions, which takes 13 MB.
+        System.setProperty("io.helidon.metadata.mode", "NONE");
         // Otherwise Helidon forbids deserialization in the whole process, and Ratis needs it.
         SerializationConfig.builder()
                 .onNoConfig(SerializationConfig.Action.IGNORE)
