@@ -597,6 +597,8 @@
                         <aplomb.skipFile>${maven.multiModuleProjectDirectory}/target/skipped-tests/${project.artifactId}.tsv</aplomb.skipFile>
                     </systemPropertyVariables>
                     <environmentVariables>
+                        <!-- Whoever runs these tests already runs the build of this tree. -->
+                        <APLOMB_TRUST_TREE>yes</APLOMB_TRUST_TREE>
                         <!-- Failures that tests cause stay out of the machine's event journal. -->
                         <APLOMB_EVENTS>off</APLOMB_EVENTS>
                         <!-- Test processes stay invisible to the machine's console. -->

@@ -10,13 +10,34 @@ jar_is_old() {
   [ -n "$newer" ]
 }
 
+# check_tree HOME: fails if root is about to run the build of a tree that another user can change.
+check_tree() {
+  [ "$(id -u)" = 0 ] && [ "${APLOMB_TRUST_TREE:-}" != yes ] || return 0
+  found=$(find "$1" ! -type l \( ! -user 0 -o -perm -002 -o -perm -020 ! -group 0 \) -print 2>/dev/null | head -n 1)
+  parent=$1
+  while [ -z "$found" ] && [ -n "$parent" ]; do
+    parent=${parent%/*}
+    # In a user namespace, root's directories have the owner that / has.
+    found=$(find "$parent/" -prune \( ! -user 0 ! -user "$(stat -c %u /)" -o \
+      ! -perm -1000 \( -perm -002 -o -perm -020 ! -group 0 \) \) -print)
+  done
+  [ -n "$found" ] || return 0
+  {
+    echo "aplomb: not building as root, because another user can change $found"
+    echo "        Run '$1/aplomb --version' as the owner first, install a package, or set APLOMB_TRUST_TREE=yes."
+  } >&2
+  return 1
+}
+
 # build_jar HOME JAVA_HOME JAR: a quick build without tests, with its progress on standard error.
 build_jar() {
   target=$1/app/target
   log=$target/build.log
+  check_tree "$1" || return 1
   mkdir -p "$target"
   if command -v flock >/dev/null 2>&1; then
     # If two launchers start at once, the second waits and then finds the jar built.
+    (umask 077 && : >>"$target/build.lock") # whoever can read it can hold the lock
     exec 9>"$target/build.lock"
     flock 9
     jar_is_old "$1" "$3" || return 0
@@ -44,6 +65,7 @@ example_is_old() {
 
 # build_example HOME JAVA_HOME: builds the demo's application and unpacks the Tomcat and PostgreSQL that it runs on.
 build_example() {
+  check_tree "$1" || return 1
   mkdir -p "$1/examples/progres/target"
   reason='the application of the demo'
   run_maven "$1" "$2" "$1/examples/progres/target/build.log" "$reason" -pl examples/progres || return 1

@@ -94,7 +94,8 @@ final class ProgramTable {
             Part part = part(rest.getFirst());
             return Optional.of(program(process, part, files(process.pid(), part, rest)));
         }
-        return FOREIGN.contains(process.name()) && hasTrustedName(process)
+        // The data plane of a master may be named haproxy.
+        return !own && FOREIGN.contains(process.name()) && hasTrustedName(process)
                 ? Optional.of(program(process, Part.FOREIGN, List.of()))
                 : Optional.empty();
     }

@@ -1,8 +1,9 @@
 package io.aplomb.linux;
 
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a task on a platform thread of its own: one that blocks in native code, or that changes
@@ -18,25 +19,39 @@ public final class PlatformThread {
 
     /** Waits uninterruptibly for the task, and returns its result or throws its exception. */
     public static <T> T call(String name, Task<T> task) throws IOException {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        Thread.ofPlatform()
-                .daemon()
-                .name(name)
-                .start(
-                        () -> {
-                            try {
-                                result.complete(task.run());
-                            } catch (IOException | RuntimeException | Error failure) {
-                                result.completeExceptionally(failure);
-                            }
-                        });
-        try {
-            return result.join();
-        } catch (CompletionException failure) {
-            if (failure.getCause() instanceof IOException cause) {
-                throw cause;
+        AtomicReference<@Nullable T> result = new AtomicReference<>();
+        AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+        // No future: waking a virtual thread can start a carrier, which inherits the attributes.
+        join(
+                Thread.ofPlatform()
+                        .daemon()
+                        .name(name)
+                        .start(
+                                () -> {
+                                    try {
+                                        result.set(task.run());
+                                    } catch (IOException | RuntimeException | Error thrown) {
+                                        failure.set(thrown);
+                                    }
+                                }));
+        return switch (failure.get()) {
+            case null -> Objects.requireNonNull(result.get());
+            case IOException checked -> throw checked;
+            case Throwable bug -> throw new IllegalStateException(bug);
+        };
+    }
+
+    private static void join(Thread thread) {
+        boolean interrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException later) {
+                interrupted = true;
             }
-            throw failure;
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 }

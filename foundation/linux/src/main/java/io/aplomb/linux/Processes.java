@@ -190,12 +190,61 @@ public final class Processes {
             int standardInput,
             int standardOutput)
             throws SystemCallException {
-        return spawnIsolated(
-                executable, arguments, environment, standardInput, standardOutput, Set.of());
+        return Children.start(
+                () ->
+                        isolated(
+                                executable,
+                                arguments,
+                                environment,
+                                standardInput,
+                                standardOutput,
+                                Set.of()));
     }
 
-    /** Like the other overloads, but the child also inherits the given descriptors. */
-    public static int spawnIsolated(
+    /**
+     * System calls that restrict the calling thread. They must not cause a thread to be started.
+     */
+    public interface Restriction {
+        void apply() throws SystemCallException;
+    }
+
+    /**
+     * Like {@link #spawnIsolated}, for a child that has restrictions from its first instruction on.
+     * They are applied to a thread that only starts the child, so this process is not affected.
+     *
+     * @param inherited further descriptors that the child keeps
+     */
+    public static int spawnRestricted(
+            List<String> arguments,
+            List<String> environment,
+            int standardInput,
+            Set<Integer> inherited,
+            Restriction restriction)
+            throws SystemCallException {
+        return Children.start(
+                () -> {
+                    try {
+                        return PlatformThread.call(
+                                "spawn",
+                                () -> {
+                                    restriction.apply();
+                                    return isolated(
+                                            arguments.getFirst(),
+                                            arguments,
+                                            environment,
+                                            standardInput,
+                                            STANDARD_OUTPUT,
+                                            inherited);
+                                });
+                    } catch (SystemCallException refused) {
+                        throw refused;
+                    } catch (IOException other) {
+                        throw impossible(other);
+                    }
+                });
+    }
+
+    private static int isolated(
             String executable,
             List<String> arguments,
             List<String> environment,
@@ -226,8 +275,7 @@ public final class Processes {
                     MethodHandle closeFrom = Spawn.ACTIONS_CLOSE_FROM.get();
                     int _ = (int) closeFrom.invokeExact(state, actions, last + 1);
                 }
-                return Children.start(
-                        () -> spawn(arena, actions, true, executable, arguments, environment));
+                return spawn(arena, actions, true, executable, arguments, environment);
             } finally {
                 int _ = (int) Spawn.ACTIONS_DESTROY.invokeExact(state, actions);
             }

@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -200,6 +201,7 @@ class DataPlaneTest {
 
         assertThat(pid()).isNotEqualTo(first);
         assertThat(get()).contains("x-map: private-content");
+        assertOnlyTheDataPlaneIsConfined();
         assertThat(ask(check)).contains("done=false");
         secret("edit", text.formatted("", port, hidden).replace("map(", "map_ip("));
         assertThat(ask(check)).contains("done=false", "withheld").doesNotContain("private-content");
@@ -263,6 +265,24 @@ class DataPlaneTest {
                     .containsPattern("CapPrm:\t0+\n")
                     .containsPattern("Groups:\\s*\n");
         }
+    }
+
+    /** A thread that the confined spawning thread had started would have inherited its limits. */
+    private void assertOnlyTheDataPlaneIsConfined() throws IOException {
+        Set<String> flags = new HashSet<>();
+        try (Stream<Path> threads =
+                Files.list(Path.of("/proc/" + supervisors.getLast().pid() + "/task"))) {
+            for (Path thread : threads.toList()) {
+                try {
+                    Files.readAllLines(thread.resolve("status")).stream()
+                            .filter(line -> line.startsWith("NoNewPrivs"))
+                            .forEach(flags::add);
+                } catch (IOException ended) {
+                    // The thread no longer runs.
+                }
+            }
+        }
+        assertThat(flags).hasSize(1);
     }
 
     private long killDataPlane(long pid) throws Exception {

@@ -2,8 +2,11 @@ package io.aplomb.system;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aplomb.linux.Processes;
 import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -245,6 +248,43 @@ class LauncherTest {
             proxy.destroy();
         }
         assertThat(proxy.waitFor()).isZero();
+    }
+
+    @Test
+    @SystemTest
+    void launcher_asRootInATreeThatOthersCanChange_doesNotBuild() throws Exception {
+        assumeTrue(Processes.getuid() == 0, "needs root");
+        Path tree =
+                Files.createDirectories(directory.resolve("parent/tree/build-tools")).getParent();
+        for (String name :
+                List.of(
+                        "aplomb",
+                        "build-tools/find-jdk.sh",
+                        "build-tools/launch.sh",
+                        "build-tools/build-jar.sh")) {
+            Files.setAttribute(
+                    Files.copy(ProjectDirectory.root().resolve(name), tree.resolve(name)),
+                    "unix:mode",
+                    0755);
+        }
+        Path mark = directory.resolve("built");
+        Path build =
+                Files.setAttribute(
+                        Files.writeString(
+                                tree.resolve("mvnw"), "#!/bin/sh\n: >" + mark + "; exit 1\n"),
+                        "unix:mode",
+                        0755);
+        Map<String, String> environment = Map.of("APLOMB_TRUST_TREE", "");
+
+        for (Path foreign : List.of(build, directory.resolve("parent"))) {
+            Files.setAttribute(foreign, "unix:uid", 65_534);
+            assertThat(run(environment, tree + "/aplomb", "--version").err())
+                    .contains("another user can change " + foreign);
+            assertThat(mark).doesNotExist();
+            Files.setAttribute(foreign, "unix:uid", 0);
+        }
+        assertThat(run(environment, tree + "/aplomb", "--version").err()).contains("building");
+        assertThat(mark).exists();
     }
 
     private Result run(Map<String, String> environment, String... command)

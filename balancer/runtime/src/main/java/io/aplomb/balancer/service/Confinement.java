@@ -13,7 +13,6 @@ import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.linux.Landlock;
 import io.aplomb.linux.ProcessFlags;
 import io.aplomb.linux.Processes;
-import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -154,7 +153,7 @@ record Confinement(
                 && descriptors.containsAll(needed.descriptors);
     }
 
-    /** Returns whether {@link #restrictThread} limits file access. */
+    /** Returns whether {@link #restriction} limits file access. */
     boolean limitsFiles() {
         return !rules.isEmpty()
                 && (!allowsSetuid || Processes.getuid() == 0)
@@ -162,17 +161,21 @@ record Confinement(
     }
 
     /**
-     * Confines the calling platform thread, and with it the process that it starts next.
+     * Returns the system calls that confine a process.
      *
      * @param runtime what the JVM needs in order to start
      */
-    void restrictThread(List<Landlock.Rule> runtime) throws SystemCallException {
-        if (!allowsSetuid) {
-            ProcessFlags.forbidNewPrivileges();
-        }
-        if (limitsFiles()) {
-            Landlock.restrictThread(Stream.concat(rules.stream(), runtime.stream()).toList());
-        }
+    Processes.Restriction restriction(List<Landlock.Rule> runtime) {
+        boolean limited = limitsFiles();
+        List<Landlock.Rule> all = Stream.concat(rules.stream(), runtime.stream()).toList();
+        return () -> {
+            if (!allowsSetuid) {
+                ProcessFlags.forbidNewPrivileges();
+            }
+            if (limited) {
+                Landlock.restrictThread(all);
+            }
+        };
     }
 
     private static Set<Landlock.Rule> readRules(

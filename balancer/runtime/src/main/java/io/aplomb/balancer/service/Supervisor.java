@@ -68,6 +68,7 @@ final class Supervisor {
     /** The newest version of each file that has changed since {@link #accepted}. */
     private PrivilegedFileSet renewed = PrivilegedFileSet.EMPTY;
 
+    private boolean restarting;
     private Duration restartDelay = Duration.ZERO;
     private long startedNs = System.nanoTime();
 
@@ -293,11 +294,23 @@ final class Supervisor {
     }
 
     private void workerExited() {
-        while (!ending && !restart()) {
-            LOG.debug("the data plane is still down");
-        }
+        restartUntilServing();
         if (ending && workers.isEmpty()) {
             ended.countDown();
+        }
+    }
+
+    private synchronized void restartUntilServing() {
+        if (restarting) {
+            return; // The process of a failed attempt has exited.
+        }
+        restarting = true;
+        try {
+            while (!ending && !restart()) {
+                LOG.debug("the data plane is still down");
+            }
+        } finally {
+            restarting = false;
         }
     }
 

@@ -41,9 +41,11 @@ final class WorkerCommand {
                     "--sun-misc-unsafe-memory-access=allow",
                     "-XX:-UsePerfData");
 
-    /** The options of a daemon that also suit its data plane, unlike its heap size or collector. */
+    /**
+     * The options of a daemon that also suit its data plane, unlike its collector or startup cache.
+     */
     private static final Pattern SHARED_OPTION =
-            Pattern.compile("-D|-Xlog|-XX:(AOTCache=|.UseCompactObjectHeaders|CompileCommand=)");
+            Pattern.compile("-D|-Xlog|-XX:(.UseCompactObjectHeaders|CompileCommand=)");
 
     private static final Pattern COLLECTOR_CHOICE = Pattern.compile("\\+Use\\w+GC");
     private static final Set<String> END_OF_OPTIONS = Set.of("-jar", "-cp", "-classpath");
@@ -102,6 +104,7 @@ final class WorkerCommand {
         ownOptions().stream()
                 .filter(each -> SHARED_OPTION.matcher(each).lookingAt())
                 .forEach(options::add);
+        startupCache().ifPresent(cache -> options.add(AOT_CACHE + cache));
         String extra = deployment.setup().environment().getOrDefault("APLOMB_JAVA_OPTS", "");
         if (!COLLECTOR_CHOICE.matcher(extra).find()) {
             options.addAll(COLLECTOR);
@@ -109,6 +112,12 @@ final class WorkerCommand {
         Stream.of(extra.split("\\s+")).filter(each -> !each.isEmpty()).forEach(options::add);
         options.add("-Daplomb.name=" + deployment.kind().processName());
         return options;
+    }
+
+    /** Returns the cache that was trained on the proxy. */
+    private static Optional<Path> startupCache() {
+        return Optional.of(classPath().getFirst().resolveSibling("aplomb.aot"))
+                .filter(Files::exists);
     }
 
     private static List<String> ownOptions() {
@@ -123,9 +132,7 @@ final class WorkerCommand {
     static List<Landlock.Rule> rules(Setup setup, Path temporary) throws IOException {
         List<Path> read = new ArrayList<>(classPath());
         read.add(Path.of(System.getProperty("java.home")));
-        ownOptions().stream()
-                .filter(each -> each.startsWith(AOT_CACHE))
-                .forEach(each -> read.add(Path.of(each.substring(AOT_CACHE.length()))));
+        startupCache().ifPresent(read::add);
         List<Landlock.Rule> rules = new ArrayList<>();
         read.forEach(path -> rules.add(new Landlock.Rule(path, Landlock.Access.READ)));
         rules.add(new Landlock.Rule(java(), Landlock.Access.EXECUTE));

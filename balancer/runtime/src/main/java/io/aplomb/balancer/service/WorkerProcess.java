@@ -8,7 +8,6 @@ import io.aplomb.host.rpc.RpcClient;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.Landlock;
-import io.aplomb.linux.PlatformThread;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.ProcessDescriptor;
 import io.aplomb.linux.ProcessStatus;
@@ -81,18 +80,12 @@ final class WorkerProcess implements RpcClient {
             Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-------"));
             Descriptors.listen(listening, BACKLOG);
             int pid =
-                    PlatformThread.call(
-                            "spawn",
-                            () -> {
-                                deployment.confinement().restrictThread(runtime);
-                                return Processes.spawnIsolated(
-                                        arguments.getFirst(),
-                                        arguments,
-                                        environment,
-                                        listening,
-                                        1,
-                                        inherited);
-                            });
+                    Processes.spawnRestricted(
+                            arguments,
+                            environment,
+                            listening,
+                            inherited,
+                            deployment.confinement().restriction(runtime));
             long startTicks = ProcessTable.status(pid).map(ProcessStatus::startTicks).orElse(0L);
             return new WorkerProcess(
                     new Identity(pid, startTicks, socket, build), ProcessDescriptor.open(pid));

@@ -1,5 +1,6 @@
 package io.aplomb.host.events;
 
+import io.aplomb.host.file.PrivateFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,10 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,24 +78,12 @@ final class EventFile implements Closeable {
     }
 
     private static FileChannel append(Path file) throws IOException {
-        return openPrivate(file, StandardOpenOption.APPEND);
-    }
-
-    /** Only the owner may read the events, or take the lock and so keep a process from writing. */
-    private static FileChannel openPrivate(Path file, StandardOpenOption mode) throws IOException {
-        Set<PosixFilePermission> ownerOnly = PosixFilePermissions.fromString("rw-------");
-        if (Files.exists(file) && !Files.getPosixFilePermissions(file).equals(ownerOnly)) {
-            Files.setPosixFilePermissions(file, ownerOnly);
-        }
-        return FileChannel.open(
-                file,
-                Set.of(StandardOpenOption.CREATE, mode),
-                PosixFilePermissions.asFileAttribute(ownerOnly));
+        return PrivateFile.open(file, StandardOpenOption.APPEND);
     }
 
     /** Opens and locks a file. Returns null if it is already locked. */
     private static @Nullable FileChannel locked(Path file) throws IOException {
-        FileChannel channel = openPrivate(file, StandardOpenOption.WRITE);
+        FileChannel channel = PrivateFile.open(file, StandardOpenOption.WRITE);
         FileLock taken = null;
         try {
             taken = channel.tryLock();

@@ -134,6 +134,20 @@ class ControlSocketTest {
     }
 
     @Test
+    void socket_inTheDirectoryOfAnotherUser_isNotBelieved() throws IOException {
+        Path foreign = Files.createTempDirectory(Path.of("/tmp"), "aplomb-");
+        Map<String, String> named = Map.of(RuntimeDirectory.VARIABLE, foreign.toString());
+        try (ControlSocket _ =
+                ControlSocket.open(named, "forged", new FakeService("forged", "VI_1"))) {
+            assertThat(new ControlSocketDirectory(named).statuses()).hasSize(1);
+            assertThat(new ControlSocketDirectory(Map.of()).statuses())
+                    .noneMatch(status -> status.component().equals("forged"));
+        } finally {
+            Files.delete(foreign);
+        }
+    }
+
+    @Test
     void directory_dependsOnTheEnvironment() {
         assertThat(RuntimeDirectory.of(Map.of("APLOMB_RUN", "off"))).isEmpty();
         assertThat(RuntimeDirectory.of(Map.of("APLOMB_STATE", "/srv/n1")))

@@ -3,6 +3,7 @@ package io.aplomb.monitoring.node;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.AtomicFile.Mode;
 import io.aplomb.host.file.AtomicFile.Option;
+import io.aplomb.host.file.PrivateFile;
 import io.aplomb.monitoring.availability.Ledger;
 import io.aplomb.monitoring.availability.LedgerLine;
 import io.aplomb.monitoring.watch.MonitorState;
@@ -58,11 +59,7 @@ public final class MonitorFiles implements Closeable {
      */
     public static MonitorFiles open(Path directory) throws IOException {
         Files.createDirectories(directory);
-        FileChannel lock =
-                FileChannel.open(
-                        directory.resolve(LOCK),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE);
+        FileChannel lock = PrivateFile.open(directory.resolve(LOCK), StandardOpenOption.WRITE);
         FileLock taken = lock.tryLock();
         if (taken == null) {
             lock.close();
