@@ -254,8 +254,8 @@ class LauncherTest {
     @SystemTest
     void launcher_asRootInATreeThatOthersCanChange_doesNotBuild() throws Exception {
         assumeTrue(Processes.getuid() == 0, "needs root");
-        Path tree =
-                Files.createDirectories(directory.resolve("parent/tree/build-tools")).getParent();
+        Path tree = directory.resolve("parent/tree");
+        Files.createDirectories(tree.resolve("build-tools"));
         for (String name :
                 List.of(
                         "aplomb",
