@@ -13,6 +13,11 @@ jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=
 usual_collector='-XX:+UseSerialGC'
 proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX:GCTimeRatio=4'
 
+# The daemon is small rather than fast (tests/bench/footprint). It does without the optimizing compiler, and returns freed
+# memory. It maps the start-up cache at a fixed address, as its watchdog and data planes then do, so that they share its pages.
+daemon_options='-XX:TieredStopAtLevel=1 -XX:TrimNativeHeapInterval=10000 -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40
+  -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0'
+
 # launch NAME PROGRAM JAVA_HOME JAR ARGUMENT...: replaces this shell with java, which therefore keeps the file descriptors
 # and the process ID. NAME is the name by which the launcher was called, and selects the command of a drop-in replacement.
 # PROGRAM is the path of the launcher.
@@ -32,6 +37,7 @@ launch() {
     *:proxy | *:cache) jvm_options="$jvm_options $proxy_collector" ;;
     *) jvm_options="$jvm_options $usual_collector" ;;
   esac
+  [ "${1:-}" != daemon ] || jvm_options="$jvm_options $daemon_options"
   # `proxy -m MEGABYTES`: JVM limits can only be set at start-up. Half goes to the heap, half to direct buffers.
   if [ "${1:-}" = proxy ]; then
     before=

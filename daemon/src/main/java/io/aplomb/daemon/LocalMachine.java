@@ -190,6 +190,7 @@ final class LocalMachine implements EnrolHandler {
     }
 
     private void deleteClusterState() throws IOException {
+        lifecycle.clearRoutes();
         ClusterIdentity.delete(state.path());
         new NodeFiles(state.path()).deleteMembership();
         try (var entries = Files.newDirectoryStream(state.path())) {

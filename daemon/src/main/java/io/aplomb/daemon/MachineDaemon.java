@@ -10,6 +10,7 @@ import io.aplomb.daemon.service.Components;
 import io.aplomb.daemon.watchdog.VrrpSupervisor;
 import io.aplomb.host.control.ControlSocket;
 import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.control.RuntimeDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -45,7 +46,13 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         } catch (IOException hung) {
             LOG.warn("{}", hung.getMessage());
         }
-        this.components = new Components(configuration, environment, vrrp, this);
+        this.components =
+                new Components(
+                        configuration,
+                        RuntimeDirectory.of(environment).orElse(state.resolve("desks")),
+                        environment,
+                        vrrp,
+                        this);
         // Agents call this executable to reach the cluster.
         Path launcher = Path.of(System.getProperty("aplomb.program", "aplomb"));
         NodeSettings node =
@@ -64,7 +71,8 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                                                                 .statuses()
                                                                 .toArray(ComponentStatus[]::new))),
                         InstantSource.system());
-        this.socket = ControlSocket.open(environment, "cluster", new ClusterDaemonService());
+        cluster.lifecycle().followRoutes(components::routes);
+        this.socket = ControlSocket.openHosted(environment, "cluster", new ClusterDaemonService());
         LOG.info("the daemon is listening on {}", settings.state().socket());
     }
 

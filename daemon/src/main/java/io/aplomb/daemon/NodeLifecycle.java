@@ -1,5 +1,6 @@
 package io.aplomb.daemon;
 
+import io.aplomb.api.route.Route;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNodeFactory;
 import io.aplomb.host.file.AtomicFile;
@@ -7,9 +8,11 @@ import io.aplomb.host.process.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +30,9 @@ final class NodeLifecycle {
     /** Why the start at boot failed, or null if it is not being retried. Guarded by this. */
     private @Nullable String startFailure;
 
+    /** Guarded by this. */
+    private Consumer<List<Route>> routeListener = _ -> {};
+
     NodeLifecycle(StateDirectory state, ClusterNodeFactory nodes) {
         this.state = state;
         this.nodes = nodes;
@@ -37,11 +43,26 @@ final class NodeLifecycle {
         return Optional.ofNullable(running);
     }
 
+    /**
+     * Delivers the routes of the running node, and of every node that starts later, to a listener
+     * that must not block. Call this once.
+     */
+    synchronized void followRoutes(Consumer<List<Route>> listener) {
+        routeListener = listener;
+        var _ = node().map(node -> node.subscribeRoutes(listener));
+    }
+
+    /** Withdraws all routes, because the epochs of the next cluster start again. */
+    synchronized void clearRoutes() {
+        routeListener.accept(List.of());
+    }
+
     /** Starts the node unless it is already running. */
     public synchronized void start() throws IOException {
         if (running == null) {
             ClusterNode started = nodes.start(state.path());
             running = started;
+            var _ = started.subscribeRoutes(routeListener);
             new InitialTiming(state).applyWhenQuorate(started, () -> started.equals(running));
             LOG.info("node {} is running", node().map(ClusterNode::self).orElse(""));
         }

@@ -2,6 +2,7 @@ package io.aplomb.daemon.config;
 
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.host.control.ControlSocketDirectory;
+import io.aplomb.host.control.ManagedService;
 import io.aplomb.host.control.ProcessRegistry;
 import io.aplomb.host.control.ProcessStatusReport;
 import io.aplomb.host.process.StateLocation;
@@ -57,7 +58,8 @@ public final class ConfiguredProcesses {
     private static List<ConfiguredProcess> find(
             ControlSocketDirectory sockets, List<ProcessRegistry.Entry> registered) {
         List<ConfiguredProcess> found = new ArrayList<>();
-        for (ProcessStatusReport process : sockets.statuses()) {
+        for (ControlSocketDirectory.Running running : sockets.running()) {
+            ProcessStatusReport process = running.status();
             String language = LANGUAGES.get(process.component());
             if (language != null) {
                 found.add(
@@ -73,14 +75,15 @@ public final class ConfiguredProcesses {
                                                                                 entry.covers(file)))
                                         .toList(),
                                 new ControlSocketProcess(
-                                        sockets, process.component(), process.processId())));
+                                        running.service(),
+                                        process.component(),
+                                        process.processId())));
             }
         }
         return found;
     }
 
-    private record ControlSocketProcess(
-            ControlSocketDirectory sockets, String component, long processId)
+    private record ControlSocketProcess(ManagedService service, String component, long processId)
             implements ReloadableProcess {
 
         @Override
@@ -90,12 +93,12 @@ public final class ConfiguredProcesses {
 
         @Override
         public ActionOutcome check(Path file, byte[] content) throws IOException {
-            return sockets.check(processId, file, content);
+            return service.check(file, content);
         }
 
         @Override
         public ActionOutcome reload() throws IOException {
-            return sockets.reload(processId);
+            return service.reload();
         }
     }
 }

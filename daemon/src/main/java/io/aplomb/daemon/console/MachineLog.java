@@ -49,11 +49,15 @@ final class MachineLog {
         ControlSocketDirectory sockets = new ControlSocketDirectory(environment);
         List<List<LogLine>> all = new ArrayList<>();
         Set<Long> running = new HashSet<>();
-        for (ProcessStatusReport process : sockets.statuses()) {
+        for (ControlSocketDirectory.Running each : sockets.running()) {
+            ProcessStatusReport process = each.status();
+            if (process.component().equals("mon") && running.contains(process.processId())) {
+                continue; // Its lines are among those of the daemon that it runs in.
+            }
             String prefix = "%s[%d] ".formatted(process.component(), process.processId());
             try {
                 all.add(
-                        sockets.log(process.processId()).stream()
+                        each.service().log().stream()
                                 .map(line -> new LogLine(line.atMs(), prefix + line.text()))
                                 .toList());
                 running.add(process.processId());

@@ -1,5 +1,7 @@
 package io.aplomb.daemon.service;
 
+import io.aplomb.api.route.Route;
+import io.aplomb.balancer.service.DataPlane;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.watchdog.VrrpSupervisor;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * The components of a machine, one for each file that the configuration directory can hold. The
@@ -26,6 +29,7 @@ public final class Components {
      */
     private final List<ComponentSupervisor> all = new ArrayList<>();
 
+    private final List<BalancerComponent> balancers = new ArrayList<>();
     private final ComponentSupervisor virtualIps;
 
     /** The daemon, as its components see it. The methods are not called before {@link #apply}. */
@@ -41,10 +45,24 @@ public final class Components {
      * Creates the components without starting any.
      *
      * @param directory the configuration directory, which need not exist
+     * @param runtimeDirectory where the next daemon finds the data planes
      */
     public Components(
-            Path directory, Map<String, String> environment, VrrpSupervisor vrrp, Host host) {
+            Path directory,
+            Path runtimeDirectory,
+            Map<String, String> environment,
+            VrrpSupervisor vrrp,
+            Host host) {
         this.directory = directory;
+        Function<DataPlane.Kind, Component> balancer =
+                kind -> {
+                    balancers.add(
+                            new BalancerComponent(kind, directory, runtimeDirectory, environment));
+                    return balancers.getLast();
+                };
+        add("cache", "default.vcl", balancer.apply(DataPlane.Kind.VCL));
+        add("nginx", "nginx.conf", balancer.apply(DataPlane.Kind.NGINX));
+        add("balancer", "haproxy.cfg", balancer.apply(DataPlane.Kind.HAPROXY));
         this.virtualIps =
                 add(
                         "virtual-ip",
@@ -70,6 +88,14 @@ public final class Components {
     /** Reads the configuration directory, and starts, reloads and stops components accordingly. */
     public void apply() {
         all.forEach(ComponentSupervisor::apply);
+    }
+
+    /**
+     * Passes the cluster's routes to the balancers, including those that start later. Does not
+     * block.
+     */
+    public void routes(List<Route> routes) {
+        balancers.forEach(each -> each.routes(routes));
     }
 
     /** Returns the status of the configured components. Does not block. */

@@ -49,7 +49,7 @@ final class MonitorComponent implements Component {
                     file,
                     events,
                     monitor,
-                    ControlSocket.open(environment, NAME, monitor.service()));
+                    ControlSocket.openHosted(environment, NAME, monitor.service()));
         } catch (IOException | RuntimeException failed) {
             events.close();
             throw failed;

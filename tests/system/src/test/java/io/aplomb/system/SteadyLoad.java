@@ -24,7 +24,7 @@ final class SteadyLoad implements AutoCloseable {
     private static final byte[] REQUEST =
             "GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
-    private final int port;
+    private final Connector connector;
     private final List<Thread> threads = new ArrayList<>();
     private final Object lock = new Object();
     private boolean stopping;
@@ -33,12 +33,21 @@ final class SteadyLoad implements AutoCloseable {
     private final List<String> refused = new ArrayList<>();
     private final List<String> broken = new ArrayList<>();
 
-    private SteadyLoad(int port) {
-        this.port = port;
+    /** Opens a connection to the server. */
+    interface Connector {
+        Socket connect() throws IOException;
+    }
+
+    private SteadyLoad(Connector connector) {
+        this.connector = connector;
     }
 
     static SteadyLoad on(int port) {
-        SteadyLoad load = new SteadyLoad(port);
+        return through(() -> new Socket(InetAddress.getLoopbackAddress(), port));
+    }
+
+    static SteadyLoad through(Connector connector) {
+        SteadyLoad load = new SteadyLoad(connector);
         for (int i = 0; i < CLIENTS; i++) {
             load.threads.add(Thread.ofPlatform().daemon().start(load::run));
         }
@@ -49,7 +58,7 @@ final class SteadyLoad implements AutoCloseable {
         while (isRunning()) {
             Socket connection;
             try {
-                connection = new Socket(InetAddress.getLoopbackAddress(), port);
+                connection = connector.connect();
             } catch (IOException failure) {
                 recordFailure(refused, failure.toString());
                 return;

@@ -91,7 +91,7 @@ public final class DataPlane implements ManagedService {
     /**
      * Adopts the running data plane or starts one, and returns when it serves. An adopted one is
      * reloaded if its files have changed, and replaced if it runs another version of the program;
-     * if that fails, the error is logged and it keeps serving.
+     * if that fails, it keeps serving, and {@link #refusal} gives the reason.
      *
      * @throws IOException with the diagnostics, if none runs and none can be started
      */
@@ -132,6 +132,11 @@ public final class DataPlane implements ManagedService {
      */
     public void routes(List<Route> routes) {
         supervisor.routes(routes);
+    }
+
+    /** Returns why an adopted data plane kept its configuration; empty if it took the new one. */
+    public Optional<String> refusal() {
+        return supervisor.refusal();
     }
 
     /** Returns the PID of the process that accepts connections; empty while it is restarted. */

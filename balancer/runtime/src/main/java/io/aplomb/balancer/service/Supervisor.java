@@ -68,6 +68,9 @@ final class Supervisor {
     /** The newest version of each file that has changed since {@link #accepted}. */
     private PrivilegedFileSet renewed = PrivilegedFileSet.EMPTY;
 
+    /** Why an adopted data plane has kept its configuration and version. */
+    private volatile Optional<String> refusal = Optional.empty();
+
     private boolean restarting;
     private Duration restartDelay = Duration.ZERO;
     private long startedNs = System.nanoTime();
@@ -153,11 +156,14 @@ final class Supervisor {
                 }
             }
         } catch (IOException refused) {
-            LOG.error(
-                    "the data plane keeps its configuration and version: {}", refused.getMessage());
+            refusal = Optional.of(String.valueOf(refused.getMessage()));
         }
         startWatching();
         return true;
+    }
+
+    Optional<String> refusal() {
+        return refusal;
     }
 
     /** Applies the files on disk, or changes nothing. */

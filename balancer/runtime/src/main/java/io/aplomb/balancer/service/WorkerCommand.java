@@ -45,7 +45,9 @@ final class WorkerCommand {
      * The options of a daemon that also suit its data plane, unlike its collector or startup cache.
      */
     private static final Pattern SHARED_OPTION =
-            Pattern.compile("-D|-Xlog|-XX:(.UseCompactObjectHeaders|CompileCommand=)");
+            Pattern.compile(
+                    "-D|-Xlog|-XX:(.UseCompactObjectHeaders|CompileCommand="
+                            + "|.UnlockDiagnosticVMOptions|ArchiveRelocationMode=|TrimNativeHeapInterval=)");
 
     private static final Pattern COLLECTOR_CHOICE = Pattern.compile("\\+Use\\w+GC");
     private static final Set<String> END_OF_OPTIONS = Set.of("-jar", "-cp", "-classpath");

@@ -52,6 +52,9 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
                     "-XX:ReservedCodeCacheSize=32m",
                     "-XX:SweeperThreshold=50",
                     "-XX:-UsePerfData",
+                    // An AOT cache that is not relocated shares its pages with the daemon's.
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:ArchiveRelocationMode=0",
                     "-XX:+ExitOnOutOfMemoryError",
                     // for protobuf
                     "--sun-misc-unsafe-memory-access=allow",

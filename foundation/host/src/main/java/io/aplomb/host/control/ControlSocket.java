@@ -1,10 +1,12 @@
 package io.aplomb.host.control;
 
 import io.aplomb.host.rpc.AdminServer;
+import io.aplomb.host.rpc.RpcClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,10 +24,15 @@ public final class ControlSocket implements AutoCloseable {
      */
     private static final int MAX_SOCKETS_PER_PID = 64;
 
-    private final @Nullable AdminServer server;
+    /** The services of {@link #openHosted}, by the path of their socket. */
+    private static final Map<Path, ManagedService> HOSTED = new ConcurrentHashMap<>();
 
-    private ControlSocket(@Nullable AdminServer server) {
-        this.server = server;
+    private final @Nullable Listener listener;
+
+    private record Listener(Path path, AdminServer server) {}
+
+    private ControlSocket(@Nullable Listener listener) {
+        this.listener = listener;
     }
 
     /**
@@ -50,13 +57,33 @@ public final class ControlSocket implements AutoCloseable {
         }
     }
 
-    private static AdminServer listen(Path directory, String component, ManagedService service)
+    /**
+     * Like {@link #open}, for a component of a process that also manages it. Only other processes
+     * use the socket: a {@link ControlSocketDirectory} in this one calls the service directly.
+     */
+    public static ControlSocket openHosted(
+            Map<String, String> environment, String component, ManagedService service) {
+        ControlSocket socket = open(environment, component, service);
+        if (socket.listener != null) {
+            HOSTED.put(socket.listener.path(), service);
+        }
+        return socket;
+    }
+
+    /** Returns the service behind a socket. */
+    static ManagedService service(Path socket) {
+        ManagedService hosted = HOSTED.get(socket);
+        return hosted != null ? hosted : ControlOperations.remote(RpcClient.of(socket));
+    }
+
+    private static Listener listen(Path directory, String component, ManagedService service)
             throws IOException {
         String name = component + "-" + ProcessHandle.current().pid();
         for (int i = 1; true; i++) {
             Path socket = directory.resolve(i == 1 ? name + ".sock" : name + "." + i + ".sock");
             try {
-                return AdminServer.open(socket, ControlOperations.of(service));
+                return new Listener(
+                        socket, AdminServer.open(socket, ControlOperations.of(service)));
             } catch (AdminServer.SocketInUseException taken) {
                 if (i == MAX_SOCKETS_PER_PID) {
                     throw taken;
@@ -67,9 +94,10 @@ public final class ControlSocket implements AutoCloseable {
 
     @Override
     public void close() {
-        if (server != null) {
+        if (listener != null) {
+            HOSTED.remove(listener.path());
             try {
-                server.close();
+                listener.server().close();
             } catch (IOException notAllowed) {
                 // The process has changed its user. The next process of this component removes the
                 // socket.

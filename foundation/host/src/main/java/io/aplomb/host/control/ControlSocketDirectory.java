@@ -2,9 +2,7 @@ package io.aplomb.host.control;
 
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
-import io.aplomb.host.logging.LogLine;
 import io.aplomb.host.rpc.RpcClient;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,15 +35,24 @@ public final class ControlSocketDirectory {
         this.environment = Map.copyOf(environment);
     }
 
-    /** Returns the status of every process that responds, ordered by socket name. */
-    public List<ProcessStatusReport> statuses() {
-        List<Callable<ProcessStatusReport>> calls = new ArrayList<>();
+    /** A component that has responded. The components of a daemon have the same process ID. */
+    public record Running(ProcessStatusReport status, ManagedService service) {}
+
+    /** Returns every component that responds, ordered by socket name. */
+    public List<Running> running() {
+        List<Callable<Running>> calls = new ArrayList<>();
         for (Path socket : sockets()) {
-            calls.add(() -> service(socket).status());
+            ManagedService service = ControlSocket.service(socket);
+            calls.add(() -> new Running(service.status(), service));
         }
         return ParallelCalls.invokeAll(calls, STATUS_TIMEOUT).stream()
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** Returns the status of every component that responds, ordered by socket name. */
+    public List<ProcessStatusReport> statuses() {
+        return running().stream().map(Running::status).toList();
     }
 
     /** Returns the components that have only stale sockets of dead processes. */
@@ -72,7 +79,7 @@ public final class ControlSocketDirectory {
     public Optional<ActionOutcome> act(Action action, String author) {
         List<Callable<Optional<ActionOutcome>>> calls = new ArrayList<>();
         for (Path socket : sockets()) {
-            calls.add(() -> outcome(() -> service(socket).act(action, author)));
+            calls.add(() -> outcome(() -> ControlSocket.service(socket).act(action, author)));
         }
         return combine(
                 ParallelCalls.invokeAll(calls, ACTION_TIMEOUT).stream()
@@ -95,7 +102,10 @@ public final class ControlSocketDirectory {
                                                 && !ControlSocketFiles.isStale(socket))
                         .toList();
         List<Callable<Optional<ActionOutcome>>> calls = new ArrayList<>();
-        sockets.forEach(socket -> calls.add(() -> outcome(() -> service(socket).cache(command))));
+        sockets.forEach(
+                socket ->
+                        calls.add(
+                                () -> outcome(() -> ControlSocket.service(socket).cache(command))));
         List<Optional<Optional<ActionOutcome>>> results =
                 ParallelCalls.invokeAll(calls, ACTION_TIMEOUT);
         Map<Long, ActionOutcome> byProcess = new TreeMap<>();
@@ -103,7 +113,13 @@ public final class ControlSocketDirectory {
             long processId = ControlSocketFiles.pid(sockets.get(i));
             results.get(i)
                     .orElse(Optional.of(new ActionOutcome(false, "no answer")))
-                    .ifPresent(outcome -> byProcess.put(processId, outcome));
+                    .ifPresent(
+                            outcome ->
+                                    byProcess.merge(
+                                            processId,
+                                            outcome,
+                                            (one, other) ->
+                                                    combine(List.of(one, other)).orElseThrow()));
         }
         return byProcess;
     }
@@ -119,38 +135,6 @@ public final class ControlSocketDirectory {
                         String.join(
                                 "\n",
                                 outcomes.stream().map(ActionOutcome::text).distinct().toList())));
-    }
-
-    /**
-     * Makes a process reload its configuration.
-     *
-     * @throws IOException if no process with that PID responds
-     */
-    public ActionOutcome reload(long processId) throws IOException {
-        return service(socket(processId)).reload();
-    }
-
-    /**
-     * Asks a process to validate new content for one of its configuration files.
-     *
-     * @throws IOException if no process with that PID responds
-     */
-    public ActionOutcome check(long processId, Path file, byte[] content) throws IOException {
-        return service(socket(processId)).check(file, content);
-    }
-
-    /** Returns a process's recent log lines, oldest first. */
-    public List<LogLine> log(long processId) throws IOException {
-        return service(socket(processId)).log();
-    }
-
-    private Path socket(long processId) throws IOException {
-        for (Path socket : sockets()) {
-            if (ControlSocketFiles.pid(socket) == processId) {
-                return socket;
-            }
-        }
-        throw new IOException("no process %d of this program answers".formatted(processId));
     }
 
     private List<Path> sockets() {
@@ -170,9 +154,5 @@ public final class ControlSocketDirectory {
         } catch (RpcClient.CallFailedException failed) {
             return Optional.of(new ActionOutcome(false, String.valueOf(failed.getMessage())));
         }
-    }
-
-    private static ManagedService service(Path socket) {
-        return ControlOperations.remote(RpcClient.of(socket));
     }
 }

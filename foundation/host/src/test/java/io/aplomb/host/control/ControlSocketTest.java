@@ -1,7 +1,6 @@
 package io.aplomb.host.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
@@ -78,14 +77,28 @@ class ControlSocketTest {
             assertThat(sockets.act(new Action.HandOver("VI_2"), "anna"))
                     .contains(new ActionOutcome(true, "VI_2 handed over by anna"));
             assertThat(sockets.act(new Action.HandOver("VI_3"), "anna")).isEmpty();
-            assertThat(sockets.reload(OWN))
+            ManagedService service = sockets.running().getFirst().service();
+            assertThat(service).isNotInstanceOf(FakeService.class);
+            assertThat(service.reload())
                     .isEqualTo(new ActionOutcome(false, "line 3: unknown word"));
-            assertThat(sockets.check(OWN, Path.of("/a b"), new byte[] {'\n', (byte) 0xe9}))
+            assertThat(service.check(Path.of("/a b"), new byte[] {'\n', (byte) 0xe9}))
                     .isEqualTo(new ActionOutcome(true, "/a b of 2"));
-            assertThatThrownBy(() -> sockets.reload(1)).hasMessageContaining("no process 1");
         }
         assertThat(new ControlSocketDirectory(environment).statuses()).isEmpty();
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void hostedComponents_ofOneProcess_areCalledDirectly(@TempDir Path run) {
+        Map<String, String> environment = Map.of(RuntimeDirectory.VARIABLE, run.toString());
+        ManagedService first = new FakeService("mon", "none");
+        ManagedService second = new FakeService("proxy", "none");
+        try (ControlSocket _ = ControlSocket.openHosted(environment, "mon", first);
+                ControlSocket _ = ControlSocket.openHosted(environment, "proxy", second)) {
+            assertThat(new ControlSocketDirectory(environment).running())
+                    .extracting(ControlSocketDirectory.Running::service)
+                    .containsExactly(first, second);
+        }
     }
 
     @Test
