@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param alpn {@code check-alpn}
  * @param errorLimit the number of observed errors that triggers {@code onError}
  * @param failureLimit null if failed requests never suspend the server
+ * @param window null if {@code rise} and {@code fall} count consecutive results
  */
 public record ServerCheck(
         boolean enabled,
@@ -45,7 +46,8 @@ public record ServerCheck(
         boolean shutdownBackupSessionsOnUp,
         @Nullable Agent agent,
         Start start,
-        @Nullable FailureLimit failureLimit) {
+        @Nullable FailureLimit failureLimit,
+        @Nullable Window window) {
     public ServerCheck {
         alpn = List.copyOf(alpn);
     }
@@ -69,6 +71,15 @@ public record ServerCheck(
      * @param suspendMs how long it is suspended before it is tried again
      */
     public record FailureLimit(int failures, long suspendMs) {}
+
+    /**
+     * {@code check-window}: the server is up while at least {@code rise} of the latest checks
+     * succeeded.
+     *
+     * @param size the number of checks that count, up to 64
+     * @param initialSuccesses the number of successes that are assumed before the first check
+     */
+    public record Window(int size, int initialSuccesses) {}
 
     /** Layer at which live traffic is observed as a health check. */
     public enum Observe {

@@ -100,6 +100,7 @@ public final class Dispatch {
                 }
             };
 
+    private long connectTimeoutMs = -1;
     private State state = State.IDLE;
     private QueueEntry queueEntry = new QueueEntry();
     private @Nullable Ticket ticket;
@@ -371,10 +372,19 @@ public final class Dispatch {
         stream.redispatched();
     }
 
+    /** Replaces {@code timeout connect} for the next connections; -1 restores it. */
+    public void connectTimeoutMs(long timeoutMs) {
+        connectTimeoutMs = timeoutMs;
+    }
+
     private void dial() {
         state = State.DIALLING;
         stream.countServer(Counter.SESSIONS);
-        loop.armIn(deadline, backend().config().timeouts().connectMs());
+        loop.armIn(
+                deadline,
+                connectTimeoutMs >= 0
+                        ? connectTimeoutMs
+                        : backend().config().timeouts().connectMs());
         ServerRuntime target = Check.present(server, "server to dial");
         if (results != null) {
             results.start(target);

@@ -316,6 +316,7 @@ final class LoadedTlsContextsTest {
                         false,
                         null,
                         ServerCheck.Start.UP,
+                        null,
                         null);
         return new Server(
                 1,

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 public final class EsiParser {
     private static final String BOM = "\u00EF\u00BB\u00BF";
     private static final Pattern SOURCE = Pattern.compile("\\ssrc=(?:\"([^\"]*+)\"|'([^']*+)')");
+    private static final Pattern CONTINUES = Pattern.compile("\\sonerror=[\"']continue[\"']");
     private static final Pattern ABSOLUTE =
             Pattern.compile("(https?)://([^/]*+)(.*)", Pattern.DOTALL);
 
@@ -109,18 +110,20 @@ public final class EsiParser {
         } else if (tag.startsWith("<esi:include") && tag.endsWith(">") && !removing) {
             Matcher source = SOURCE.matcher(tag);
             if (source.find()) {
-                include(unescape(requireNonNullElse(source.group(1), source.group(2))));
+                include(
+                        unescape(requireNonNullElse(source.group(1), source.group(2))),
+                        CONTINUES.matcher(tag).find());
             }
         }
     }
 
-    private void include(String url) {
+    private void include(String url, boolean continues) {
         Matcher absolute = ABSOLUTE.matcher(url);
         if (!absolute.matches()) {
-            parts.add(new EsiPart.Include(null, url));
+            parts.add(new EsiPart.Include(null, url, continues));
         } else if (!absolute.group(3).isEmpty()
                 && (absolute.group(1).equals("http") || features.test("esi_ignore_https"))) {
-            parts.add(new EsiPart.Include(absolute.group(2), absolute.group(3)));
+            parts.add(new EsiPart.Include(absolute.group(2), absolute.group(3), continues));
         }
     }
 

@@ -12,8 +12,10 @@ public sealed interface EsiPart {
      *
      * @param host the host of an absolute URL, or null
      * @param target the path and query, which may be relative
+     * @param continuesOnError whether it has {@code onerror="continue"}
      */
-    record Include(@Nullable String host, String target) implements EsiPart {
+    record Include(@Nullable String host, String target, boolean continuesOnError)
+            implements EsiPart {
         /** Returns the target of the request, given that of the including document. */
         public String resolve(String parentTarget) {
             if (target.startsWith("/")) {

@@ -3,6 +3,7 @@ package io.aplomb.cache.policy;
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.cache.rules.Lifetime;
 import io.aplomb.http.HttpHead;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,9 @@ public final class BackendFetch {
     /** Set by the policy: the balancer's backend to use, or null for the one its rules chose. */
     public @Nullable String backend;
 
+    /** Set by the policy: the time to wait for a connection, or -1 for the backend's timeout. */
+    public long connectTimeoutMs = -1;
+
     /** Set by the policy: the time to wait for the head, or -1 for the backend's timeout. */
     public long firstByteTimeoutMs = -1;
 
@@ -74,6 +78,9 @@ public final class BackendFetch {
 
     /** Set by the policy: whether a gzip body is decompressed for storage. */
     public boolean gunzip;
+
+    /** Set by the policy: the filters that replace the three flags above, or null. */
+    public @Nullable List<String> filters;
 
     /** Set by the policy: the tags by which the object can be purged. */
     public Set<String> tags = Set.of();

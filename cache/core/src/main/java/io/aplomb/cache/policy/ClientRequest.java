@@ -4,6 +4,7 @@ import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.cache.rules.CacheStatus;
 import io.aplomb.cache.rules.RequestLimits;
 import io.aplomb.http.HttpHead;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ public final class ClientRequest {
     public final SampleContext context;
 
     public final Invalidator cache;
+
+    /** The time at which the request arrived, since the epoch. */
+    public final long receivedMs;
 
     /** The request that included this one, or null for a client's own. */
     public final @Nullable ClientRequest parent;
@@ -47,6 +51,21 @@ public final class ClientRequest {
 
     /** Set by the policy: whether ESI markup is delivered unprocessed. */
     public boolean skipEsi;
+
+    /** Set by the policy: the filters for the response body, or null for the default ones. */
+    public @Nullable List<String> filters;
+
+    /** Set by the policy: whether the Range field is ignored. */
+    public boolean ignoreRange;
+
+    /** Whether the body contains ESI markup, from {@code hit} and {@code deliver} on. */
+    public boolean esi;
+
+    /** The length of the body before any filter, or -1 if it is not known, in {@code deliver}. */
+    public long lengthBytes = -1;
+
+    /** Whether the body is still arriving from the server, in {@code deliver}. */
+    public boolean streaming;
 
     /** Set by the policy in {@code synth}. Also replaces the body if set in {@code deliver}. */
     public byte @Nullable [] syntheticBody;
@@ -88,6 +107,7 @@ public final class ClientRequest {
         this.context = context;
         this.cache = cache;
         this.parent = parent;
+        this.receivedMs = nowMs();
     }
 
     /** Returns the number of requests that include this one, directly or not. */

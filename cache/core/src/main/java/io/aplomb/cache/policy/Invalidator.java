@@ -6,8 +6,8 @@ import java.util.Collection;
 import java.util.function.UnaryOperator;
 
 /**
- * The operations that remove objects from a store. Each also applies to the fetches in progress.
- * Thread-safe.
+ * The operations that remove objects from a store, and its size. Each operation also applies to the
+ * fetches in progress. Thread-safe.
  */
 public interface Invalidator {
     /** Removes all variants of a key, and returns their number. */
@@ -25,4 +25,10 @@ public interface Invalidator {
 
     /** Prevents the objects that exist now and match an expression from being served. */
     void ban(Ban ban);
+
+    /** Returns the size of the store, in bytes. */
+    long sizeBytes();
+
+    /** Returns the part of that size that is in use, in bytes. */
+    long usedBytes();
 }

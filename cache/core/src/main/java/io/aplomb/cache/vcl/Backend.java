@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 public final class Backend implements Director {
     private final BackendSpec spec;
     private final String route;
+    private volatile boolean wasHealthy = true;
+    private volatile long changedMs;
+    private volatile String admin = "probe";
 
     Backend(BackendSpec spec, String route) {
         this.spec = spec;
@@ -16,6 +19,19 @@ public final class Backend implements Director {
 
     public BackendSpec spec() {
         return spec;
+    }
+
+    /** Returns the state that {@code backend.set_health} set: probe, healthy or sick. */
+    public String admin() {
+        return admin;
+    }
+
+    public void setAdmin(String state) {
+        admin = state;
+    }
+
+    boolean isForcedSick() {
+        return admin.equals("sick");
     }
 
     /** Returns the name of the balancer's backend, or {@link VclHost#CHOSEN_BACKEND}. */
@@ -41,7 +57,19 @@ public final class Backend implements Director {
         }
         ProxyFacts facts =
                 routeOrNull() == null ? context.backend() : context.proxies().backend(route);
-        return facts == null ? routeOrNull() == null : facts.usableServers() > 0;
+        boolean healthy =
+                !isForcedSick()
+                        && (facts == null ? routeOrNull() == null : facts.usableServers() > 0);
+        if (healthy != wasHealthy) {
+            changedMs = task.nowMs;
+            wasHealthy = healthy;
+        }
+        return healthy;
+    }
+
+    @Override
+    public long healthChangedMs() {
+        return changedMs;
     }
 
     @Override

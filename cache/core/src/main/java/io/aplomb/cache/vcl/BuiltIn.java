@@ -87,16 +87,15 @@ final class BuiltIn {
             sub vcl_fini { return (ok); }
             """;
 
+    static final SourceFile SOURCE =
+            new SourceFile(
+                    "<builtin>",
+                    RULES
+                            + errorPage("synth", "resp", "req")
+                            + errorPage("backend_error", "beresp", "bereq"));
+
     static final List<Declaration> DECLARATIONS =
-            Parser.parse(
-                            new SourceFile(
-                                    "<builtin>",
-                                    RULES
-                                            + errorPage("synth", "resp", "req")
-                                            + errorPage("backend_error", "beresp", "bereq")),
-                            (_, _, _) -> List.of(),
-                            new Diagnostics())
-                    .declarations();
+            Parser.parse(SOURCE, (_, _, _) -> List.of(), new Diagnostics()).declarations();
 
     private BuiltIn() {}
 

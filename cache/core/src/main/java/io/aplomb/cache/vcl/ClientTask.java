@@ -3,12 +3,15 @@ package io.aplomb.cache.vcl;
 import static java.util.Objects.requireNonNull;
 
 import io.aplomb.balancer.expr.SampleContext;
+import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.cache.policy.BackendFetch;
 import io.aplomb.cache.policy.ClientAction;
 import io.aplomb.cache.policy.ClientRequest;
 import io.aplomb.cache.policy.Policy;
+import io.aplomb.cache.rules.CacheStatus;
 import io.aplomb.cache.rules.RequestLimits;
 import io.aplomb.http.FieldName;
+import io.aplomb.http.Framing;
 import io.aplomb.http.HeadLimits;
 import io.aplomb.http.HttpHead;
 import java.util.HexFormat;
@@ -19,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientTask extends Task implements Policy.Client {
     private static final String VIA = "1.1 varnish (Aplomb)";
+
+    private static final FieldName ACCEPT_RANGES = FieldName.of("Accept-Ranges");
 
     /** Longer keys are replaced by their digest, which bounds the memory of an object's key. */
     private static final int MAX_KEY_CHARS = 512;
@@ -36,6 +41,7 @@ final class ClientTask extends Task implements Policy.Client {
     private final StringBuilder key = new StringBuilder();
     private final VclProgram entry;
     private boolean looksUp;
+    private boolean failed;
     private boolean codingAdded;
     private @Nullable HttpHead objectHead;
 
@@ -44,6 +50,9 @@ final class ClientTask extends Task implements Policy.Client {
         this.shared = shared;
         entry = program;
         director = program.defaultBackend();
+        if (shared.parent == null && shared.context.firstRequest()) {
+            shared.context.variables().set(SessionVariables.XID, Value.of(TransactionIds.next()));
+        }
     }
 
     @Override
@@ -53,6 +62,8 @@ final class ClientTask extends Task implements Policy.Client {
 
     @Override
     public ClientAction recv() {
+        id = TransactionIds.next();
+        shared.ignoreRange = !host().parameters().ranges();
         if (shared.restarts == 0) {
             prepareRequest();
             rememberRequest();
@@ -167,7 +178,7 @@ final class ClientTask extends Task implements Policy.Client {
             return result(action);
         }
         Backend backend = director == null ? null : director.resolve(this);
-        if (backend == null) {
+        if (backend == null || backend.isForcedSick()) {
             return new ClientAction.Synth(503, reasonOf(503));
         }
         shared.backend = backend.routeOrNull();
@@ -193,13 +204,34 @@ final class ClientTask extends Task implements Policy.Client {
         if (!response.contains(FieldName.AGE)) {
             response.add(FieldName.AGE, "0");
         }
-        longStatus = 0;
+        if (response.status() == 200
+                && shared.status != CacheStatus.BYPASS
+                && !shared.ignoreRange) {
+            response.set(ACCEPT_RANGES, "bytes");
+        }
+        longStatus =
+                response.contains(LONG_STATUS)
+                        ? Integer.parseInt(
+                                response.firstValue(LONG_STATUS)
+                                        .replaceFirst("^(?!\\d{1,5}$).*", "0"))
+                        : 0;
+        if (longStatus > 0) {
+            response.remove(LONG_STATUS);
+        }
+        if (shared.lengthBytes >= 0 && Filters.isWhole(response)) {
+            Framing.declare(response, shared.lengthBytes);
+        }
         return result(step(Hook.DELIVER));
     }
 
     @Override
     public ClientAction synth() {
         startSynthetic();
+        if (failed) {
+            failed = false;
+            shared.response.set(FieldName.CONNECTION, "close");
+            restoreRequest();
+        }
         shared.response.set(X_VARNISH, Long.toString(id));
         Action action = step(Hook.SYNTH);
         byte[] body = takeBody();
@@ -210,6 +242,14 @@ final class ClientTask extends Task implements Policy.Client {
     @Override
     public Policy.Fetch fetch(BackendFetch fetch) {
         return new FetchTask(this, fetch);
+    }
+
+    private void restoreRequest() {
+        try {
+            rollback();
+        } catch (VclFailure failure) {
+            host().warn(String.valueOf(failure.getMessage()));
+        }
     }
 
     private Action step(Hook hook) {
@@ -230,7 +270,10 @@ final class ClientTask extends Task implements Policy.Client {
             case PIPE -> ClientAction.Step.PIPE;
             case PURGE -> ClientAction.Step.PURGE;
             case RESTART -> ClientAction.Step.RESTART;
-            case FAIL -> new ClientAction.Synth(503, "VCL failed");
+            case FAIL -> {
+                failed = true;
+                yield new ClientAction.Synth(503, "VCL failed");
+            }
             case SYNTH -> {
                 longStatus = actionStatus;
                 yield new ClientAction.Synth(actionStatus % 1000, actionReason());
@@ -253,7 +296,7 @@ final class ClientTask extends Task implements Policy.Client {
     }
 
     boolean canEsi() {
-        return shared.object != null && shared.object.isEsi();
+        return shared.esi;
     }
 
     /** Returns the head of {@code obj}, which is decoded only if the program reads it. */

@@ -11,4 +11,11 @@ interface Director {
     @Nullable Backend resolve(Task task);
 
     boolean isHealthy(Task task);
+
+    /**
+     * Returns the time since the epoch at which {@link #isHealthy} last gave another answer, or 0.
+     */
+    default long healthChangedMs() {
+        return 0;
+    }
 }

@@ -36,14 +36,13 @@ final class FetchTask extends Task implements Policy.Fetch {
     /** The backend that the director selected. */
     @Nullable Backend backend;
 
-    /** The timeouts that VCL set; 0 for those of the backend. */
-    long firstByteMs;
-
-    long betweenBytesMs;
+    /** The time at which {@code beresp} arrived or was made. */
+    long respondedMs;
 
     FetchTask(ClientTask client, BackendFetch shared) {
         super(client.program, shared.nowMs());
         this.shared = shared;
+        shared.sendsBody = shared.kind != BackendFetch.Kind.BACKGROUND;
         hitForMiss = client.shared.hitForMiss;
         hitForPass = client.shared.hitForPass;
         director = client.director;
@@ -58,11 +57,16 @@ final class FetchTask extends Task implements Policy.Fetch {
 
     @Override
     public FetchAction request() {
+        id = TransactionIds.next();
+        shared.request.set(X_VARNISH, Long.toString(id));
         if (shared.retries == 0) {
+            if (shared.kind != BackendFetch.Kind.PASS) {
+                shared.request.remove(FieldName.CACHE_CONTROL);
+            }
             if (shared.kind != BackendFetch.Kind.PASS && host().parameters().gzip()) {
                 shared.request.set(FieldName.ACCEPT_ENCODING, "gzip");
             }
-            shared.request.add(X_VARNISH, Long.toString(id));
+
             rememberRequest();
         }
         backend = null;
@@ -73,7 +77,7 @@ final class FetchTask extends Task implements Policy.Fetch {
     private FetchAction selectBackend() {
         Backend chosen = director == null ? null : director.resolve(this);
         backend = chosen;
-        if (chosen == null) {
+        if (chosen == null || chosen.isForcedSick()) {
             return FAILED;
         }
         BackendSpec spec = chosen.spec();
@@ -81,30 +85,17 @@ final class FetchTask extends Task implements Policy.Fetch {
         if (!shared.request.contains(FieldName.HOST) && spec.host() != null) {
             shared.request.set(FieldName.HOST, spec.hostHeader());
         }
-        shared.firstByteTimeoutMs =
-                timeoutMs(firstByteMs, spec.timeouts().firstByteMs(), "first_byte_timeout", spec);
-        shared.betweenBytesTimeoutMs =
-                timeoutMs(
-                        betweenBytesMs,
-                        spec.timeouts().betweenBytesMs(),
-                        "between_bytes_timeout",
-                        spec);
+        shared.connectTimeoutMs = FetchTimeout.CONNECT.forFetch(this, spec);
+        shared.firstByteTimeoutMs = FetchTimeout.FIRST_BYTE.forFetch(this, spec);
+        shared.betweenBytesTimeoutMs = FetchTimeout.BETWEEN_BYTES.forFetch(this, spec);
         return FetchAction.Step.FETCH;
-    }
-
-    /** A backend that the balancer defines keeps the balancer's timeouts. */
-    private long timeoutMs(long setMs, long declaredMs, String parameter, BackendSpec spec) {
-        return setMs > 0
-                ? setMs
-                : declaredMs > 0 || spec.host() == null
-                        ? declaredMs
-                        : host().parameters().durationMs(parameter);
     }
 
     @Override
     public FetchAction response() {
         HttpHead response = shared.response;
         response.remove(FETCH_ID);
+        response.remove(LONG_STATUS);
         if (response.reason().isEmpty()) {
             response.setStatus(response.status(), reasonOf(response.status()));
         }
@@ -119,6 +110,9 @@ final class FetchTask extends Task implements Policy.Fetch {
                         ? new Lifetime(shared.nowMs(), 0, 0, 0, 0)
                         : defaultLifetime(control, shared.nowMs()));
         Action action = run(Hook.BACKEND_RESPONSE);
+        if (action == Action.DELIVER && !Filters.prepareFetch(this)) {
+            return FAILED;
+        }
         if (action == Action.DELIVER && !isUncacheable()) {
             prepareObject();
         }
@@ -143,6 +137,8 @@ final class FetchTask extends Task implements Policy.Fetch {
         shared.lifetime = lifetime;
         shared.gzip = false;
         shared.gunzip = false;
+        shared.filters = null;
+        respondedMs = shared.nowMs();
         longStatus = 0;
     }
 
@@ -174,6 +170,9 @@ final class FetchTask extends Task implements Policy.Fetch {
     private void prepareObject() {
         HttpHead response = shared.response;
         response.set(FETCH_ID, Long.toString(id));
+        if (longStatus > 999) {
+            response.set(LONG_STATUS, Integer.toString(longStatus));
+        }
         if (program.imports("xkey")) {
             shared.tags =
                     Modules.tags(

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.zip.Deflater;
 import org.jspecify.annotations.Nullable;
 
 /** The values of the run-time parameters of varnishd(1). Immutable. */
@@ -36,7 +37,8 @@ public final class Parameters {
                     "esi_disable_xml_check",
                     "esi_ignore_other_elements",
                     "esi_ignore_https",
-                    "esi_remove_bom");
+                    "esi_remove_bom",
+                    "esi_include_onerror");
 
     private static final Set<String> IGNORED_FEATURES =
             Set.of(
@@ -44,7 +46,8 @@ public final class Parameters {
                     "no_coredump",
                     "wait_silo",
                     "busy_stats_rate",
-                    "validate_headers");
+                    "validate_headers",
+                    "https_scheme");
 
     /**
      * Parameters that tune Varnish's threads, memory, logs or C compiler, which have no
@@ -53,16 +56,18 @@ public final class Parameters {
     private static final Pattern TUNING =
             Pattern.compile(
                     "(thread|workspace|vsl|vsm|pool|ban|gzip|h2|pcre2?|cli|tcp|lru|fetch|ping|listen|backend|accept(or)?|cc)_\\w+"
-                            + "|debug|auto_restart|sigsegv_handler|syslog_cli_traffic|shortlived|nuke_limit|rush_exponent|critbit_cooloff|timeout_linger|send_timeout|clock_s(kew|tep)|vmod_path|vcl_cooldown|max_vcl(_handling)?"
+                            + "|debug|experimental|vary_notice|auto_restart|sigsegv_handler|syslog_cli_traffic|shortlived|nuke_limit|rush_exponent|critbit_cooloff|timeout_linger|send_timeout|clock_s(kew|tep)|vmod_path|vcl_cooldown|max_vcl(_handling)?"
                             + "|http1_iovs|http_re(q|sp)_hdr_len|prefer_ipv6|vcc_allow_inline_c|vcc_unsafe_path");
 
     static {
         define(
                 Kind.SECONDS,
                 "default_ttl=120 default_grace=10 default_keep=0 connect_timeout=3.5 first_byte_timeout=60 between_bytes_timeout=60 timeout_idle=5 pipe_timeout=60 idle_send_timeout=60");
-        define(Kind.INTEGER, "max_restarts=4 max_retries=4 max_esi_depth=5 http_max_hdr=64");
+        define(
+                Kind.INTEGER,
+                "max_restarts=4 max_retries=4 max_esi_depth=5 http_max_hdr=64 gzip_level=6");
         define(Kind.BYTES, "http_req_size=32k http_resp_size=32k");
-        define(Kind.SWITCH, "http_gzip_support=on vcc_err_unref=on");
+        define(Kind.SWITCH, "http_gzip_support=on http_range_support=on vcc_err_unref=on");
         define(Kind.TEXT, "vcl_path=/etc/varnish:/usr/share/varnish/vcl");
         define(Kind.FEATURES, "feature=none");
     }
@@ -81,10 +86,12 @@ public final class Parameters {
 
     private final Map<String, Object> values;
     private final boolean gzip;
+    private final boolean ranges;
 
     private Parameters(Map<String, Object> values) {
         this.values = Map.copyOf(values);
         gzip = isOn("http_gzip_support");
+        ranges = isOn("http_range_support");
     }
 
     private static void define(Kind kind, String list) {
@@ -104,7 +111,7 @@ public final class Parameters {
      * Returns whether a name is that of a tuning parameter, which is accepted and has no effect.
      */
     public static boolean isTuning(String name) {
-        return TUNING.matcher(name).matches();
+        return !DEFINITIONS.containsKey(name) && TUNING.matcher(name).matches();
     }
 
     /**
@@ -132,7 +139,11 @@ public final class Parameters {
                         definition.kind(),
                         reset ? definition.fallback() : text,
                         (Set<?>) value("feature")));
-        return new Parameters(changed);
+        Parameters result = new Parameters(changed);
+        if (result.integer("gzip_level") > Deflater.BEST_COMPRESSION) {
+            throw new IllegalArgumentException("the highest level is 9");
+        }
+        return result;
     }
 
     private static Object parse(Kind kind, String text, Set<?> features) {
@@ -210,8 +221,23 @@ public final class Parameters {
         return gzip;
     }
 
+    /** Returns {@code http_range_support}. */
+    boolean ranges() {
+        return ranges;
+    }
+
     public boolean hasFeature(String name) {
         return ((Set<?>) value("feature")).contains(name);
+    }
+
+    /** Returns the unit that {@code param.show} prints after a value, which may be empty. */
+    public static String unit(String name) {
+        return switch (requireNonNull(DEFINITIONS.get(name)).kind()) {
+            case SECONDS -> "seconds";
+            case BYTES -> "bytes";
+            case SWITCH -> "bool";
+            case INTEGER, TEXT, FEATURES -> "";
+        };
     }
 
     /** Returns a value as {@code param.show} prints it. */

@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The consistent hash ring of the {@code shard} director. Thread-safe. */
 final class ShardRing {
-    private record Member(Director director, String ident, double weight) {}
+    /**
+     * A backend on the ring.
+     *
+     * @param rampupMs its ramp-up period, or -1 for the director's
+     */
+    record Member(Director director, String ident, double weight, long rampupMs) {}
 
     private record Point(long key, Member member) {}
 
@@ -28,9 +33,9 @@ final class ShardRing {
                 ByteBuffer.wrap(Strings.sha256(text)).order(ByteOrder.LITTLE_ENDIAN).getInt(28));
     }
 
-    synchronized boolean add(Director director, String ident, double weight) {
-        if (members.stream().noneMatch(member -> member.ident().equals(ident))) {
-            members.add(new Member(director, ident, Math.max(1, weight)));
+    synchronized boolean add(Member added) {
+        if (members.stream().noneMatch(member -> member.ident().equals(added.ident()))) {
+            members.add(added);
         }
         return reconfigure(replicas);
     }
@@ -74,12 +79,12 @@ final class ShardRing {
      * @param healthy CHOSEN skips any members and then the sick ones, ALL counts only healthy
      *     members, and IGNORE disregards health
      */
-    @Nullable Director select(Task task, long key, long alternative, String healthy) {
+    @Nullable Member select(Task task, long key, long alternative, String healthy) {
         List<Point> points = ring;
         int start = firstAtOrAfter(points, key);
         Set<Member> seen = new HashSet<>();
         long toSkip = alternative;
-        Director last = null;
+        Member last = null;
         for (int i = 0; i < points.size(); i++) {
             Member member = points.get((start + i) % points.size()).member();
             if (!seen.add(member)) {
@@ -87,9 +92,9 @@ final class ShardRing {
             }
             boolean usable = healthy.equals("IGNORE") || member.director().isHealthy(task);
             if (usable && toSkip <= 0) {
-                return member.director();
+                return member;
             }
-            last = usable ? member.director() : last;
+            last = usable ? member : last;
             toSkip -= usable || healthy.equals("CHOSEN") ? 1 : 0;
         }
         return last;

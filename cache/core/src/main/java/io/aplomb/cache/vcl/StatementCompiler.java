@@ -199,6 +199,9 @@ final class StatementCompiler {
                                                                 .map(Action::keyword)
                                                                 .toList())));
         owner.restrict(at, Hook.returning(action), "'return (" + at.text() + ")' is not allowed");
+        if (action == Action.FAIL) {
+            symbols.needsRollback();
+        }
         if (action == Action.VCL) {
             return switchTo(call);
         }

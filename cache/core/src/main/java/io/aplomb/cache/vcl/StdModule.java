@@ -94,7 +94,16 @@ final class StdModule {
                     .procedure("rollback(HTTP h)", Hook.TRAFFIC, (task, _) -> task.rollback())
                     .function("BOOL ban(STRING)", Hook.TRAFFIC, (task, a) -> task.ban(a.text(0)))
                     .function("STRING ban_error()", (task, _) -> task.banError)
-                    .unsupported("late_100_continue", "set_ip_tos");
+                    .fixed(
+                            "VOID late_100_continue(BOOL late)",
+                            (_, a) -> {
+                                if (!a.bool(0)) {
+                                    throw new VclFailure(
+                                            "100 Continue is always sent when the body is first read");
+                                }
+                                return null;
+                            })
+                    .unsupported("set_ip_tos");
 
     private StdModule() {}
 

@@ -144,7 +144,7 @@ final class Symbols {
     }
 
     Variable variable(Token name) {
-        Variable variable = Variables.find(name);
+        Variable variable = Variables.find(name, host);
         if (variable == null) {
             throw unknown(
                     "name",
@@ -287,6 +287,11 @@ final class Symbols {
     /** Records a {@code return (vcl(label))}, which restores the request. */
     void switchesTo(String label) {
         labels.add(label);
+        rollsBack = true;
+    }
+
+    /** Records a {@code return (fail)}, which restores the request. */
+    void needsRollback() {
         rollsBack = true;
     }
 

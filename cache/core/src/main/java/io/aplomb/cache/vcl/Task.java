@@ -15,6 +15,7 @@ import io.aplomb.http.HeadLimits;
 import io.aplomb.http.HttpDate;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.StatusText;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -33,14 +34,29 @@ sealed class Task permits ClientTask, FetchTask {
     /** Carries the number of a fetch in the stored head. It is removed before delivery. */
     static final FieldName FETCH_ID = FieldName.of("Aplomb-Fetch-Id");
 
-    private static final AtomicLong IDS = new AtomicLong();
+    /** Carries a status of more than three digits in the same way. */
+    static final FieldName LONG_STATUS = FieldName.of("Aplomb-Status");
+
+    /** Distinguishes the random numbers that are drawn while loading. */
+    private static final AtomicLong DRAWS = new AtomicLong();
 
     /** Keeps sums of durations far from overflow: about 3,000 years. */
     private static final long MAX_DURATION_MS = 100_000_000_000_000L;
 
-    final long id = IDS.incrementAndGet();
     final long startMs;
     VclProgram program;
+
+    /** The transaction number. A restart and a retry get a new one. */
+    long id;
+
+    /** The built-in subroutine that is running. */
+    Hook hook = Hook.INIT;
+
+    /** The timeouts that VCL set; negative for those of the backend. */
+    long connectMs = -1;
+
+    long firstByteMs = -1;
+    long betweenBytesMs = -1;
 
     /** The value of {@code now}, which is constant during a built-in subroutine. */
     long nowMs;
@@ -64,6 +80,7 @@ sealed class Task permits ClientTask, FetchTask {
 
     private @Nullable Map<String, String> cookies;
     private @Nullable StringBuilder body;
+    private @Nullable Map<Object, Object> moduleState;
     private @Nullable HttpHead original;
 
     Task(VclProgram program, long nowMs) {
@@ -102,6 +119,7 @@ sealed class Task permits ClientTask, FetchTask {
 
     /** Runs a built-in subroutine. An error is reported and has the result {@code FAIL}. */
     final Action run(Hook hook) {
+        this.hook = hook;
         SampleContext context = contextOrNull();
         nowMs = context == null ? nowMs : context.wallClockUs() / 1000;
         try {
@@ -169,7 +187,7 @@ sealed class Task permits ClientTask, FetchTask {
     final double random() {
         SampleContext context = contextOrNull();
         return context == null
-                ? new SplittableRandom(nowMs + IDS.incrementAndGet()).nextDouble()
+                ? new SplittableRandom(nowMs + DRAWS.incrementAndGet()).nextDouble()
                 : Math.scalb((double) (context.nextRandom() >>> 11), -53);
     }
 
@@ -183,6 +201,14 @@ sealed class Task permits ClientTask, FetchTask {
             cookies = new LinkedHashMap<>();
         }
         return cookies;
+    }
+
+    /** Returns what modules keep for the duration of this task, by the object that it concerns. */
+    final Map<Object, Object> moduleState() {
+        if (moduleState == null) {
+            moduleState = new IdentityHashMap<>();
+        }
+        return moduleState;
     }
 
     final long status(HttpHead head) {
@@ -263,6 +289,7 @@ sealed class Task permits ClientTask, FetchTask {
             }
         }
         cookies = null;
+        moduleState = null;
     }
 
     private static void copy(HttpHead from, HttpHead to) {

@@ -12,6 +12,7 @@ import static io.aplomb.cache.vcl.Variable.time;
 import static java.util.Objects.requireNonNull;
 
 import io.aplomb.balancer.expr.facts.ConnectionFacts;
+import io.aplomb.balancer.expr.facts.ServerFacts;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cache.policy.BackendFetch;
 import io.aplomb.cache.vcl.syntax.Token;
@@ -33,22 +34,11 @@ final class Variables {
     private static final Set<Hook> HIT = Set.of(Hook.HIT);
     private static final Set<Hook> OBJ = Set.of(Hook.HIT, Hook.DELIVER);
 
-    private static final Set<String> ONLY_4_0 = Set.of("req.esi", "beresp.storage_hint");
+    private static final Set<String> ONLY_4_0 =
+            Set.of("req.esi", "beresp.storage_hint", "beresp.backend.ip");
     private static final Set<String> ONLY_4_1 =
-            Set.of("local.endpoint", "local.socket", "resp.do_esi");
-    private static final Set<String> UNSUPPORTED =
-            Set.of(
-                    "beresp.filters",
-                    "resp.filters",
-                    "resp.is_streaming",
-                    "beresp.backend.ip",
-                    "bereq.connect_timeout",
-                    "req_top.time",
-                    "sess.xid",
-                    "sess.timeout_idle",
-                    "sess.timeout_linger",
-                    "sess.send_timeout",
-                    "sess.idle_send_timeout");
+            Set.of("local.endpoint", "local.socket", "resp.do_esi", "sess.xid");
+    private static final Set<String> UNSUPPORTED = Set.of("sess.send_timeout");
 
     private record Message(Function<Task, HttpHead> head, Set<Hook> scope) {}
 
@@ -71,6 +61,8 @@ final class Variables {
         backendRequest();
         backendResponse();
         storedObject();
+        filters();
+        SessionVariables.addTo(Variables::add);
     }
 
     private Variables() {}
@@ -84,7 +76,7 @@ final class Variables {
      *
      * @throws VclException if it is not supported, or not in the token's version
      */
-    static @Nullable Variable find(Token token) {
+    static @Nullable Variable find(Token token, VclHost host) {
         String name = token.text();
         Header header = header(token);
         if (header != null) {
@@ -95,7 +87,7 @@ final class Variables {
                     ? variable
                     : variable.setText((task, value) -> Header.set(head.apply(task), field, value));
         }
-        if (UNSUPPORTED.contains(name) || name.matches("storage\\.\\w+\\.\\w+")) {
+        if (UNSUPPORTED.contains(name)) {
             throw token.error(
                     "the variable '" + name + "' is not supported",
                     "see the section on VCL in docs/reference/limitations.md");
@@ -105,13 +97,41 @@ final class Variables {
                     "'" + name + "' exists only in VCL " + (token.version() > 40 ? "4.0" : "4.1"),
                     name.equals("req.esi") ? "use resp.do_esi" : null);
         }
-        if (name.matches("storage\\.\\w+")) {
-            return Variable.of(Hook.ALL, Typed.constant(Type.STEVEDORE, name));
+        if (name.startsWith("storage.")) {
+            return ofStorage(name, host);
         }
         Variable variable = TABLE.get(name);
         return variable != null && name.endsWith(".proto") && token.version() > 40
                 ? variable.readOnly()
                 : variable;
+    }
+
+    /**
+     * Returns a variable such as {@code storage.s0.free_space}, or null. There is only one store.
+     */
+    private static @Nullable Variable ofStorage(String name, VclHost host) {
+        String[] parts = name.split("\\.", 3);
+        if (!host.storageNames().contains(parts[1])) {
+            return null;
+        }
+        return switch (parts.length == 2 ? "" : parts[2]) {
+            case "" -> Variable.of(Hook.ALL, Typed.constant(Type.STEVEDORE, name));
+            case "happy" -> bool(TRAFFIC, _ -> true);
+            case "used_space" ->
+                    Variable.of(
+                            TRAFFIC, Typed.integral(Type.BYTES, task -> task.cache().usedBytes()));
+            case "free_space" ->
+                    Variable.of(
+                            TRAFFIC,
+                            Typed.integral(
+                                    Type.BYTES,
+                                    task ->
+                                            Math.max(
+                                                    0,
+                                                    task.cache().sizeBytes()
+                                                            - task.cache().usedBytes())));
+            default -> null;
+        };
     }
 
     /** Returns the field that a name such as {@code req.http.host} refers to, or null. */
@@ -235,6 +255,7 @@ final class Variables {
     private static void request() {
         add("req.xid", text(CLIENT, task -> Long.toString(task.id)));
         add("req.time", time(CLIENT, task -> task.startMs));
+        add("req_top.time", time(CLIENT, task -> task.client().top().receivedMs));
         add("req.restarts", integer(CLIENT, task -> task.client().shared.restarts));
         add("req.esi_level", integer(CLIENT, task -> task.client().shared.depth()));
         add("req.can_gzip", bool(CLIENT, task -> Gzip.isAcceptedBy(task.requestHead())));
@@ -252,10 +273,7 @@ final class Variables {
                 "req.esi",
                 bool(CLIENT, task -> !task.client().shared.skipEsi)
                         .setBool((task, on) -> task.client().shared.skipEsi = !on));
-        add(
-                "resp.do_esi",
-                bool(RESP, task -> task.client().canEsi() && !task.client().shared.skipEsi)
-                        .setBool((task, on) -> task.client().shared.skipEsi = !on));
+        add("resp.is_streaming", bool(RESP, task -> task.client().shared.streaming));
         add("resp.time", time(RESP, task -> task.nowMs));
     }
 
@@ -315,20 +333,24 @@ final class Variables {
                 bool(BACKEND, task -> task.fetch().shared.kind == BackendFetch.Kind.BACKGROUND));
         add("bereq.is_hitmiss", bool(BACKEND, task -> task.fetch().hitForMiss));
         add("bereq.is_hitpass", bool(BACKEND, task -> task.fetch().hitForPass));
-        add(
-                "bereq.first_byte_timeout",
-                duration(BACKEND, task -> task.fetch().firstByteMs)
-                        .setMilliseconds((task, ms) -> task.fetch().firstByteMs = ms));
-        add(
-                "bereq.between_bytes_timeout",
-                duration(BACKEND, task -> task.fetch().betweenBytesMs)
-                        .setMilliseconds((task, ms) -> task.fetch().betweenBytesMs = ms));
+        for (FetchTimeout timeout : FetchTimeout.values()) {
+            add(
+                    "bereq." + timeout.parameter(),
+                    duration(
+                                    timeout == FetchTimeout.CONNECT ? BEREQ : BACKEND,
+                                    task -> Math.max(0, timeout.get(task)))
+                            .setMilliseconds(timeout::set));
+        }
     }
 
     private static void backendResponse() {
         add(
                 "beresp.ttl",
-                duration(BERESP, task -> Math.max(0, task.lifetime().remainingMs(task.nowMs)))
+                duration(
+                                BERESP,
+                                task ->
+                                        Math.max(0, task.lifetime().ttlMs())
+                                                - task.lifetime().ageMs(task.nowMs))
                         .setMilliseconds(
                                 (task, ms) ->
                                         task.fetch().shared.lifetime =
@@ -348,7 +370,10 @@ final class Variables {
                                         task.fetch().shared.lifetime =
                                                 task.lifetime().withKeepMs(Math.max(0, ms))));
         add("beresp.age", duration(BERESP, Variables::ageMs));
-        add("beresp.time", time(BERESP, task -> task.nowMs));
+        add("beresp.time", time(BERESP, task -> task.fetch().respondedMs));
+        add(
+                "beresp.backend.ip",
+                object(Type.IP, Set.of(Hook.BACKEND_RESPONSE), Variables::serverAddress));
         add("beresp.backend", object(Type.BACKEND, BERESP, task -> task.fetch().backend));
         add(
                 "beresp.backend.name",
@@ -358,27 +383,61 @@ final class Variables {
                 "beresp.uncacheable",
                 bool(BERESP, task -> task.fetch().isUncacheable())
                         .setBool((task, on) -> task.fetch().setUncacheable(on)));
-        add(
-                "beresp.do_esi",
-                bool(BERESP, task -> task.fetch().shared.esi)
-                        .setBool((task, on) -> task.fetch().shared.esi = on));
+
         add(
                 "beresp.do_stream",
                 bool(BERESP, task -> task.fetch().shared.stream)
                         .setBool((task, on) -> task.fetch().shared.stream = on));
-        add(
-                "beresp.do_gzip",
-                bool(BERESP, task -> task.fetch().shared.gzip)
-                        .setBool((task, on) -> task.fetch().shared.gzip = on));
-        add(
-                "beresp.do_gunzip",
-                bool(BERESP, task -> task.fetch().shared.gunzip)
-                        .setBool((task, on) -> task.fetch().shared.gunzip = on));
+
         add("beresp.storage", storage(BERESP));
         add(
                 "beresp.storage_hint",
                 text(BERESP, task -> task.storage)
                         .setText((task, name) -> task.storage = "storage." + name));
+    }
+
+    private static Ip serverAddress(Task task) {
+        ServerFacts server = task.fetch().shared.context.server();
+        return server == null ? ip(null, 0) : ip(server.address(), server.port());
+    }
+
+    private static void filters() {
+        add(
+                "beresp.do_esi",
+                bool(BERESP, task -> Filters.fetchFlags(task).esi)
+                        .setBool((task, on) -> Filters.fetchFlags(task).esi = on));
+        add(
+                "beresp.do_gzip",
+                bool(BERESP, task -> Filters.fetchFlags(task).gzip)
+                        .setBool((task, on) -> Filters.fetchFlags(task).gzip = on));
+        add(
+                "beresp.do_gunzip",
+                bool(BERESP, task -> Filters.fetchFlags(task).gunzip)
+                        .setBool((task, on) -> Filters.fetchFlags(task).gunzip = on));
+        add(
+                "beresp.filters",
+                text(
+                                Set.of(Hook.BACKEND_RESPONSE),
+                                task ->
+                                        Filters.text(
+                                                Filters.of(
+                                                        task.fetch().shared,
+                                                        task.host().parameters())))
+                        .setText(Filters::setForFetch));
+        add(
+                "resp.do_esi",
+                bool(RESP, task -> !Filters.deliveryFlags(task).skipEsi && task.client().canEsi())
+                        .setBool((task, on) -> Filters.deliveryFlags(task).skipEsi = !on));
+        add(
+                "resp.filters",
+                text(
+                                RESP,
+                                task ->
+                                        Filters.text(
+                                                Filters.of(
+                                                        task.client().shared,
+                                                        task.host().parameters())))
+                        .setText(Filters::setForDelivery));
     }
 
     private static void storedObject() {
@@ -392,7 +451,16 @@ final class Variables {
         add(
                 "obj.uncacheable",
                 bool(Set.of(Hook.DELIVER), task -> task.client().shared.object == null));
-        add("obj.storage", Variable.of(OBJ, Typed.constant(Type.STEVEDORE, "storage.s0")));
+        add(
+                "obj.storage",
+                object(
+                        Type.STEVEDORE,
+                        OBJ,
+                        task ->
+                                "storage."
+                                        + (task.client().shared.object == null
+                                                ? "Transient"
+                                                : task.host().storageNames().getFirst())));
     }
 
     /** Ages are whole seconds. */

@@ -45,6 +45,11 @@ public interface VclHost {
     /** Returns the address of the listener with this name, as it was configured, or null. */
     @Nullable String endpoint(String listener);
 
+    /** Returns the names by which VCL may refer to the store. The first is its own. */
+    default List<String> storageNames() {
+        return List.of("s0", "Transient");
+    }
+
     /** Returns whether clients may connect with TLS. */
     boolean servesTls();
 

@@ -56,6 +56,11 @@ public final class VclProgram implements Policy {
         return new Compiler(host, diagnostics).load(file);
     }
 
+    /** Returns the built-in VCL. */
+    public static SourceFile builtIn() {
+        return BuiltIn.SOURCE;
+    }
+
     /** Runs {@code vcl_fini}. Requests in progress may still use the program afterwards. */
     public void discard() {
         new Task(this, host.nowMs()).run(Hook.FINI);

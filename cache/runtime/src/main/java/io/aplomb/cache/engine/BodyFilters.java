@@ -14,14 +14,16 @@ public interface BodyFilters {
         return body;
     }
 
+    /** Returns whether a complete body, as {@link #fetched} returned it, may contain ESI markup. */
+    default boolean hasMarkup(BackendFetch fetch, byte[] body) {
+        return true;
+    }
+
     /**
      * Returns the body to send to a client, before a range is taken from it. May edit the response
      * head.
-     *
-     * @param esi the value of {@link BackendFetch#esi} when the body was fetched
      */
-    default BodySource delivered(
-            ClientRequest request, boolean esi, BodySource body, Subrequests subrequests) {
+    default BodySource delivered(ClientRequest request, BodySource body, Subrequests subrequests) {
         return body;
     }
 }

@@ -26,6 +26,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 final class FetchMachine implements Fetch.Listener {
     /** The lifetime of a hit-for-miss mark for which the policy gives none, as in Varnish. */
     private static final long MARK_MS = 120_000;
+
+    /** Bounds the memory of a body that is read before anything is decided on it. */
+    private static final int PREFETCH_BYTES = 1 << 20;
 
     private static final int NOT_MODIFIED = 304;
     private static final FetchAction.Failure UNREACHABLE =
@@ -69,6 +73,7 @@ final class FetchMachine implements Fetch.Listener {
     private @Nullable OpenObject stale;
     private Policy.@Nullable Fetch steps;
     private @Nullable Requester requester;
+    private @Nullable BufferedBody prefetching;
     private boolean conditional;
     private long sentMs;
 
@@ -149,7 +154,10 @@ final class FetchMachine implements Fetch.Listener {
         BodySource body = fetch.sendsBody && requester != null ? requester.body() : null;
         transfer.start(
                 new Fetch.Target(
-                        fetch.backend, fetch.firstByteTimeoutMs, fetch.betweenBytesTimeoutMs),
+                        fetch.backend,
+                        fetch.connectTimeoutMs,
+                        fetch.firstByteTimeoutMs,
+                        fetch.betweenBytesTimeoutMs),
                 body,
                 this);
     }
@@ -199,14 +207,39 @@ final class FetchMachine implements Fetch.Listener {
         FetchAction action = steps().response();
         if (action instanceof FetchAction.Pass(long durationMs)) {
             mark(CachedObject.Kind.HIT_FOR_PASS, "pass", new Lifetime(nowMs, durationMs, 0, 0, 0));
-            handOver(content(body));
+            prefetch(content(body), this::handOver);
         } else if (action == Step.DELIVER) {
             changeStore();
-            deliver(content(body));
+            prefetch(content(body), this::deliver);
         } else {
             body.close();
             continueWith(action);
         }
+    }
+
+    /**
+     * Reads a body that is not streamed, so that a failure can still be turned into an error page.
+     */
+    private void prefetch(BodySource body, Consumer<BodySource> next) {
+        if (fetch.revalidated || (fetch.stream && !fetch.esi)) {
+            next.accept(body);
+            return;
+        }
+        BufferedBody start = new BufferedBody(body);
+        prefetching = start;
+        start.buffer(
+                PREFETCH_BYTES,
+                () -> {
+                    prefetching = null;
+                    if (start.isTruncated()) {
+                        start.close();
+                        error(UNREACHABLE);
+                        return;
+                    }
+                    byte[] document = fetch.esi ? start.whole() : null;
+                    fetch.esi &= document == null || cache.filters().hasMarkup(fetch, document);
+                    next.accept(start);
+                });
     }
 
     private void resetResult(long originMs) {
@@ -416,6 +449,9 @@ final class FetchMachine implements Fetch.Listener {
     private void end() {
         if (!ended) {
             ended = true;
+            if (prefetching != null) {
+                prefetching.close();
+            }
             transfer.close();
             if (stale != null) {
                 stale.close();

@@ -171,6 +171,8 @@ public final class RequestMachine implements Subrequests {
     }
 
     private void restart() {
+        cache.store().count(Statistic.RESTARTS);
+        request.filters = null;
         request.object = null;
         request.status = CacheStatus.BYPASS;
         request.hitForMiss = false;
@@ -219,8 +221,10 @@ public final class RequestMachine implements Subrequests {
     private void hit(OpenObject found, CacheStatus status, @Nullable Fill refresh) {
         request.object = found.object();
         request.status = status;
+        request.esi = found.object().isEsi();
         ClientAction action = steps.hit();
         if (refresh != null && action == Step.DELIVER) {
+            cache.store().count(Statistic.BACKGROUND_FETCHES);
             newFetch(BackendFetch.Kind.BACKGROUND, refresh, found).start(null);
         } else if (refresh != null) {
             refresh.cancel();
@@ -275,6 +279,7 @@ public final class RequestMachine implements Subrequests {
     private void pass() {
         request.object = null;
         request.status = CacheStatus.BYPASS;
+        cache.store().count(Statistic.PASSES);
         ClientAction action = steps.pass();
         if (action == Step.FETCH) {
             await(newFetch(BackendFetch.Kind.PASS, null, null));
@@ -291,6 +296,7 @@ public final class RequestMachine implements Subrequests {
         request.status = CacheStatus.BYPASS;
         ClientAction action = steps.pipe();
         if (action == Step.PIPE) {
+            cache.store().count(Statistic.PIPES);
             client.forward(request.backend);
         } else {
             continueWith(action);
@@ -325,6 +331,7 @@ public final class RequestMachine implements Subrequests {
         CachedObject object = found.object();
         request.object = object;
         request.status = status;
+        request.streaming = object.isArriving();
         if (object.head().copyTo(request.response) && setAge(object)) {
             deliver(found.body(), object.isEsi());
         } else {
@@ -342,6 +349,8 @@ public final class RequestMachine implements Subrequests {
 
     private void deliver(BodySource body, boolean esi) {
         request.syntheticBody = null;
+        request.esi = esi;
+        request.lengthBytes = body.lengthBytes();
         ClientAction action = steps.deliver();
         byte[] replacement = request.syntheticBody;
         if (action != Step.DELIVER) {
@@ -354,17 +363,15 @@ public final class RequestMachine implements Subrequests {
             body.close();
             client.respond(BodySource.of(replacement));
         } else {
-            client.respond(applyConditions(cache.filters().delivered(request, esi, body, this)));
+            client.respond(applyConditions(cache.filters().delivered(request, body, this)));
         }
     }
 
-    /** Answers the conditions and the range of a request that a server has not seen. */
+    /** Answers the conditions and the range of a request, unless the server has done so. */
     private BodySource applyConditions(BodySource body) {
         HttpHead response = request.response;
         HttpMethod method = request.head.methodToken();
-        if (request.status == CacheStatus.BYPASS
-                || request.parent != null
-                || (method != HttpMethod.GET && method != HttpMethod.HEAD)) {
+        if (request.parent != null || (method != HttpMethod.GET && method != HttpMethod.HEAD)) {
             return body;
         }
         long generatedMs =
@@ -375,7 +382,7 @@ public final class RequestMachine implements Subrequests {
         }
         long totalBytes = body.lengthBytes();
         ByteRange range =
-                method == HttpMethod.GET
+                method == HttpMethod.GET && !request.ignoreRange
                         ? ByteRange.of(request.head, response, totalBytes).orElse(null)
                         : null;
         return range != null && range.applyTo(response, totalBytes)
@@ -384,6 +391,10 @@ public final class RequestMachine implements Subrequests {
     }
 
     private void synth(ClientAction.Synth synth) {
+        cache.store().count(Statistic.SYNTHETIC);
+        request.streaming = false;
+        request.esi = false;
+        request.filters = null;
         request.object = null;
         request.syntheticBody = null;
         request.response.startResponse(1, synth.status(), StatusText.of(synth.status()));
@@ -442,6 +453,10 @@ public final class RequestMachine implements Subrequests {
             request.object = object;
             request.status = result.revalidated ? CacheStatus.REVALIDATED : request.status;
             request.response.copyFrom(Objects.requireNonNullElse(result.unedited, result.response));
+            request.streaming =
+                    object == null
+                            ? result.stream && !result.esi && body.lengthBytes() != 0
+                            : object.isArriving();
             deliver(body, result.esi);
         }
 

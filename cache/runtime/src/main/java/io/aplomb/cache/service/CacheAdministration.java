@@ -3,6 +3,7 @@ package io.aplomb.cache.service;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.cache.ban.Ban;
 import io.aplomb.cache.store.CachedObject;
+import io.aplomb.cache.store.PendingBan;
 import io.aplomb.cache.store.Store;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -130,6 +131,7 @@ final class CacheAdministration {
         List<String> lines = list(section, object -> urls.contains(SectionKeys.url(object.key())));
         if (!lines.isEmpty()) {
             section.store().bans().stream()
+                    .map(PendingBan::ban)
                     .limit(MAX_LISTED)
                     .forEach(
                             ban ->

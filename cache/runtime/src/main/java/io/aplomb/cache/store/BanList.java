@@ -3,6 +3,7 @@ package io.aplomb.cache.store;
 import io.aplomb.cache.ban.Ban;
 import io.aplomb.http.HttpHead;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,14 +19,12 @@ final class BanList {
      */
     static final int MAX_BANS = 4096;
 
-    private record Entry(long number, Ban ban, long addedMs) {}
-
     /**
      * @param entries in the order of their numbers
      * @param newest the number of the last ban added
      * @param dropped the number of the last ban dropped for lack of space
      */
-    private record Snapshot(List<Entry> entries, long newest, long dropped) {}
+    private record Snapshot(List<PendingBan> entries, long newest, long dropped) {}
 
     private volatile Snapshot current = new Snapshot(List.of(), 0, 0);
 
@@ -33,17 +32,17 @@ final class BanList {
         return current.newest();
     }
 
-    List<Ban> bans() {
-        return current.entries().stream().map(Entry::ban).toList();
+    List<PendingBan> bans() {
+        return Collections.unmodifiableList(current.entries());
     }
 
     synchronized void add(Ban ban, long nowMs) {
-        List<Entry> entries = new ArrayList<>(current.entries());
+        List<PendingBan> entries = new ArrayList<>(current.entries());
         // The new ban covers the objects of an equal one, unless it refers to the time.
         if (!ban.toString().contains("obj.ttl") && !ban.toString().contains("obj.age")) {
             entries.removeIf(entry -> entry.ban().equals(ban));
         }
-        entries.add(new Entry(current.newest() + 1, ban, nowMs));
+        entries.add(new PendingBan(current.newest() + 1, ban, nowMs));
         long dropped =
                 entries.size() > MAX_BANS ? entries.removeFirst().number() : current.dropped();
         current = new Snapshot(entries, current.newest() + 1, dropped);
@@ -51,7 +50,7 @@ final class BanList {
 
     /** Removes the bans up to a number, against which every object has been tested. */
     synchronized void retire(long number) {
-        List<Entry> entries =
+        List<PendingBan> entries =
                 current.entries().stream().filter(entry -> entry.number() > number).toList();
         current = new Snapshot(entries, current.newest(), current.dropped());
     }
@@ -70,7 +69,7 @@ final class BanList {
             return true;
         }
         long nowCleared = snapshot.newest();
-        for (Entry entry : snapshot.entries().reversed()) {
+        for (PendingBan entry : snapshot.entries().reversed()) {
             if (entry.number() <= cleared) {
                 break;
             }

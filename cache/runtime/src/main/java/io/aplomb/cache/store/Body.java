@@ -1,6 +1,7 @@
 package io.aplomb.cache.store;
 
 import io.aplomb.balancer.routing.cache.BodySource;
+import io.aplomb.vip.vrrp.router.State;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,6 +138,10 @@ final class Body {
             segments.set(segments.size() - 1, exact);
             memory.free(last);
         }
+    }
+
+    synchronized boolean isArriving() {
+        return state == BodySource.State.OPEN;
     }
 
     synchronized boolean isWindow() {

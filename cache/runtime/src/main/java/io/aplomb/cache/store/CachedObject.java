@@ -110,6 +110,11 @@ public final class CachedObject implements ObjectView {
         return body == null ? 0 : body.lengthBytes();
     }
 
+    /** Returns whether the body is still being fetched. */
+    public boolean isArriving() {
+        return body != null && body.isArriving();
+    }
+
     /** Returns the number of responses that are being sent from this object. */
     public int readers() {
         return body == null ? 0 : body.readers();

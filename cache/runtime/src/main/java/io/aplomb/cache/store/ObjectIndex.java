@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -39,13 +40,17 @@ final class ObjectIndex {
     private final Map<String, Set<CachedObject>> byTag = new ConcurrentHashMap<>();
     private final AtomicLong indexedBodyBytes = new AtomicLong();
     private final AtomicLong objects = new AtomicLong();
-    private final LongAdder evicted;
+    private final Function<Statistic, LongAdder> counters;
     private volatile long reservedBytes;
 
-    ObjectIndex(long sizeBytes, BodyMemory memory, Clock clock, LongAdder evicted) {
+    ObjectIndex(
+            long sizeBytes,
+            BodyMemory memory,
+            Clock clock,
+            Function<Statistic, LongAdder> counters) {
         this.sizeBytes = sizeBytes;
         this.memory = memory;
-        this.evicted = evicted;
+        this.counters = counters;
         this.byKey =
                 Caffeine.newBuilder()
                         .executor(Runnable::run)
@@ -148,6 +153,10 @@ final class ObjectIndex {
         return weight * WEIGHT_UNIT_BYTES + memory.usedBytes() - indexedBodyBytes.get();
     }
 
+    void removeExpired() {
+        byKey.cleanUp();
+    }
+
     long objects() {
         return objects.get();
     }
@@ -191,7 +200,8 @@ final class ObjectIndex {
             @Nullable String key, @Nullable List<CachedObject> variants, RemovalCause cause) {
         if (variants != null) {
             variants.forEach(this::unlink);
-            evicted.add(cause == RemovalCause.SIZE ? variants.size() : 0);
+            counters.apply(cause == RemovalCause.SIZE ? Statistic.EVICTED : Statistic.EXPIRED)
+                    .add(variants.size());
         }
     }
 

@@ -60,7 +60,7 @@ public final class Store implements Invalidator, AutoCloseable {
     public Store(Limits limits, Clock clock) {
         this.limits = limits;
         this.clock = clock;
-        this.index = new ObjectIndex(limits.sizeBytes(), memory, clock, counter(Statistic.EVICTED));
+        this.index = new ObjectIndex(limits.sizeBytes(), memory, clock, this::counter);
     }
 
     public Limits limits() {
@@ -322,6 +322,20 @@ public final class Store implements Invalidator, AutoCloseable {
                         .reduce(cleared, Math::min));
     }
 
+    /**
+     * Frees the objects whose lifetime has ended, which otherwise happens when others are added or
+     * read.
+     */
+    public void removeExpired() {
+        index.removeExpired();
+    }
+
+    /** Removes all objects, and withdraws the fetches in progress. */
+    public synchronized void clear() {
+        allFills().forEach(Fill::cancel);
+        index.clear();
+    }
+
     /** Frees all objects. Fetches in progress finish, but are not stored. */
     @Override
     public synchronized void close() {
@@ -349,8 +363,13 @@ public final class Store implements Invalidator, AutoCloseable {
     }
 
     /** Returns the bans that some object has not been tested against, oldest first. */
-    public List<Ban> bans() {
+    public List<PendingBan> bans() {
         return bans.bans();
+    }
+
+    @Override
+    public long sizeBytes() {
+        return limits.sizeBytes();
     }
 
     public long objectCount() {
@@ -358,6 +377,7 @@ public final class Store implements Invalidator, AutoCloseable {
     }
 
     /** Returns the memory that counts against the size limit. */
+    @Override
     public long usedBytes() {
         return index.usedBytes();
     }

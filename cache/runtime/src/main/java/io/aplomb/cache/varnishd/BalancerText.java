@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,10 +44,11 @@ final class BalancerText {
     /**
      * @param backends the backends by their routes
      */
-    static String of(Options options, Parameters parameters, Map<String, BackendSpec> backends) {
+    static String of(
+            List<Listen> listeners, Parameters parameters, Map<String, BackendSpec> backends) {
         BalancerText text = new BalancerText(parameters);
         text.common();
-        options.listeners.forEach(text::bind);
+        listeners.forEach(text::bind);
         text.line("backend none");
         backends.forEach(text::backend);
         return text.out.toString();
@@ -59,11 +61,7 @@ final class BalancerText {
     static String route(BackendSpec spec) {
         return spec.name().replaceAll("[^\\w.-]", "_")
                 + "."
-                + java.util
-                        .UUID
-                        .nameUUIDFromBytes(spec.toString().getBytes(UTF_8))
-                        .toString()
-                        .substring(24);
+                + UUID.nameUUIDFromBytes(spec.toString().getBytes(UTF_8)).toString().substring(24);
     }
 
     /** Returns the names of the servers of a backend. */
@@ -75,7 +73,7 @@ final class BalancerText {
     }
 
     private void common() {
-        line("global\n h1-dialect rfc\n h1-accept-payload-with-any-method");
+        line("global\n h1-dialect rfc\n h1-accept-payload-with-any-method\n max-spread-checks 1");
         line(
                 " tune.bufsize "
                         + (Math.max(
@@ -101,7 +99,7 @@ final class BalancerText {
                 " name "
                         + listen.name()
                         + listen.options().stream()
-                                .map(word -> " " + quoted(word))
+                                .map(option -> " " + quoted(option))
                                 .collect(Collectors.joining());
         if (listen.isUnix()) {
             line(" bind " + quoted(listen.endpoint()) + options);
@@ -124,7 +122,9 @@ final class BalancerText {
         String options =
                 (spec.maxConnections() > 0 ? " maxconn " + spec.maxConnections() : "")
                         + List.of("", " send-proxy", " send-proxy-v2").get(spec.proxyVersion())
-                        + (spec.probe() == null ? "" : check(spec.probe(), spec.hostHeader()));
+                        + (spec.probe() == null || spec.probe().threshold() == 0
+                                ? ""
+                                : check(spec.probe(), spec.hostHeader()));
         String host = requireNonNull(spec.host());
         String address =
                 host.startsWith("/")
@@ -163,12 +163,12 @@ final class BalancerText {
                                                 .getBytes(ISO_8859_1)));
         line(" tcp-check expect rstring '^HTTP/[0-9.]+ +" + probe.expectedStatus() + "'");
         timeout("check", probe.timeoutMs());
-        return " check inter %dms rise %d fall %d%s"
+        return " check inter %dms rise %d check-window %d %d"
                 .formatted(
                         Math.max(1, probe.intervalMs()),
-                        Math.max(1, probe.threshold()),
-                        probe.window() - probe.threshold() + 1,
-                        probe.initial() >= probe.threshold() ? " init-state fully-up" : "");
+                        probe.threshold(),
+                        probe.window(),
+                        Math.clamp(probe.initial(), 0, Long.SIZE));
     }
 
     /**

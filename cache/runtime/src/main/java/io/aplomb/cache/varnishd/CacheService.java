@@ -1,9 +1,10 @@
 package io.aplomb.cache.varnishd;
 
+import static java.util.Objects.requireNonNull;
+
 import io.aplomb.balancer.engine.ProxyServer;
 import io.aplomb.balancer.engine.ServerOptions;
 import io.aplomb.balancer.engine.ServerStartException;
-import io.aplomb.balancer.expr.facts.ProxyFacts;
 import io.aplomb.balancer.haproxy.compile.HaproxyConfig;
 import io.aplomb.balancer.haproxy.compile.LoadOptions;
 import io.aplomb.balancer.haproxy.compile.LoadResult;
@@ -11,6 +12,9 @@ import io.aplomb.balancer.haproxy.syntax.ConfigSource;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.service.DiskFiles;
 import io.aplomb.balancer.service.SystemClock;
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.Counter;
+import io.aplomb.balancer.state.FrontendRuntime;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Severity;
 import io.aplomb.cache.filter.VclFilters;
@@ -18,23 +22,42 @@ import io.aplomb.cache.host.VclCache;
 import io.aplomb.cache.service.ConfiguredCaches;
 import io.aplomb.cache.store.Store;
 import io.aplomb.cache.vcl.Backend;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
- * The running cache: its programs, and the balancer that carries their traffic. Not thread-safe.
+ * The balancer that carries the traffic of the programs. While it is stopped, its addresses stay
+ * bound but refuse connections, and no backend is probed. Changes must come from one thread at a
+ * time.
  */
 final class CacheService {
+    private static final String FRONTEND = "varnish";
+
+    /** The longest wait for first probes, without which new backends are sick. */
+    private static final long FIRST_PROBES_MS = 500;
+
+    private static final long POLL_MS = 5;
+
     private final Options options;
+    private final List<Listen> listeners = new ArrayList<>();
+
     private final Programs programs;
 
     private final ProxyServer server;
     private String configuration;
 
     /**
-     * Binds the listeners and starts serving with the active program.
+     * Binds the listeners. The service is stopped at first.
      *
      * @throws CommandException if an address or a certificate is unavailable
      */
@@ -42,11 +65,17 @@ final class CacheService {
             throws CommandException {
         this.options = options;
         this.programs = programs;
-        configuration = BalancerText.of(options, programs.parameters(), programs.backends());
+        programs.serve(false);
+        List<Socket> reservations = new ArrayList<>();
         try {
+            for (Listen listen : options.listeners) {
+                listeners.add(withFreePort(listen, reservations));
+            }
+            configuration = text();
             server =
                     ProxyServer.start(
                             withPolicy(configuration), serverOptions, SystemClock.INSTANCE);
+            server.engine().pause(frontend());
         } catch (ServerStartException e) {
             String reason = String.valueOf(e.getMessage());
             throw new CommandException(
@@ -55,7 +84,83 @@ final class CacheService {
                                     + "\nIf a load balancer has this port, give the cache another, or name the VCL file in a cache section of haproxy.cfg."
                             : reason,
                     e);
+        } catch (IOException e) {
+            throw new CommandException("cannot find a free port: " + e.getMessage(), e);
+        } finally {
+            reservations.forEach(CacheService::release);
         }
+    }
+
+    /** Replaces port 0 by a port that stays reserved until the balancer has bound it too. */
+    private static Listen withFreePort(Listen listen, List<Socket> reservations)
+            throws IOException {
+        if (listen.isUnix() || listen.port() != 0) {
+            return listen;
+        }
+        Socket socket = new Socket();
+        reservations.add(socket);
+        socket.bind(listen.socketAddress());
+        socket.setReuseAddress(true);
+        return listen.withPort(socket.getLocalPort());
+    }
+
+    private static void release(Socket reservation) {
+        try {
+            reservation.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private FrontendRuntime frontend() {
+        return requireNonNull(server.engine().proxies().frontend(FRONTEND));
+    }
+
+    private String text() {
+        return BalancerText.of(
+                listeners,
+                programs.parameters(),
+                programs.isServing() ? programs.backends() : Map.of());
+    }
+
+    /** Returns the listeners with their actual ports. */
+    List<Listen> listeners() {
+        return List.copyOf(listeners);
+    }
+
+    /** Returns {@code running} or {@code stopped}. */
+    String state() {
+        return programs.isServing() ? "running" : "stopped";
+    }
+
+    void start() throws CommandException {
+        if (programs.isServing() || programs.activeName().isEmpty()) {
+            throw new CommandException(
+                    CommandException.CANNOT,
+                    programs.isServing() ? "Child in state running" : "No VCL available");
+        }
+        programs.serve(true);
+        try {
+            refresh();
+            if (!server.engine().unpause(frontend())) {
+                throw new CommandException(
+                        CommandException.CANNOT, "another program has taken a port of -a");
+            }
+        } catch (CommandException refused) {
+            programs.serve(false);
+            throw refused;
+        }
+    }
+
+    /** Stops serving, and empties a cache that is kept in memory. */
+    void stop() throws CommandException {
+        if (!programs.isServing()) {
+            throw new CommandException(CommandException.CANNOT, "Child in state stopped");
+        }
+        server.engine().pause(frontend());
+        programs.serve(false);
+        refresh();
+        store().clear();
     }
 
     private ProxyConfig withPolicy(String text) throws CommandException {
@@ -78,11 +183,12 @@ final class CacheService {
      * Gives the balancer the current backends and parameters. Unchanged backends keep their health.
      */
     void refresh() throws CommandException {
-        String next = BalancerText.of(options, programs.parameters(), programs.backends());
+        String next = text();
         if (!next.equals(configuration)) {
             try {
                 server.reload(withPolicy(next));
                 configuration = next;
+                awaitFirstProbes();
             } catch (ServerStartException e) {
                 throw new CommandException(String.valueOf(e.getMessage()), e);
             }
@@ -107,9 +213,67 @@ final class CacheService {
         return config;
     }
 
-    boolean isHealthy(Backend backend) {
-        ProxyFacts facts = server.engine().proxies().backend(backend.route());
-        return facts != null && facts.usableServers() > 0;
+    private void awaitFirstProbes() {
+        Collection<BackendRuntime> backends = server.engine().proxies().backends();
+        for (long waitedMs = 0;
+                waitedMs < FIRST_PROBES_MS && backends.stream().anyMatch(CacheService::awaitsProbe);
+                waitedMs += POLL_MS) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
+        }
+    }
+
+    private static boolean awaitsProbe(BackendRuntime backend) {
+        return backend.usableServers() == 0
+                && backend.servers().stream()
+                        .anyMatch(
+                                each ->
+                                        backend.read(
+                                                each,
+                                                health ->
+                                                        health.isCheckDue()
+                                                                && !health.check()
+                                                                        .last()
+                                                                        .status()
+                                                                        .isResult()));
+    }
+
+    /**
+     * The health of a backend.
+     *
+     * @param admin {@code probe}, {@code healthy} or {@code sick}
+     * @param history one bit for each of the latest probes, set for a success; the lowest is the
+     *     newest
+     */
+    record Health(String admin, boolean healthy, long history, long changedMs) {}
+
+    /** Returns the health of a backend. If it has several addresses, the best history is shown. */
+    Health health(Backend backend) {
+        BackendRuntime running = server.engine().proxies().backend(backend.route());
+        String admin =
+                backend.spec().probe() == null && backend.admin().equals("probe")
+                        ? "healthy"
+                        : backend.admin();
+        long nowMs = SystemClock.INSTANCE.monotonicNs() / 1_000_000;
+        return running == null
+                ? new Health(admin, false, 0, programs.nowMs())
+                : running.servers().stream()
+                        .map(
+                                each ->
+                                        running.read(
+                                                each,
+                                                health ->
+                                                        new Health(
+                                                                admin,
+                                                                running.usableServers() > 0
+                                                                        && !admin.equals("sick"),
+                                                                health.check().history(),
+                                                                programs.nowMs()
+                                                                        - health
+                                                                                        .sinceLastChangeSeconds(
+                                                                                                nowMs)
+                                                                                * 1000)))
+                        .max(Comparator.comparingInt(health -> Long.bitCount(health.history())))
+                        .orElseThrow();
     }
 
     /**
@@ -118,13 +282,9 @@ final class CacheService {
      * @param state {@code sick}, {@code healthy}, or {@code probe} to end the override
      */
     void setHealth(Backend backend, String state) {
+        backend.setAdmin(state);
         for (String name : BalancerText.servers(backend.spec())) {
             String target = backend.route() + "/" + name;
-            server.command(
-                    "set server "
-                            + target
-                            + " state "
-                            + (state.equals("sick") ? "maint" : "ready"));
             if (backend.spec().probe() != null) {
                 server.command(
                         (state.equals("healthy") ? "disable" : "enable") + " health " + target);
@@ -133,6 +293,10 @@ final class CacheService {
                 server.command("set server " + target + " health up");
             }
         }
+    }
+
+    long total(Counter counter) {
+        return frontend().counters().total(counter);
     }
 
     Store store() {

@@ -11,6 +11,7 @@ final class CommandException extends Exception {
     static final int PARAMETER = 106;
     static final int AUTHENTICATION = 107;
     static final int CANNOT = 300;
+    static final int CLOSING = 500;
 
     final int status;
 

@@ -1,311 +1,232 @@
 package io.aplomb.cache.varnishd;
 
 import io.aplomb.cache.ban.Ban;
-import io.aplomb.cache.vcl.Backend;
-import io.aplomb.cache.vcl.BackendSpec;
-import io.aplomb.cache.vcl.Parameters;
-import io.aplomb.cache.vcl.ShellPattern;
-import io.aplomb.cache.vcl.syntax.SourceFile;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import io.aplomb.cache.store.PendingBan;
+import io.aplomb.cache.vcl.TransactionIds;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The management commands, with the names, status codes and output columns of varnish-cli(7).
  * Thread-safe.
  */
 final class Commands {
+    /** Clients look for the second line. */
     static final String BANNER =
-            "Aplomb cache CLI 1.0\n\nType 'help' for command list.\nType 'quit' to close CLI session.";
+            """
+            -----------------------------
+            Varnish Cache CLI 1.0
+            -----------------------------
+            Aplomb, for VCL 4.0 and 4.1 as in varnish-7.1
 
-    private interface Handler {
-        String run(List<String> arguments) throws CommandException;
-    }
+            Type 'help' for command list.
+            Type 'quit' to close CLI session.""";
 
-    private record Command(String usage, int min, int max, Handler handler) {}
-
-    private final Map<String, Command> commands = new TreeMap<>();
+    private final CommandTable table = new CommandTable();
     private final Options options;
     private final Programs programs;
     private final CacheService service;
-
-    /** The overrides of {@code backend.set_health}, by route. */
-    private final Map<String, String> adminHealth = new HashMap<>();
-
-    private int reloads;
+    private final ProgramCommands programCommands;
 
     Commands(Options options, Programs programs, CacheService service) {
         this.options = options;
         this.programs = programs;
         this.service = service;
-        add("help [<command>]", 0, 1, this::help);
-        add("banner", 0, 0, _ -> BANNER);
-        add("ping [<timestamp>]", 0, 1, _ -> "PONG " + programs.nowMs() / 1000 + " 1.0");
-        add("status", 0, 0, _ -> "Child in state running");
-        add("vcl.load <configname> <filename> [auto|warm]", 2, 3, a -> load(a, source(a.get(1))));
-        add(
-                "vcl.inline <configname> <quoted_VCLstring> [auto|warm]",
-                2,
-                3,
-                a -> load(a, new SourceFile("<vcl.inline>", a.get(1))));
-        add("vcl.use <configname|label>", 1, 1, this::use);
-        add("vcl.label <label> <configname>", 2, 2, this::label);
-        add("vcl.discard <configname|label>...", 1, Integer.MAX_VALUE, this::discard);
-        add("vcl.list", 0, 0, _ -> listPrograms());
-        add("vcl.show [-v] [<configname>]", 0, 2, this::show);
-        add(
+        programCommands = new ProgramCommands(programs, service);
+        programCommands.addTo(table);
+        new BackendCommands(programs, service).addTo(table);
+        new ParameterCommands(options, programs, service).addTo(table);
+        addProcessCommands();
+        table.add(
                 "ban <field> <operator> <arg> [&& <field> <oper> <arg> ...]",
                 3,
                 Integer.MAX_VALUE,
                 this::ban);
-        add("ban.list", 0, 0, _ -> listBans());
-        add("backend.list [<backend_pattern>]", 0, 1, this::listBackends);
-        add("backend.set_health <backend_pattern> [auto|healthy|sick]", 2, 2, this::setHealth);
-        add("param.show [<param>]", 0, 1, this::showParameters);
-        add("param.set <param> <value>", 2, 2, a -> setParameter(a.get(0), a.get(1)));
-        add("param.reset <param>", 1, 1, a -> setParameter(a.get(0), "default"));
+        table.add("ban.list [-j]", 0, 0, this::listBans);
+        table.add("storage.list [-j]", 0, 0, this::listStorage);
+        table.add("debug.listen_address", 0, 0, _ -> listAddresses());
+        table.add("debug.xid [<xid>] [<cachesize>]", 0, 2, Commands::setTransactionId);
     }
 
-    private void add(String usage, int min, int max, Handler handler) {
-        commands.put(usage.split(" ", 2)[0], new Command(usage, min, max, handler));
+    private void addProcessCommands() {
+        table.add("banner", 0, 0, _ -> BANNER);
+        table.add(
+                "quit",
+                0,
+                0,
+                _ -> {
+                    throw new CommandException(CommandException.CLOSING, "Closing CLI connection");
+                });
+        table.add(
+                "ping [-j] [<timestamp>]",
+                0,
+                1,
+                call ->
+                        call.wantsJson()
+                                ? call.json(2, List.of("PONG"))
+                                : "PONG " + call.nowMs() / 1000 + " 1.0");
+        table.add(
+                "status [-j]",
+                0,
+                0,
+                call ->
+                        call.wantsJson()
+                                ? call.json(2, List.of(service.state()))
+                                : "Child in state " + service.state());
+        table.add("pid [-j]", 0, 0, this::showProcessId);
+        table.add(
+                "start",
+                0,
+                0,
+                _ -> {
+                    service.start();
+                    return "";
+                });
+        table.add(
+                "stop",
+                0,
+                0,
+                _ -> {
+                    service.stop();
+                    return "";
+                });
+        // There is one process, so no report of a crash outlives it.
+        table.add(
+                "panic.show [-j]",
+                0,
+                0,
+                _ -> {
+                    throw new CommandException(
+                            CommandException.CANNOT,
+                            "Child has not panicked or panic has been cleared");
+                });
+        table.add(
+                "panic.clear [-z]",
+                0,
+                0,
+                call -> {
+                    if (call.flags().isEmpty()) {
+                        throw new CommandException(CommandException.CANNOT, "No panic to clear");
+                    }
+                    return "";
+                });
     }
 
     /** Runs a command and returns its output. */
-    synchronized String run(List<String> words) throws CommandException {
-        Command command = command(words.getFirst());
-        List<String> arguments = words.subList(1, words.size());
-        if (!arguments.isEmpty() && arguments.getFirst().matches("-[jpl]")) {
-            throw new CommandException(
-                    CommandException.UNIMPLEMENTED,
-                    "The option " + arguments.getFirst() + " is not supported");
-        }
-        if (arguments.size() < command.min()) {
-            throw new CommandException(CommandException.TOO_FEW, "Too few parameters");
-        }
-        if (arguments.size() > command.max()) {
-            throw new CommandException(CommandException.TOO_MANY, "Too many parameters");
-        }
-        return command.handler().run(arguments);
+    synchronized String run(List<String> line) throws CommandException {
+        return table.run(line, programs.nowMs());
     }
 
-    /** Loads the file of {@code -f} again and activates it, then discards the previous reload. */
-    synchronized String reload(String file) throws CommandException {
-        String previous = programs.activeName();
-        List<String> name = List.of("reload-" + ++reloads);
-        load(name, source(file));
-        String result = use(name);
-        if (previous.startsWith("reload-")
-                && programs.entries().values().stream()
-                        .noneMatch(entry -> previous.equals(entry.target()))) {
-            discard(List.of(previous));
+    /** Loads the last file of {@code -f} again and activates it. */
+    synchronized String reload() throws CommandException {
+        if (options.files.isEmpty()) {
+            throw new CommandException("the cache was started without a file");
         }
-        return result;
+        return programCommands.reload(options.files.getLast());
     }
 
-    private Command command(String name) throws CommandException {
-        Command command = commands.get(name);
-        if (command == null) {
-            throw new CommandException(
-                    CommandException.UNKNOWN, "Unknown request.\nType 'help' for more info.");
+    /** Starts serving, if there is an active program and no command has done so. */
+    synchronized void startIfPossible() throws CommandException {
+        if (!programs.activeName().isEmpty() && !programs.isServing()) {
+            service.start();
         }
-        return command;
     }
 
-    private String help(List<String> arguments) throws CommandException {
-        return arguments.isEmpty()
-                ? commands.values().stream()
-                        .map(Command::usage)
-                        .collect(Collectors.joining("\n", "", "\nquit\n"))
-                : command(arguments.getFirst()).usage();
-    }
-
-    private SourceFile source(String file) throws CommandException {
-        return programs.source(file)
-                .orElseThrow(() -> new CommandException("Cannot read '" + file + "'"));
-    }
-
-    private String load(List<String> arguments, SourceFile file) throws CommandException {
-        if (arguments.size() > 2 && !arguments.get(2).matches("auto|warm")) {
-            throw new CommandException(
-                    "The state '"
-                            + arguments.get(2)
-                            + "' is not supported: a loaded VCL is always warm");
+    private String showProcessId(Call call) {
+        long pid = ProcessHandle.current().pid();
+        if (call.wantsJson()) {
+            return call.json(
+                    2,
+                    List.of(
+                            programs.isServing()
+                                    ? Call.object("master", pid, "worker", pid)
+                                    : Call.object("master", pid)));
         }
-        String warnings = programs.load(arguments.getFirst(), file);
+        return "Master: %10d\n".formatted(pid)
+                + (programs.isServing() ? "Worker: %10d\n".formatted(pid) : "");
+    }
+
+    private String listAddresses() {
+        return service.listeners().stream()
+                .map(
+                        listen ->
+                                listen.name()
+                                        + " "
+                                        + (listen.isUnix()
+                                                ? listen.endpoint() + " -"
+                                                : listen.socketAddress()
+                                                                .getAddress()
+                                                                .getHostAddress()
+                                                        + " "
+                                                        + listen.port())
+                                        + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static String setTransactionId(Call call) throws CommandException {
+        if (!call.argumentOr(0, "0").matches("\\d{1,15}")) {
+            throw new CommandException("expected a number");
+        }
+        if (!call.arguments().isEmpty()) {
+            TransactionIds.continueAfter(Long.parseLong(call.argument(0)));
+        }
+        return "XID is " + TransactionIds.last() + " chunk 1";
+    }
+
+    private String ban(Call call) throws CommandException {
         try {
-            service.refresh();
-        } catch (CommandException refused) {
-            programs.discard(arguments.getFirst());
-            throw refused;
-        }
-        return warnings + "VCL compiled.";
-    }
-
-    private String use(List<String> arguments) throws CommandException {
-        programs.use(arguments.getFirst());
-        return "VCL '" + arguments.getFirst() + "' now active";
-    }
-
-    private String label(List<String> arguments) throws CommandException {
-        programs.setLabel(arguments.getFirst(), arguments.getLast());
-        return "";
-    }
-
-    private String discard(List<String> names) throws CommandException {
-        for (String name : names) {
-            programs.discard(name);
-        }
-        adminHealth.keySet().retainAll(programs.backends().keySet());
-        service.refresh();
-        return "";
-    }
-
-    private String listPrograms() {
-        StringBuilder out = new StringBuilder();
-        programs.entries()
-                .forEach(
-                        (name, entry) ->
-                                out.append(
-                                        "%-10s %5s %7s %6s    %s%s\n"
-                                                .formatted(
-                                                        name.equals(programs.activeName())
-                                                                ? "active"
-                                                                : "available",
-                                                        entry.target() == null ? "auto" : "label",
-                                                        "warm",
-                                                        "-",
-                                                        name,
-                                                        entry.target() == null
-                                                                ? ""
-                                                                : "    ->    " + entry.target())));
-        return out.toString();
-    }
-
-    private String show(List<String> arguments) throws CommandException {
-        boolean verbose = !arguments.isEmpty() && arguments.getFirst().equals("-v");
-        List<SourceFile> files =
-                programs.entry(
-                                arguments.size() > (verbose ? 1 : 0)
-                                        ? arguments.getLast()
-                                        : programs.activeName())
-                        .program()
-                        .sources();
-        return verbose
-                ? IntStream.range(0, files.size())
-                        .mapToObj(
-                                i ->
-                                        "// VCL.SHOW %d %d %s\n%s\n"
-                                                .formatted(
-                                                        i,
-                                                        files.get(i).text().length(),
-                                                        files.get(i).name(),
-                                                        files.get(i).text()))
-                        .collect(Collectors.joining())
-                : files.getFirst().text();
-    }
-
-    private String ban(List<String> words) throws CommandException {
-        try {
-            service.store().ban(Ban.of(words));
+            service.store().ban(Ban.of(call.arguments()));
             return "";
         } catch (IllegalArgumentException malformed) {
             throw new CommandException(String.valueOf(malformed.getMessage()), malformed);
         }
     }
 
-    private String listBans() {
-        return service.store().bans().reversed().stream()
-                .map(ban -> ban + "\n")
-                .collect(Collectors.joining("", "Present bans:\n", ""));
+    /** Objects do not refer to bans here, so the count of references is always 0. */
+    private String listBans(Call call) {
+        List<PendingBan> bans = service.store().bans().reversed();
+        return call.wantsJson()
+                ? call.json(
+                        2,
+                        bans.stream()
+                                .map(
+                                        each ->
+                                                Call.object(
+                                                        "time",
+                                                        Call.seconds(each.addedMs()),
+                                                        "refs",
+                                                        0,
+                                                        "completed",
+                                                        false,
+                                                        "spec",
+                                                        each.ban().toString()))
+                                .toList())
+                : bans.stream()
+                        .map(
+                                each ->
+                                        Call.seconds(each.addedMs())
+                                                + "000     0 -  "
+                                                + each.ban()
+                                                + "\n")
+                        .collect(Collectors.joining("", "Present bans:\n", ""));
     }
 
-    /** Returns the backends that match {@code [vcl.]backend}, by their full names. */
-    private Map<String, Backend> backends(String pattern) {
-        String full = pattern.contains(".") ? pattern : programs.activeName() + "." + pattern;
-        ShellPattern matcher = new ShellPattern(full, false, true, false);
-        Map<String, Backend> found = new LinkedHashMap<>();
-        programs.entries()
-                .forEach(
-                        (name, entry) ->
-                                entry.program()
-                                        .backends()
-                                        .forEach(
-                                                backend ->
-                                                        found.put(
-                                                                name + "." + backend.spec().name(),
-                                                                backend)));
-        found.keySet().removeIf(name -> !matcher.matches(name));
-        return found;
-    }
-
-    private String listBackends(List<String> arguments) {
-        String row = "%-30s %-10s %-10s %s\n";
-        StringBuilder out =
-                new StringBuilder(row.formatted("Backend name", "Admin", "Probe", "Health"));
-        backends(arguments.isEmpty() ? "*" : arguments.getFirst())
-                .forEach(
-                        (name, backend) -> {
-                            BackendSpec.Probe probe = backend.spec().probe();
-                            out.append(
-                                    row.formatted(
-                                            name,
-                                            adminHealth.getOrDefault(
-                                                    backend.route(),
-                                                    probe == null ? "healthy" : "probe"),
-                                            probe == null ? "0/0" : "-/" + probe.window(),
-                                            service.isHealthy(backend) ? "healthy" : "sick"));
-                        });
-        return out.toString();
-    }
-
-    private String setHealth(List<String> arguments) throws CommandException {
-        String state = arguments.getLast().toLowerCase(Locale.ROOT).replace("auto", "probe");
-        Collection<Backend> matching = backends(arguments.getFirst()).values();
-        if (!state.matches("probe|healthy|sick")) {
-            throw new CommandException("Invalid state " + arguments.getLast());
-        }
-        if (matching.isEmpty()) {
-            throw new CommandException("No Backends matches");
-        }
-        for (Backend backend : matching) {
-            service.setHealth(backend, state);
-            adminHealth.put(backend.route(), state);
-        }
-        return "";
-    }
-
-    private String showParameters(List<String> arguments) throws CommandException {
-        if (!Parameters.names().containsAll(arguments)) {
-            throw new CommandException("Unknown parameter \"" + arguments.getFirst() + "\".");
-        }
-        String format = arguments.isEmpty() ? "%-30s %s\n" : "%s\n        Value is: %s\n";
-        return (arguments.isEmpty() ? Parameters.names() : arguments)
-                .stream()
-                        .map(name -> format.formatted(name, programs.parameters().text(name)))
-                        .collect(Collectors.joining());
-    }
-
-    private String setParameter(String name, String value) throws CommandException {
-        if (options.readOnly.contains(name)) {
-            throw new CommandException(
-                    CommandException.AUTHENTICATION, "parameter \"" + name + "\" is protected.");
-        }
-        Parameters before = programs.parameters();
-        try {
-            programs.setParameters(before.with(name, value));
-            service.refresh();
-        } catch (IllegalArgumentException | CommandException refused) {
-            programs.setParameters(before);
-            throw new CommandException(String.valueOf(refused.getMessage()), refused);
-        }
-        return Parameters.isTuning(name)
-                ? "This parameter tunes Varnish's internals and has no effect."
-                : "";
+    private String listStorage(Call call) {
+        Stream<Map.Entry<String, String>> all = options.storages.entrySet().stream();
+        return call.wantsJson()
+                ? call.json(
+                        2,
+                        all.map(
+                                        each ->
+                                                Call.object(
+                                                        "name",
+                                                        each.getKey(),
+                                                        "storage",
+                                                        each.getValue()))
+                                .toList())
+                : all.map(each -> "\tstorage." + each.getKey() + " = " + each.getValue() + "\n")
+                        .collect(Collectors.joining("", "Storage devices:\n", ""));
     }
 }

@@ -3,6 +3,7 @@ package io.aplomb.cache.varnishd;
 import static java.util.Objects.requireNonNullElse;
 
 import io.aplomb.base.Check;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -22,7 +23,10 @@ record Listen(String name, String endpoint, List<String> options) {
 
     /** Parses {@code [name=][address][:port][,PROTO][,user=U][,group=G][,mode=M][,crt=FILE]}. */
     static Listen parse(String text, int index) throws CommandException {
-        Matcher match = ARGUMENT.matcher(text);
+        Matcher match =
+                ARGUMENT.matcher(
+                        text.replaceFirst("^([^\\s,:]*) (\\d+)", "$1:$2")
+                                .replaceFirst("^([0-9a-fA-F]*:[0-9a-fA-F:.]*) (\\d+)", "[$1]:$2"));
         if (!match.matches()
                 || !(match.group(2).startsWith("/") || ADDRESS.matcher(match.group(2)).matches())) {
             throw new CommandException(
@@ -48,10 +52,26 @@ record Listen(String name, String endpoint, List<String> options) {
                                         + "'; there are HTTP, PROXY, user=, group=, mode= and crt=");
             }
         }
-        return new Listen(
-                requireNonNullElse(match.group(1), "a" + index),
-                match.group(2),
-                List.copyOf(options));
+        Listen listen =
+                new Listen(
+                        requireNonNullElse(match.group(1), "a" + index),
+                        match.group(2),
+                        List.copyOf(options));
+        if (!listen.isUnix() && listen.port() > 0xFFFF) {
+            throw new CommandException(text + ": the highest port is 65535");
+        }
+        return listen;
+    }
+
+    /** Returns a copy with another port. */
+    Listen withPort(int port) {
+        return new Listen(name, host() + ":" + port, options);
+    }
+
+    InetSocketAddress socketAddress() {
+        return host().isEmpty()
+                ? new InetSocketAddress(port())
+                : new InetSocketAddress(host(), port());
     }
 
     boolean isUnix() {

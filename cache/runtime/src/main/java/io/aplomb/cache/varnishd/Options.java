@@ -1,5 +1,7 @@
 package io.aplomb.cache.varnishd;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.aplomb.cache.vcl.Numbers;
 import io.aplomb.cache.vcl.Parameters;
 import java.util.ArrayDeque;
@@ -7,10 +9,13 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The command line of {@code aplomb cache}, which is that of varnishd(1). Read-only once parsed.
@@ -21,12 +26,14 @@ final class Options {
             Usage: aplomb cache [options]    (or a link named varnishd)
               -a [name=][address][:port][,PROXY][,crt=FILE]  listen here (default :80); repeatable
               -b host[:port] | path   the only backend, with the built-in VCL
-              -f file                 the VCL program
+              -f file                 a VCL program; repeatable, and the last is active
+              -f ''                   no program: wait for management commands
               -s [name=]malloc,size   the size of the cache (default 100m)
               -p name=value           set a parameter
               -t seconds              set default_ttl
               -r name[,name...]       make parameters read-only
-              -T address:port         listen for varnishadm
+              -T address:port         listen for varnishadm (default localhost:0), or none
+              -M address:port         connect there and take management commands
               -S file | none          the secret of -T
               -I file                 run management commands before serving
               -n directory            the working directory
@@ -34,15 +41,29 @@ final class Options {
               -j none | unix[,user=U] the user to change to
               -P file                 write the process ID
               -F                      stay in the foreground
+              -d                      take management commands on standard input
               -C                      check the VCL program and exit
               -V                      print the version and exit
+              -x builtin | optstring  print the built-in VCL or the option letters
               --params file           take the options from a varnish.params file""";
 
-    private static final String FLAGS = "FCV";
-    private static final String SINGLE = "bfTSInijP";
+    private static final String FLAGS = "FCVd";
+    private static final String SINGLE = "bTMSInijPx";
+
+    /** The options in the notation of getopt(3). */
+    static final String OPTSTRING = "?a:b:Cdf:Fh:i:I:j:l:M:n:P:p:r:S:s:T:t:VW:x:";
+
     private static final long DEFAULT_SIZE_BYTES = 100 << 20;
 
     final List<Listen> listeners = new ArrayList<>();
+    final List<String> files = new ArrayList<>();
+
+    /** The kinds of storage by their names. */
+    final Map<String, String> storages = new LinkedHashMap<>();
+
+    /** The values of the parameters that have no effect. */
+    final Map<String, String> tuning = new TreeMap<>();
+
     final Set<String> readOnly = new HashSet<>();
     final List<String> notices = new ArrayList<>();
     Parameters parameters = Parameters.DEFAULT;
@@ -57,14 +78,29 @@ final class Options {
         while (!rest.isEmpty()) {
             options.next(rest);
         }
-        if (!options.has('V') && options.has('b') == options.has('f')) {
-            throw new CommandException("give either -f FILE or -b HOST:PORT");
-        }
+        options.checkCombination();
         if (options.listeners.isEmpty()) {
             options.listeners.add(Listen.parse(":80", 0));
         }
         options.sizeBytes = options.sizeBytes == 0 ? DEFAULT_SIZE_BYTES : options.sizeBytes;
+        if (options.storages.keySet().stream().allMatch("Transient"::equals)) {
+            options.storages.put("s0", "malloc");
+        }
+        options.storages.put(
+                "Transient", requireNonNullElse(options.storages.remove("Transient"), "malloc"));
         return options;
+    }
+
+    private void checkCombination() throws CommandException {
+        if (has('b') ? has('f') : !has('f') && !has('d') && !has('V') && !has('x')) {
+            throw new CommandException("give either -f FILE or -b HOST:PORT");
+        }
+        if (Stream.of('C', 'F', 'd').filter(this::has).count() > 1) {
+            throw new CommandException("only one of -C, -F and -d may be given");
+        }
+        if (listeners.stream().map(Listen::name).distinct().count() < listeners.size()) {
+            throw new CommandException("two -a options have the same name");
+        }
     }
 
     boolean has(char option) {
@@ -90,7 +126,10 @@ final class Options {
             if (word.length() > 2) {
                 rest.addFirst("-" + word.substring(2));
             }
-        } else if ((SINGLE + "asptrlhW").indexOf(option) < 0) {
+        } else if (option == 'E') {
+            throw new CommandException(
+                    "-E loads an extension written in C, which is not supported");
+        } else if ((SINGLE + "afsptrlhW").indexOf(option) < 0) {
             throw new CommandException("the option " + word + " is not supported");
         } else if (word.length() == 2 && rest.isEmpty()) {
             throw new CommandException(word + " needs an argument");
@@ -103,6 +142,12 @@ final class Options {
         switch (option) {
             case 'a' -> listeners.add(Listen.parse(value, listeners.size()));
             case 's' -> storage(value);
+            case 'f' -> {
+                values.put(option, value);
+                if (!value.isEmpty()) {
+                    files.add(value);
+                }
+            }
             case 'p' -> parameter(value);
             case 't' -> parameter("default_ttl=" + value);
             case 'r' -> readOnly.addAll(List.of(value.split(",")));
@@ -127,6 +172,10 @@ final class Options {
             throw new CommandException("-p " + assignment + ": " + invalid.getMessage(), invalid);
         }
         if (Parameters.isTuning(pair[0])) {
+            tuning.merge(
+                    pair[0],
+                    pair[1],
+                    (before, value) -> value.matches("[+-].*") ? before + "," + value : value);
             notices.add(
                     "the parameter " + pair[0] + " tunes Varnish's internals and has no effect");
         }
@@ -143,14 +192,30 @@ final class Options {
                             + fields[0]
                             + "' is not supported; use malloc,SIZE");
         }
-        if (fields.length == 1 && text.startsWith("Transient=")) {
-            return;
+        String name =
+                text.contains("=")
+                        ? text.substring(0, text.indexOf('='))
+                        : "s"
+                                + storages.keySet().stream()
+                                        .filter(each -> each.matches("s\\d+"))
+                                        .count();
+        if (!name.matches("[A-Za-z]\\w*") || storages.put(name, "malloc") != null) {
+            throw new CommandException("-s " + text + ": the name is malformed or already taken");
         }
-        Long size = fields.length == 2 ? Numbers.bytes(fields[1]) : null;
+        if (fields.length > 1) {
+            sizeBytes += size(text, fields[1]);
+        } else if (!name.equals("Transient")) {
+            notices.add("-s " + text + " has no size, and gets 100m");
+            sizeBytes += DEFAULT_SIZE_BYTES;
+        }
+    }
+
+    private static long size(String option, String text) throws CommandException {
+        Long size = Numbers.bytes(text);
         if (size == null || size < 1 << 20) {
             throw new CommandException(
-                    "-s " + text + ": expected a size of at least 1m, as in malloc,256m");
+                    "-s " + option + ": expected a size of at least 1m, as in malloc,256m");
         }
-        sizeBytes += size;
+        return size;
     }
 }

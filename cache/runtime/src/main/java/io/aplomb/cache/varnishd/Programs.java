@@ -17,7 +17,9 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +31,32 @@ import org.jspecify.annotations.Nullable;
  * <p>Requests read it without locks. Changes must come from one thread at a time.
  */
 final class Programs extends ProcessHost implements Policy {
+    /**
+     * The state of a program, as {@code vcl.state} sets it. The backends of a cold one are not
+     * probed.
+     */
+    enum State {
+        AUTO,
+        COLD,
+        WARM;
+
+        static State parse(String text) throws CommandException {
+            if (!text.matches("auto|cold|warm")) {
+                throw new CommandException("State must be one of auto, cold or warm.");
+            }
+            return valueOf(text.toUpperCase(Locale.ROOT));
+        }
+    }
+
     /** A loaded program, or a label and the name of the program that it refers to. */
-    record Entry(VclProgram program, @Nullable String target) {}
+    record Entry(VclProgram program, @Nullable String target, State state) {
+        /**
+         * Returns the names of the programs and labels that must exist as long as this one does.
+         */
+        Set<String> dependencies() {
+            return target == null ? program.labels() : Set.of(target);
+        }
+    }
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]*");
 
@@ -39,7 +65,9 @@ final class Programs extends ProcessHost implements Policy {
     private volatile Map<String, Entry> entries = Map.of();
     private volatile String activeName = "";
     private volatile @Nullable VclProgram active;
+    private volatile @Nullable VclProgram whileStopped;
     private volatile Parameters parameters;
+    private volatile boolean serving = true;
 
     Programs(Options options, Map<String, String> environment) {
         super(environment, new DiskFiles(Path.of("").toAbsolutePath()));
@@ -49,7 +77,7 @@ final class Programs extends ProcessHost implements Policy {
     }
 
     /** Compiles and adds a program, and returns the compiler's warnings. */
-    String load(String name, SourceFile file) throws CommandException {
+    String load(String name, SourceFile file, State state) throws CommandException {
         checkName(name);
         if (entries.containsKey(name)) {
             throw new CommandException("Already a VCL named " + name);
@@ -62,7 +90,7 @@ final class Programs extends ProcessHost implements Policy {
         for (Backend backend : program.backends()) {
             checkNotSelf(backend.spec());
         }
-        put(name, new Entry(program, null));
+        put(name, new Entry(program, null, state));
         return diagnostics.render();
     }
 
@@ -86,14 +114,62 @@ final class Programs extends ProcessHost implements Policy {
         }
     }
 
+    /** Sets whether requests reach the active program. If not, they get a 503. */
+    void serve(boolean on) {
+        serving = on;
+    }
+
+    boolean isServing() {
+        return serving;
+    }
+
+    void setState(String name, State state) throws CommandException {
+        Entry entry = entry(name);
+        if (entry.target() != null) {
+            throw new CommandException("Labels are always warm");
+        }
+        if (state == State.COLD && (name.equals(activeName) || !dependents(name).isEmpty())) {
+            throw new CommandException(
+                    CommandException.CANNOT,
+                    name.equals(activeName)
+                            ? "Cannot set the active VCL cold."
+                            : "A labeled VCL cannot be set cold");
+        }
+        put(name, new Entry(entry.program(), null, state));
+    }
+
+    /** Returns the names of the labels of a program, or of the programs that use a label. */
+    List<String> dependents(String name) {
+        return entries.entrySet().stream()
+                .filter(each -> each.getValue().dependencies().contains(name))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private Entry warmEntry(String name) throws CommandException {
+        if (entry(name).state() == State.COLD) {
+            throw new CommandException(
+                    CommandException.CANNOT,
+                    "VCL '" + name + "' is cold; set it to auto or warm first");
+        }
+        return entry(name);
+    }
+
+    private boolean reaches(String from, String to) {
+        Entry entry = entries.get(from);
+        return from.equals(to)
+                || (entry != null
+                        && entry.dependencies().stream().anyMatch(next -> reaches(next, to)));
+    }
+
     void use(String name) throws CommandException {
-        active = entry(name).program();
+        active = warmEntry(name).program();
         activeName = name;
     }
 
     void setLabel(String label, String target) throws CommandException {
         checkName(label);
-        Entry program = entry(target);
+        Entry program = warmEntry(target);
         if (program.target() != null) {
             throw new CommandException("VCL labels cannot point to labels");
         }
@@ -101,33 +177,39 @@ final class Programs extends ProcessHost implements Policy {
         if (before != null && before.target() == null) {
             throw new CommandException(label + " is not a label");
         }
-        put(label, new Entry(program.program(), target));
+        if (reaches(target, label)) {
+            throw new CommandException(
+                    "Pointing label " + label + " to " + target + " would create a loop");
+        }
+        put(label, new Entry(program.program(), target, State.WARM));
         if (label.equals(activeName)) {
             use(label);
         }
     }
 
-    void discard(String name) throws CommandException {
-        Entry entry = entry(name);
-        if (name.equals(activeName)) {
-            throw new CommandException(
-                    CommandException.CANNOT, "Cannot discard active VCL " + name);
-        }
-        if (entries.values().stream()
-                .anyMatch(
-                        other ->
-                                name.equals(other.target())
-                                        || other.program().labels().contains(name))) {
-            throw new CommandException(
-                    CommandException.CANNOT,
-                    "Cannot discard " + name + ": a label or another VCL depends on it");
+    /** Discards all of the programs and labels, or none. */
+    void discard(Set<String> names) throws CommandException {
+        for (String name : names) {
+            if (name.equals(activeName)) {
+                throw new CommandException(
+                        CommandException.CANNOT, "Cannot discard active VCL " + name);
+            }
+            if (!names.containsAll(dependents(name))) {
+                throw new CommandException(
+                        CommandException.CANNOT,
+                        "Cannot discard "
+                                + (entry(name).target() == null ? "labeled VCL " : "label ")
+                                + name
+                                + ", which these depend on: "
+                                + String.join(" ", dependents(name)));
+            }
         }
         Map<String, Entry> rest = new LinkedHashMap<>(entries);
-        rest.remove(name);
+        List<Entry> removed = names.stream().map(rest::remove).toList();
         entries = rest;
-        if (entry.target() == null) {
-            entry.program().discard();
-        }
+        removed.stream()
+                .filter(entry -> entry.target() == null)
+                .forEach(entry -> entry.program().discard());
     }
 
     Entry entry(String name) throws CommandException {
@@ -146,17 +228,13 @@ final class Programs extends ProcessHost implements Policy {
         return activeName;
     }
 
-    /** Returns the backends of all programs by their routes. */
+    /** Returns the backends of the warm programs by their routes. */
     Map<String, BackendSpec> backends() {
         Map<String, BackendSpec> all = new TreeMap<>();
-        entries.values()
-                .forEach(
-                        entry ->
-                                entry.program()
-                                        .backends()
-                                        .forEach(
-                                                backend ->
-                                                        all.put(backend.route(), backend.spec())));
+        entries.values().stream()
+                .filter(entry -> entry.state() != State.COLD)
+                .flatMap(entry -> entry.program().backends().stream())
+                .forEach(backend -> all.put(backend.route(), backend.spec()));
         return all;
     }
 
@@ -170,6 +248,22 @@ final class Programs extends ProcessHost implements Policy {
         entries = more;
     }
 
+    private VclProgram stopped() {
+        VclProgram program = whileStopped;
+        if (program == null) {
+            program =
+                    requireNonNull(
+                            VclProgram.load(
+                                    new SourceFile(
+                                            "<stopped>",
+                                            "vcl 4.1; backend default none; sub vcl_recv { return (synth(503)); }"),
+                                    this,
+                                    new Diagnostics()));
+            whileStopped = program;
+        }
+        return program;
+    }
+
     private static void checkName(String name) throws CommandException {
         if (!NAME.matcher(name).matches()) {
             throw new CommandException(
@@ -179,7 +273,7 @@ final class Programs extends ProcessHost implements Policy {
 
     @Override
     public Policy.Client client(ClientRequest request) {
-        return requireNonNull(active).client(request);
+        return (serving ? requireNonNull(active) : stopped()).client(request);
     }
 
     @Override
@@ -194,6 +288,9 @@ final class Programs extends ProcessHost implements Policy {
 
     @Override
     public int bufferedBodyBytes() {
+        if (!serving) {
+            return 0;
+        }
         VclProgram program = requireNonNull(active);
         return program.labels().isEmpty()
                 ? program.bufferedBodyBytes()
@@ -231,6 +328,11 @@ final class Programs extends ProcessHost implements Policy {
                 .findFirst()
                 .map(Listen::endpoint)
                 .orElse(null);
+    }
+
+    @Override
+    public List<String> storageNames() {
+        return List.copyOf(options.storages.keySet());
     }
 
     @Override

@@ -4,7 +4,9 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.aplomb.balancer.engine.ServerOptions;
 import io.aplomb.balancer.transport.Transport;
+import io.aplomb.cache.vcl.VclProgram;
 import io.aplomb.cache.vcl.syntax.SourceFile;
+import io.aplomb.host.control.ControlSocket;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.Daemon;
 import io.aplomb.host.process.PidFile;
@@ -14,11 +16,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +37,6 @@ public final class VarnishdRun {
     private static final Logger LOG = LoggerFactory.getLogger(VarnishdRun.class);
     private static final int OK = 0;
     private static final int FAILED = 2;
-    private static final int SECRET_BYTES = 256;
 
     private final Map<String, String> environment;
     private final Supplier<ProcessSignals> signals;
@@ -91,8 +89,12 @@ public final class VarnishdRun {
             err.println("varnishd (aplomb-" + version + "), for VCL 4.0 and 4.1 as in Varnish 7.1");
             return;
         }
+        if (options.has('x')) {
+            out.println(documentation(options.value('x').orElseThrow()));
+            return;
+        }
         Optional<Daemon.Child> child = Daemon.child(environment);
-        if (!options.has('F') && !options.has('C') && child.isEmpty()) {
+        if (!options.has('F') && !options.has('d') && !options.has('C') && child.isEmpty()) {
             if (Daemon.launch() instanceof Daemon.LaunchResult.Failed(String reason)) {
                 throw new CommandException(reason);
             }
@@ -101,27 +103,60 @@ public final class VarnishdRun {
         options.notices.forEach(notice -> err.println("Notice: " + notice));
         Optional<Privileges.Identity> user = user(options);
         Programs programs = new Programs(options, environment);
-        err.print(programs.load("boot", bootFile(options, programs)));
-        programs.use("boot");
+        loadPrograms(options, programs);
         if (options.has('C')) {
             CacheService.compile(
-                    BalancerText.of(options, programs.parameters(), programs.backends()));
+                    BalancerText.of(
+                            options.listeners.stream()
+                                    .map(
+                                            listen ->
+                                                    listen.isUnix() || listen.port() > 0
+                                                            ? listen
+                                                            : listen.withPort(1))
+                                    .toList(),
+                            programs.parameters(),
+                            programs.backends()));
         } else {
             serve(options, programs, user, child);
         }
     }
 
-    private static SourceFile bootFile(Options options, Programs programs) throws CommandException {
-        if (options.has('b')) {
-            String backend = options.value('b').orElseThrow();
-            return new SourceFile(
-                    "<-b argument>",
-                    "vcl 4.1;\nbackend default { .%s = \"%s\"; }\n"
-                            .formatted(backend.startsWith("/") ? "path" : "host", backend));
+    private static String documentation(String topic) throws CommandException {
+        return switch (topic) {
+            case "builtin" -> VclProgram.builtIn().text();
+            case "optstring" -> Options.OPTSTRING;
+            default -> throw new CommandException("-x takes builtin or optstring");
+        };
+    }
+
+    /**
+     * Loads the programs of {@code -b} or {@code -f}. The last is named boot, and becomes active.
+     */
+    private void loadPrograms(Options options, Programs programs) throws CommandException {
+        List<SourceFile> files = new ArrayList<>();
+        options.value('b').ifPresent(backend -> files.add(programFor(backend)));
+        for (String file : options.files) {
+            files.add(
+                    programs.source(file)
+                            .orElseThrow(
+                                    () ->
+                                            new CommandException(
+                                                    "cannot read the -f file '" + file + "'")));
         }
-        String file = options.value('f').orElseThrow();
-        return programs.source(file)
-                .orElseThrow(() -> new CommandException("cannot read the -f file '" + file + "'"));
+        for (int i = 0; i < files.size(); i++) {
+            String name = i == files.size() - 1 ? "boot" : "boot" + i;
+            err.print(programs.load(name, files.get(i), Programs.State.AUTO));
+            programs.use(name);
+        }
+    }
+
+    private static SourceFile programFor(String backend) {
+        String declaration =
+                backend.equals("none")
+                        ? "none;"
+                        : "{ .%s = \"%s\"; }"
+                                .formatted(backend.startsWith("/") ? "path" : "host", backend);
+        return new SourceFile("<-b argument>", "vcl 4.1;\nbackend default " + declaration + "\n");
     }
 
     /**
@@ -166,15 +201,31 @@ public final class VarnishdRun {
                             programs,
                             new ServerOptions(0, Transport.best(), version, events));
             Commands commands = new Commands(options, programs, service);
-            try (ManagementPort _ = managementPort(options, commands)) {
-                if (options.has('I')) {
-                    runScript(Path.of(options.value('I').orElseThrow()), commands);
-                }
+            try (Management management = new Management(options, err);
+                    SharedCounters _ = management.publishCounters(service, programs);
+                    ControlSocket _ =
+                            ControlSocket.open(
+                                    environment,
+                                    "cache",
+                                    new ManagedCache(options, programs, service, commands))) {
                 if (options.has('P')) {
                     PidFile.write(Path.of(options.value('P').orElseThrow()));
                 }
+                if (options.has('I')) {
+                    runScript(Path.of(options.value('I').orElseThrow()), commands);
+                }
                 if (user.isPresent()) {
                     Privileges.drop(user.get()).ifPresent(LOG::warn);
+                }
+                if (!options.has('d')) {
+                    commands.startIfPossible();
+                }
+                ManagementProtocol protocol = management.start(commands);
+                if (options.has('d')) {
+                    Thread.ofPlatform()
+                            .daemon()
+                            .name("management")
+                            .start(() -> converse(protocol, requests));
                 }
                 if (child.isPresent()) {
                     child.get().ready();
@@ -187,14 +238,24 @@ public final class VarnishdRun {
         }
     }
 
+    /** Runs the commands of {@code -d}. The end of standard input stops the cache. */
+    private void converse(ManagementProtocol protocol, ProcessSignals requests) {
+        try {
+            protocol.converse(System.in, out);
+        } catch (IOException e) {
+            LOG.warn("cannot read commands: {}", e.getMessage());
+        }
+        requests.request(ProcessSignals.Request.STOP);
+    }
+
     private static void handleSignals(ProcessSignals requests, Options options, Commands commands)
             throws InterruptedException {
         for (ProcessSignals.Request request = requests.take();
                 request != ProcessSignals.Request.STOP;
                 request = requests.take()) {
-            if (request == ProcessSignals.Request.RELOAD && options.has('f')) {
+            if (request == ProcessSignals.Request.RELOAD && !options.files.isEmpty()) {
                 try {
-                    LOG.info("{}", commands.reload(options.value('f').orElseThrow()));
+                    LOG.info("{}", commands.reload());
                 } catch (CommandException refused) {
                     LOG.error("the active VCL stays in use: {}", refused.reason());
                 }
@@ -206,69 +267,22 @@ public final class VarnishdRun {
     private static void runScript(Path file, Commands commands)
             throws IOException, CommandException {
         InputStream in = new ByteArrayInputStream(Files.readAllBytes(file));
-        for (List<String> words = CommandWords.read(in, ManagementPort.MAX_COMMAND_BYTES);
-                words != null;
-                words = CommandWords.read(in, ManagementPort.MAX_COMMAND_BYTES)) {
-            if (words.isEmpty()) {
+        for (List<String> line = CommandReader.read(in, CommandReader.MAX_COMMAND_BYTES);
+                line != null;
+                line = CommandReader.read(in, CommandReader.MAX_COMMAND_BYTES)) {
+            if (line.isEmpty()) {
                 continue;
             }
-            boolean optional = words.getFirst().startsWith("-");
-            words.set(0, words.getFirst().substring(optional ? 1 : 0));
+            boolean optional = line.getFirst().startsWith("-");
+            line.set(0, line.getFirst().substring(optional ? 1 : 0));
             try {
-                commands.run(words);
+                commands.run(line);
             } catch (CommandException refused) {
                 if (!optional) {
                     throw new CommandException(
-                            file + ": " + words.getFirst() + ": " + refused.reason(), refused);
+                            file + ": " + line.getFirst() + ": " + refused.reason(), refused);
                 }
             }
         }
-    }
-
-    private static @Nullable ManagementPort managementPort(Options options, Commands commands)
-            throws CommandException {
-        String address = options.value('T').orElse("none");
-        if (address.equals("none")) {
-            return null;
-        }
-        Listen listen = Listen.parse(address, 0);
-        if (listen.isUnix() || listen.port() > 0xFFFF) {
-            throw new CommandException("-T " + address + ": expected address:port");
-        }
-        try {
-            return new ManagementPort(
-                    listen.host().isEmpty()
-                            ? new InetSocketAddress(listen.port())
-                            : new InetSocketAddress(listen.host(), listen.port()),
-                    secret(options),
-                    commands);
-        } catch (IOException e) {
-            throw new CommandException("-T " + address + ": " + e, e);
-        }
-    }
-
-    /**
-     * Reads the secret of {@code -S}, or else creates {@code _.secret} in the working directory.
-     */
-    private static byte @Nullable [] secret(Options options) throws IOException {
-        if (options.has('S')) {
-            String name = options.value('S').orElseThrow();
-            return name.equals("none") ? null : Files.readAllBytes(Path.of(name));
-        }
-        byte[] secret = new byte[SECRET_BYTES];
-        new SecureRandom().nextBytes(secret);
-        Path file =
-                Files.createDirectories(
-                                Path.of("/var/lib/varnish")
-                                        .resolve(options.value('n').orElse("varnishd")))
-                        .resolve("_.secret");
-        Files.deleteIfExists(file);
-        Files.write(
-                Files.createFile(
-                        file,
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rw-------"))),
-                secret);
-        return secret;
     }
 }

@@ -232,7 +232,8 @@ class VarnishdRunTest {
                 "-p default_tll=1|did you mean 'default_ttl'?",
                 "-p default_ttl=x|malformed",
                 "-s file,/tmp/x,1g|the storage 'file' is not supported",
-                "-d|-d is not supported",
+                "-d|only one of -C, -F and -d",
+                "-E x.so|written in C",
                 "-a :80,FTP|unknown option",
                 "-f a.vcl|either -f FILE or -b"
             })

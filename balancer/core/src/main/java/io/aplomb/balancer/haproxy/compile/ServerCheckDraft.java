@@ -55,6 +55,8 @@ final class ServerCheckDraft {
     /** 0 for no limit. */
     int maxFails;
 
+    ServerCheck.@Nullable Window window;
+
     long failTimeoutMs = 10_000;
 
     ServerCheckDraft copy() {
@@ -87,6 +89,7 @@ final class ServerCheckDraft {
         copy.agentSend = agentSend;
         copy.start = start;
         copy.maxFails = maxFails;
+        copy.window = window;
         copy.failTimeoutMs = failTimeoutMs;
         return copy;
     }
@@ -122,7 +125,8 @@ final class ServerCheckDraft {
                 shutdownBackupSessionsOnUp,
                 agentEnabled ? agent() : null,
                 start,
-                maxFails > 0 ? new ServerCheck.FailureLimit(maxFails, failTimeoutMs) : null);
+                maxFails > 0 ? new ServerCheck.FailureLimit(maxFails, failTimeoutMs) : null,
+                window);
     }
 
     /**

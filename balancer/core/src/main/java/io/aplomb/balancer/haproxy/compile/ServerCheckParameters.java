@@ -71,6 +71,14 @@ final class ServerCheckParameters {
         registry.on("check-sni", (line, server) -> server.check.sni = line.text("a host name"));
         registry.on(
                 "init-state", (line, server) -> server.check.start = chosen(line, "state", STARTS));
+        registry.on(
+                "check-window",
+                (line, server) ->
+                        server.check.window =
+                                new ServerCheck.Window(
+                                        line.integer("a number of checks", 1, Long.SIZE),
+                                        line.integer(
+                                                "a number of initial successes", 0, Long.SIZE)));
         reactions(registry);
         agent(registry);
     }

@@ -29,6 +29,7 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
+import io.aplomb.vip.lvs.pool.Pool.Target;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Objects;
@@ -57,7 +58,7 @@ final class ServerFetch implements Fetch, Dispatch.Owner, ServerUser, LiveSessio
                 }
             };
 
-    private Target target = new Target(null, -1, -1);
+    private Target target = new Target(null, -1, -1, -1);
     private @Nullable Listener listener;
     private @Nullable FetchUpload upload;
 
@@ -138,6 +139,7 @@ final class ServerFetch implements Fetch, Dispatch.Owner, ServerUser, LiveSessio
             stream.backend(backend);
         }
         prepareRequest(requestBody);
+        dispatch.connectTimeoutMs(destination.connectTimeoutMs());
         dispatch.start(backend);
     }
 

@@ -25,10 +25,15 @@ public interface Fetch {
      * The destination and time limits of a fetch.
      *
      * @param backend the backend, or null for the one that the client's rules chose
+     * @param connectTimeoutMs the wait for a connection, or -1 for {@code timeout connect}
      * @param firstByteTimeoutMs the wait for the head, or -1 for {@code timeout server}
      * @param betweenBytesTimeoutMs the wait for more of the body, or -1 for {@code timeout server}
      */
-    record Target(@Nullable String backend, long firstByteTimeoutMs, long betweenBytesTimeoutMs) {}
+    record Target(
+            @Nullable String backend,
+            long connectTimeoutMs,
+            long firstByteTimeoutMs,
+            long betweenBytesTimeoutMs) {}
 
     /** Returns the request, which may be edited before {@link #start}. */
     HttpHead request();

@@ -7,6 +7,7 @@ package io.aplomb.balancer.upstream.health;
  * @param enabled whether it is administratively enabled
  * @param paused whether maintenance has paused it
  * @param health counter from 0 to rise + fall - 1; the server is up at rise and above
+ * @param history one bit for each of the latest checks, set for a success; the lowest is the newest
  * @param last the last result, without its info text while the next check is in progress
  */
 public record CheckMetrics(
@@ -18,6 +19,7 @@ public record CheckMetrics(
         int rise,
         int fall,
         int health,
+        long history,
         CheckResult last) {
 
     private static final int IN_PROGRESS = 0x01;

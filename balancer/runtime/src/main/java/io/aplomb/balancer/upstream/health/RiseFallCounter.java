@@ -1,10 +1,12 @@
 package io.aplomb.balancer.upstream.health;
 
 import io.aplomb.balancer.model.ServerCheck;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rise/fall counter of one check of a server. A failure decrements it, and it drops to 0 once below
- * rise. A success increments it, and it jumps to the maximum at rise. Guarded by the owner's lock.
+ * rise. A success increments it, and it jumps to the maximum at rise. With a window, it is at its
+ * maximum while rise of the latest checks succeeded, and otherwise 0. Guarded by the owner's lock.
  */
 final class RiseFallCounter {
 
@@ -12,13 +14,22 @@ final class RiseFallCounter {
     private final boolean configured;
     private final int rise;
     private final int fall;
+    private final ServerCheck.@Nullable Window window;
     private boolean enabled;
     private boolean inProgress;
     private int health;
+    private long history;
     private CheckResult last = CheckResult.NONE;
 
     /** Creates a counter that is up but goes down on the first failure. */
-    RiseFallCounter(boolean agent, boolean configured, int rise, int fall) {
+    RiseFallCounter(
+            boolean agent,
+            boolean configured,
+            int rise,
+            int fall,
+            ServerCheck.@Nullable Window window) {
+        this.window = window;
+        this.history = window == null ? 0 : lowBits(window.initialSuccesses());
         this.agent = agent;
         this.configured = configured;
         this.enabled = configured;
@@ -30,6 +41,7 @@ final class RiseFallCounter {
     /** Takes over the state of the same check from before a reload. */
     void continueFrom(RiseFallCounter previous) {
         last = previous.last;
+        history = previous.history;
         enabled = configured && (!previous.configured || previous.enabled);
         if (previous.rise == rise && previous.fall == fall) {
             health = previous.health;
@@ -102,6 +114,10 @@ final class RiseFallCounter {
 
     /** Sets the initial counter value. */
     void initialize(ServerCheck.Start start) {
+        if (window != null) {
+            health = healthIn(window);
+            return;
+        }
         health =
                 switch (start) {
                     case FULLY_UP -> maxHealth();
@@ -125,6 +141,10 @@ final class RiseFallCounter {
 
     /** Updates the counter and returns whether it changed. */
     boolean countFailure() {
+        history <<= 1;
+        if (window != null) {
+            return recount(window);
+        }
         if (health == 0) {
             return false;
         }
@@ -137,6 +157,10 @@ final class RiseFallCounter {
 
     /** Updates the counter and returns whether it changed. */
     boolean countSuccess() {
+        history = history << 1 | 1;
+        if (window != null) {
+            return recount(window);
+        }
         if (health >= maxHealth()) {
             return false;
         }
@@ -147,9 +171,23 @@ final class RiseFallCounter {
         return true;
     }
 
+    private boolean recount(ServerCheck.Window latest) {
+        int before = health;
+        health = healthIn(latest);
+        return health != before;
+    }
+
+    private int healthIn(ServerCheck.Window latest) {
+        return Long.bitCount(history & lowBits(latest.size())) >= rise ? maxHealth() : 0;
+    }
+
+    private static long lowBits(int count) {
+        return count == Long.SIZE ? -1 : (1L << count) - 1;
+    }
+
     CheckMetrics metrics(boolean maintained) {
         boolean paused = !agent && configured && maintained;
         return new CheckMetrics(
-                agent, configured, enabled, paused, inProgress, rise, fall, health, last);
+                agent, configured, enabled, paused, inProgress, rise, fall, health, history, last);
     }
 }

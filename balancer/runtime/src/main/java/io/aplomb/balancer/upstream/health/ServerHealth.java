@@ -39,8 +39,10 @@ public final class ServerHealth {
     public ServerHealth(HealthSettings settings, long nowMs) {
         ServerCheck checks = settings.check();
         this.settings = settings;
-        this.check = new RiseFallCounter(false, checks.enabled(), checks.rise(), checks.fall());
-        this.agent = new RiseFallCounter(true, checks.agent() != null, 1, 1);
+        this.check =
+                new RiseFallCounter(
+                        false, checks.enabled(), checks.rise(), checks.fall(), checks.window());
+        this.agent = new RiseFallCounter(true, checks.agent() != null, 1, 1, null);
         this.machine = new ServerStateMachine(settings, check, agent, nowMs);
         this.userWeight = settings.weight();
     }

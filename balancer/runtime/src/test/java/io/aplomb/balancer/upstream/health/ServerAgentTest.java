@@ -301,6 +301,7 @@ class ServerAgentTest {
                 false,
                 new ServerCheck.Agent(null, 1, 2_000, null),
                 ServerCheck.Start.UP,
+                null,
                 null);
     }
 }

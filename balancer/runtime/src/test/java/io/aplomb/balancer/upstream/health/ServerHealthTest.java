@@ -464,6 +464,7 @@ class ServerHealthTest {
                 false,
                 null,
                 start,
+                null,
                 null);
     }
 }

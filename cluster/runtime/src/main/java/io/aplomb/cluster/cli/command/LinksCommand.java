@@ -37,7 +37,8 @@ public final class LinksCommand {
                     "corosync-cfgtool",
                     "corosync-cmapctl",
                     "haproxy",
-                    "keepalived");
+                    "keepalived",
+                    "varnishd");
 
     /** System property in which the launcher passes its own path. */
     private static final String LAUNCHER = "aplomb.program";

@@ -9,15 +9,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The syntax of a management command: words, quoted words with escapes, and here documents; see
+ * The syntax of a management command: tokens, quoted tokens with escapes, and here documents; see
  * varnish-cli(7).
  */
-final class CommandWords {
-    private static final Pattern WORD =
+final class CommandReader {
+    private static final Pattern TOKEN =
             Pattern.compile("\\G\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([^\\s\"]\\S*+))");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(x[0-9a-fA-F]{2}|[0-7]{1,3}|.)");
 
-    private CommandWords() {}
+    /** Bounds a command, which may contain a whole program. */
+    static final int MAX_COMMAND_BYTES = 16 << 20;
+
+    private CommandReader() {}
 
     /**
      * Reads one command. Returns null at the end of the input.
@@ -31,11 +34,11 @@ final class CommandWords {
         if (line == null) {
             return null;
         }
-        List<String> words = line.stripLeading().startsWith("#") ? List.of() : split(line);
-        if (words.size() < 3 || !words.get(words.size() - 2).equals("<<")) {
-            return words;
+        List<String> tokens = line.stripLeading().startsWith("#") ? List.of() : split(line);
+        if (tokens.size() < 3 || !tokens.get(tokens.size() - 2).equals("<<")) {
+            return tokens;
         }
-        String terminator = words.removeLast();
+        String terminator = tokens.removeLast();
         StringBuilder document = new StringBuilder();
         for (String next = line(in, limitBytes);
                 !terminator.equals(next);
@@ -47,26 +50,26 @@ final class CommandWords {
             }
             document.append(next).append('\n');
         }
-        words.set(words.size() - 1, document.toString());
-        return words;
+        tokens.set(tokens.size() - 1, document.toString());
+        return tokens;
     }
 
     private static List<String> split(String line) throws CommandException {
-        List<String> words = new ArrayList<>();
-        Matcher word = WORD.matcher(line);
+        List<String> tokens = new ArrayList<>();
+        Matcher token = TOKEN.matcher(line);
         int end = 0;
-        while (word.find()) {
-            String text = word.group(1) != null ? word.group(1) : word.group(2);
-            words.add(
+        while (token.find()) {
+            String text = token.group(1) != null ? token.group(1) : token.group(2);
+            tokens.add(
                     ESCAPE.matcher(text)
                             .replaceAll(
                                     escape -> Matcher.quoteReplacement(unescape(escape.group(1)))));
-            end = word.end();
+            end = token.end();
         }
         if (!line.substring(end).isBlank()) {
             throw new CommandException(CommandException.SYNTAX, "Syntax Error: Missing '\"'");
         }
-        return words;
+        return tokens;
     }
 
     /** An unknown escape keeps its backslash, which is what a regular expression in a ban needs. */
