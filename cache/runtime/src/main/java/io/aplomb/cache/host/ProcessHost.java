@@ -1,5 +1,7 @@
 package io.aplomb.cache.host;
 
+import io.aplomb.host.file.NamedFiles;
+
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.aplomb.balancer.haproxy.compile.FileResolver;
@@ -100,8 +102,7 @@ public abstract class ProcessHost implements VclHost {
 
     @Override
     public final byte @Nullable [] readFile(String path) {
-        try (InputStream in = Files.newInputStream(Path.of(path))) {
-            byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+        try { byte[] bytes = NamedFiles.read(Path.of(path));
             return bytes.length > MAX_FILE_BYTES ? null : bytes;
         } catch (IOException | InvalidPathException _) {
             return null;

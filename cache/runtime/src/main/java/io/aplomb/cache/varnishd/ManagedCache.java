@@ -1,5 +1,7 @@
 package io.aplomb.cache.varnishd;
 
+import io.aplomb.host.file.ConfigurationCheck;
+
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.aplomb.api.platform.Action;
@@ -40,7 +42,9 @@ record ManagedCache(Options options, Programs programs, CacheService service, Co
     }
 
     @Override
-    public ActionOutcome check(Path file, byte[] content) {
+    public ActionOutcome check(Path file, byte[] content) { return ConfigurationCheck.run(options.files.stream().map(each -> Path.of(each).toAbsolutePath()).toList(), () -> compile(file, content)); }
+
+private ActionOutcome compile(Path file, byte[] content) {
         Diagnostics diagnostics = new Diagnostics();
         VclProgram program =
                 VclProgram.load(
