@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param staleWhileRevalidateSeconds the default for the directive of that name (RFC 5861)
  * @param staleIfErrorSeconds the default for the directive of that name (RFC 5861)
  * @param addsCacheStatus whether responses get a Cache-Status header (RFC 9211)
- * @param program the VCL program that decides in place of the settings, or null
+ * @param program the policy that decides in place of the settings, or null
+ * @param file the file that holds the objects, or null to keep them in memory
+ * @param sliceBytes the size of the parts in which ranges are fetched and stored, or 0
  */
 public record CacheSection(
         String name,
@@ -24,9 +26,11 @@ public record CacheSection(
         int staleWhileRevalidateSeconds,
         int staleIfErrorSeconds,
         boolean addsCacheStatus,
-        @Nullable Program program) {
+        @Nullable Program program,
+        @Nullable String file,
+        int sliceBytes) {
 
-    /** A compiled VCL program. Only the cache module knows its content. */
+    /** A policy other than HAProxy's: a compiled VCL program, or nginx's directives. */
     public interface Program {}
 
     /** Returns a copy with another size and program. */
@@ -41,6 +45,25 @@ public record CacheSection(
                 staleWhileRevalidateSeconds,
                 staleIfErrorSeconds,
                 addsCacheStatus,
-                other);
+                other,
+                file,
+                sliceBytes);
+    }
+
+    /** Returns a copy with another file. */
+    public CacheSection inFile(@Nullable String path) {
+        return new CacheSection(
+                name,
+                totalBytes,
+                maxObjectBytes,
+                maxAgeSeconds,
+                processesVary,
+                maxVariants,
+                staleWhileRevalidateSeconds,
+                staleIfErrorSeconds,
+                addsCacheStatus,
+                program,
+                path,
+                sliceBytes);
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * field operator argument}, joined by {@code &&}. Immutable.
  */
 public final class Ban {
-    private static final Pattern WORD =
+    private static final Pattern TOKEN =
             Pattern.compile("\\G\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([^\\s\"]\\S*+))");
     private static final Pattern DURATION = Pattern.compile("(-?\\d+(?:\\.\\d+)?)(ms|s|m|h|d|w|y)");
     private static final Map<String, Long> UNITS_MS =
@@ -52,22 +52,24 @@ public final class Ban {
             StoredHead head, Lifetime lifetime, @Nullable HttpHead request, long bannedAtMs) {}
 
     private final String text;
+    private final List<String> tokens;
     private final List<Predicate<Subject>> onObject = new ArrayList<>();
     private final List<Predicate<Subject>> onRequest = new ArrayList<>();
 
-    private Ban(List<String> words) {
-        text = String.join(" ", words);
-        for (int i = 0; i < words.size(); i += 4) {
-            if (i + 3 > words.size() || i + 4 == words.size()) {
+    private Ban(List<String> tokens) {
+        text = String.join(" ", tokens);
+        this.tokens = List.copyOf(tokens);
+        for (int i = 0; i < tokens.size(); i += 4) {
+            if (i + 3 > tokens.size() || i + 4 == tokens.size()) {
                 throw new IllegalArgumentException(
                         "expected 'field operator argument' at the end of: " + text);
             }
-            if (i + 3 < words.size() && !words.get(i + 3).equals("&&")) {
+            if (i + 3 < tokens.size() && !tokens.get(i + 3).equals("&&")) {
                 throw new IllegalArgumentException(
-                        "expected && between conditions, found '" + words.get(i + 3) + "'");
+                        "expected && between conditions, found '" + tokens.get(i + 3) + "'");
             }
-            (words.get(i).startsWith("req.") ? onRequest : onObject)
-                    .add(condition(words.get(i), words.get(i + 1), words.get(i + 2)));
+            (tokens.get(i).startsWith("req.") ? onRequest : onObject)
+                    .add(condition(tokens.get(i), tokens.get(i + 1), tokens.get(i + 2)));
         }
     }
 
@@ -77,29 +79,35 @@ public final class Ban {
      * @throws IllegalArgumentException if it is malformed; the message is meant for the operator
      */
     public static Ban parse(String expression) {
-        List<String> words = new ArrayList<>();
-        Matcher word = WORD.matcher(expression);
+        List<String> tokens = new ArrayList<>();
+        Matcher token = TOKEN.matcher(expression);
         int end = 0;
-        while (word.find()) {
-            words.add(word.group(1) == null ? word.group(2) : word.group(1).replace("\\\"", "\""));
-            end = word.end();
+        while (token.find()) {
+            tokens.add(
+                    token.group(1) == null ? token.group(2) : token.group(1).replace("\\\"", "\""));
+            end = token.end();
         }
         if (!expression.substring(end).isBlank()) {
             throw new IllegalArgumentException("missing closing quote in: " + expression);
         }
-        return of(words);
+        return of(tokens);
     }
 
     /**
-     * Parses an expression that is already split into words.
+     * Parses an expression that is already split into tokens.
      *
      * @throws IllegalArgumentException if it is malformed; the message is meant for the operator
      */
-    public static Ban of(List<String> words) {
-        if (words.isEmpty()) {
+    public static Ban of(List<String> tokens) {
+        if (tokens.isEmpty()) {
             throw new IllegalArgumentException("the ban has no condition");
         }
-        return new Ban(words);
+        return new Ban(tokens);
+    }
+
+    /** Returns the expression in the form that {@link #of} takes. */
+    public List<String> tokens() {
+        return tokens;
     }
 
     /** Returns whether the ban can be decided only when a request finds the object. */
@@ -114,7 +122,7 @@ public final class Ban {
                         || onRequest.stream().allMatch(condition -> condition.test(subject)));
     }
 
-    /** Returns whether the other ban has the same words. */
+    /** Returns whether the other ban has the same tokens. */
     @Override
     public boolean equals(Object other) {
         return other instanceof Ban that && text.equals(that.text);

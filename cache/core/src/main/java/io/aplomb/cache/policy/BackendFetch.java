@@ -2,9 +2,14 @@ package io.aplomb.cache.policy;
 
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.cache.rules.Lifetime;
+import io.aplomb.cache.rules.Storability;
+import io.aplomb.http.FieldName;
+import io.aplomb.http.HttpDate;
 import io.aplomb.http.HttpHead;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +102,9 @@ public final class BackendFetch {
      */
     public boolean variesByCoding;
 
+    /** Set by the policy: whether the response is stored as if it had no Vary. */
+    public boolean ignoresVary;
+
     /** Set by the policy: the name of another store that gets the response, or null. */
     public @Nullable String storage;
 
@@ -108,6 +116,15 @@ public final class BackendFetch {
 
     /** Set by the policy in {@code error}. */
     public byte @Nullable [] syntheticBody;
+
+    /** Set by the policy: the URL by which operators find the object, if it is not in the key. */
+    public String url = "";
+
+    /** Set by the policy: the statuses that a stale object may replace. */
+    public IntPredicate isError = Storability::isServerError;
+
+    /** Receives the messages of the policy, for {@code aplomb cache log}. */
+    public Consumer<String> log = _ -> {};
 
     public int retries;
 
@@ -126,6 +143,13 @@ public final class BackendFetch {
         this.context = context;
         this.cache = cache;
         this.sendsBody = kind == Kind.PASS;
+    }
+
+    /** Gives a response without Date the time of its arrival (RFC 9110 section 6.6.1). */
+    public void addMissingDate() {
+        if (!response.contains(FieldName.DATE)) {
+            response.add(FieldName.DATE, HttpDate.imfFixdate(nowMs() / 1000));
+        }
     }
 
     /** Returns the time in milliseconds since the epoch. */

@@ -5,6 +5,7 @@ import io.aplomb.cache.rules.CacheStatus;
 import io.aplomb.cache.rules.RequestLimits;
 import io.aplomb.http.HttpHead;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,11 @@ public final class ClientRequest {
     /** Set by the policy: whether to fetch instead of waiting for another request's fetch. */
     public boolean ignoreBusy;
 
+    /**
+     * Set by the policy: the size of the parts in which the response is fetched and stored, or 0.
+     */
+    public int sliceBytes;
+
     /** Set by the policy: whether any variant matches. */
     public boolean ignoreVary;
 
@@ -72,6 +78,9 @@ public final class ClientRequest {
 
     /** The request body, if it is complete within {@link Policy#bufferedBodyBytes}. */
     public byte @Nullable [] body;
+
+    /** Receives the messages of the policy, for {@code aplomb cache log}. */
+    public Consumer<String> log = _ -> {};
 
     public int restarts;
 

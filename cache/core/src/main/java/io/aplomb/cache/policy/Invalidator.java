@@ -26,6 +26,9 @@ public interface Invalidator {
     /** Prevents the objects that exist now and match an expression from being served. */
     void ban(Ban ban);
 
+    /** Counts a ban whose expression is malformed. */
+    void countRefusedBan();
+
     /** Returns the size of the store, in bytes. */
     long sizeBytes();
 

@@ -4,6 +4,7 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.ListValue;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -69,15 +70,25 @@ public final class CacheControl {
         return members.isEmpty() ? parse(response) : new CacheControl(members, true);
     }
 
+    /** Parses the elements of a Cache-Control field, without regard to any other field. */
+    public static CacheControl ofField(List<String> elements) {
+        return new CacheControl(directives(elements), false);
+    }
+
     /** If a directive is repeated, its first occurrence applies (section 4.2.1). */
-    private static CacheControl parse(HttpHead head) {
+    private static Map<String, String> directives(List<String> elements) {
         Map<String, String> directives = new HashMap<>();
-        for (String directive : ListValue.of(head, FieldName.CACHE_CONTROL)) {
+        for (String directive : elements) {
             String[] parts = directive.split("=", 2);
             directives.putIfAbsent(
                     parts[0].strip().toLowerCase(Locale.ROOT),
                     parts.length == 1 ? "" : parts[1].strip().replace("\"", ""));
         }
+        return directives;
+    }
+
+    private static CacheControl parse(HttpHead head) {
+        Map<String, String> directives = directives(ListValue.of(head, FieldName.CACHE_CONTROL));
         // Section 5.4 gives Pragma no meaning in a response, but servers that send it mean this.
         if (directives.isEmpty() && ListValue.has(head, FieldName.PRAGMA, "no-cache")) {
             directives.put("no-cache", "");

@@ -4,6 +4,7 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.ListValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -80,8 +81,7 @@ public final class StoredHead {
         response.forEach(
                 (name, value) -> {
                     if (FieldName.isValid(name)) {
-                        FieldName common = COMMON.get(name);
-                        fields.add(new Field(common == null ? FieldName.of(name) : common, value));
+                        fields.add(field(name, value));
                     }
                 });
         fields.removeIf(field -> OMITTED.contains(field.name()));
@@ -89,6 +89,27 @@ public final class StoredHead {
             fields.removeIf(field -> field.name().toString().equalsIgnoreCase(option));
         }
         return new StoredHead(response.status(), response.reason(), fields);
+    }
+
+    /** Returns the head that {@link #toTexts} describes. */
+    public static StoredHead ofTexts(List<String> texts) {
+        List<Field> fields = new ArrayList<>();
+        for (int i = 2; i < texts.size(); i += 2) {
+            fields.add(field(texts.get(i), texts.get(i + 1)));
+        }
+        return new StoredHead(Integer.parseInt(texts.get(0)), texts.get(1), fields);
+    }
+
+    private static Field field(String name, String value) {
+        FieldName common = COMMON.get(name);
+        return new Field(common == null ? FieldName.of(name) : common, value);
+    }
+
+    /** Returns the status, the reason, and the name and the value of each field. */
+    public List<String> toTexts() {
+        List<String> texts = new ArrayList<>(List.of(Integer.toString(status), reason));
+        fields.forEach(field -> Collections.addAll(texts, field.name().toString(), field.value()));
+        return texts;
     }
 
     public int status() {

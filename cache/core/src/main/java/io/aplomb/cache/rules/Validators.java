@@ -6,6 +6,7 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.ListValue;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 
 /** Conditional requests, to the cache and from it (RFC 9111 section 4.3). */
 public final class Validators {
@@ -22,6 +23,9 @@ public final class Validators {
                     IF_UNMODIFIED_SINCE,
                     ByteRange.IF_RANGE,
                     ByteRange.RANGE);
+
+    /** The form of dates in cookies, which the parser accepts but which is not an HTTP date. */
+    private static final Pattern COOKIE_DATE = Pattern.compile("-\\d{4} ");
 
     private Validators() {}
 
@@ -103,7 +107,7 @@ public final class Validators {
 
     /** Returns the date in a field in seconds since the epoch; empty if invalid or repeated. */
     static OptionalLong date(HttpHead head, FieldName name, long nowMs) {
-        return head.count(name) == 1
+        return head.count(name) == 1 && !COOKIE_DATE.matcher(head.firstValue(name)).find()
                 ? HttpDate.parse(head.firstValue(name), nowMs / 1000)
                 : OptionalLong.empty();
     }

@@ -68,9 +68,9 @@ final class Acl {
                 parts.length == 2 ? parts[1] : entry.mask() == null ? null : entry.mask().text();
         String name = parts[0];
         if (SHORT_V4.matcher(name).matches()) {
-            int octets = name.split("\\.", -1).length;
-            name += ".0".repeat(4 - octets);
-            maskText = requireNonNullElse(maskText, String.valueOf(octets * Byte.SIZE));
+            int bytes = name.split("\\.", -1).length;
+            name += ".0".repeat(4 - bytes);
+            maskText = requireNonNullElse(maskText, String.valueOf(bytes * Byte.SIZE));
         }
         IpAddress numeric = IpAddress.parse(name);
         List<IpAddress> addresses = numeric != null ? List.of(numeric) : host.resolve(name);

@@ -131,10 +131,10 @@ final class CallCompiler {
         if (parameter.type() != Type.ENUM) {
             return expressions.compile(value, parameter.type()).node();
         }
-        String word = value.at().text();
-        if (!(value instanceof Expression.Name) || !parameter.words().contains(word)) {
-            throw value.at().error("expected one of " + String.join(", ", parameter.words()));
+        String symbol = value.at().text();
+        if (!(value instanceof Expression.Name) || !parameter.symbols().contains(symbol)) {
+            throw value.at().error("expected one of " + String.join(", ", parameter.symbols()));
         }
-        return _ -> word;
+        return _ -> symbol;
     }
 }

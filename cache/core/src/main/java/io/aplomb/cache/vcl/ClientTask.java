@@ -9,6 +9,7 @@ import io.aplomb.cache.policy.ClientAction;
 import io.aplomb.cache.policy.ClientRequest;
 import io.aplomb.cache.policy.Policy;
 import io.aplomb.cache.rules.CacheStatus;
+import io.aplomb.cache.rules.Invalidation;
 import io.aplomb.cache.rules.RequestLimits;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
@@ -193,6 +194,11 @@ final class ClientTask extends Task implements Policy.Client {
     @Override
     public ClientAction deliver() {
         HttpHead response = shared.response;
+        // RFC 9111 section 4.4, which Varnish leaves to the program.
+        if (shared.status == CacheStatus.BYPASS
+                && Invalidation.applies(shared.head.methodToken(), response.status())) {
+            shared.cache.purge(shared.key);
+        }
         String fetchId = response.firstValue(FETCH_ID);
         response.remove(FETCH_ID);
         response.add(X_VARNISH, hits() > 0 ? id + " " + fetchId : Long.toString(id));

@@ -48,6 +48,8 @@ final class FetchTask extends Task implements Policy.Fetch {
         director = client.director;
         identity = client.identity;
         hashed = client.hashed;
+        shared.url =
+                "http://" + shared.request.firstValue(FieldName.HOST) + shared.request.target();
     }
 
     @Override
@@ -94,6 +96,7 @@ final class FetchTask extends Task implements Policy.Fetch {
     @Override
     public FetchAction response() {
         HttpHead response = shared.response;
+        shared.addMissingDate();
         response.remove(FETCH_ID);
         response.remove(LONG_STATUS);
         if (response.reason().isEmpty()) {

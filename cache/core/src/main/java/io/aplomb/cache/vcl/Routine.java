@@ -33,13 +33,13 @@ record Routine(
 
     /**
      * @param name empty if the argument cannot be passed by name
-     * @param words the values of an ENUM
+     * @param symbols the values of an ENUM
      * @param fallback the value of an omitted argument, if it has one
      */
     record Parameter(
             Type type,
             String name,
-            List<String> words,
+            List<String> symbols,
             boolean optional,
             @Nullable Object fallback) {}
 

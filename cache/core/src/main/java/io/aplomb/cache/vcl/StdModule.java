@@ -72,18 +72,15 @@ final class StdModule {
                                                                             0,
                                                                             Numbers.MAX_INTEGER))
                                                             .atZone(ZoneOffset.UTC)))
-                    .procedure("log(STRING s)", (task, a) -> task.host().log(a.text(0)))
+                    .procedure("log(STRING s)", (task, a) -> task.log(a.text(0)))
                     .procedure(
                             "syslog(INT priority, STRING s)",
                             (task, a) -> task.host().warn(a.text(1)))
                     .procedure(
                             "timestamp(STRING s)",
                             (task, a) ->
-                                    task.host()
-                                            .log(
-                                                    a.text(0)
-                                                            + ": "
-                                                            + Numbers.format(task.nowMs / 1000.0)))
+                                    task.log(
+                                            a.text(0) + ": " + Numbers.format(task.nowMs / 1000.0)))
                     .function(
                             "BOOL syntax(REAL)",
                             (task, a) -> Math.round(a.real(0) * 10) <= task.program.version())

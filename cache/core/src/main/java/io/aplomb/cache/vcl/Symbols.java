@@ -241,10 +241,10 @@ final class Symbols {
     }
 
     private static VclException unknown(
-            String what, Token at, String word, Collection<String> known) {
+            String what, Token at, String text, Collection<String> known) {
         return at.error(
-                "unknown " + what + " '" + word + "'",
-                Suggestions.nearest(word, known)
+                "unknown " + what + " '" + text + "'",
+                Suggestions.nearest(text, known)
                         .map(near -> "did you mean '" + near + "'?")
                         .orElse(null));
     }

@@ -15,7 +15,7 @@ import io.aplomb.http.HeadLimits;
 import io.aplomb.http.HttpDate;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.StatusText;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -113,7 +113,10 @@ sealed class Task permits ClientTask, FetchTask {
             case 502 -> "Bad Gateway";
             case 504 -> "Gateway Timeout";
             case 505 -> "HTTP Version Not Supported";
-            default -> StatusText.of(status);
+            default ->
+                    StatusText.of(status).equals("Other")
+                            ? "Unknown HTTP Status"
+                            : StatusText.of(status);
         };
     }
 
@@ -127,6 +130,7 @@ sealed class Task permits ClientTask, FetchTask {
         } catch (VclFailure failure) {
             actionText = failure.getMessage();
             host().warn(hook.subroutine() + " failed: " + failure.getMessage());
+            log(hook.subroutine() + " failed: " + failure.getMessage());
             return Action.FAIL;
         }
     }
@@ -179,6 +183,15 @@ sealed class Task permits ClientTask, FetchTask {
         return listener == null ? "" : requireNonNullElse(listener.name(), "");
     }
 
+    /** Records a message for the process's log and for {@code aplomb cache log}. */
+    final void log(String message) {
+        host().log(message);
+        if (contextOrNull() != null) {
+            (this instanceof ClientTask client ? client.shared.log : fetch().shared.log)
+                    .accept(message);
+        }
+    }
+
     final VclHost host() {
         return program.host();
     }
@@ -206,7 +219,7 @@ sealed class Task permits ClientTask, FetchTask {
     /** Returns what modules keep for the duration of this task, by the object that it concerns. */
     final Map<Object, Object> moduleState() {
         if (moduleState == null) {
-            moduleState = new IdentityHashMap<>();
+            moduleState = new HashMap<>();
         }
         return moduleState;
     }
@@ -261,6 +274,7 @@ sealed class Task permits ClientTask, FetchTask {
         } catch (IllegalArgumentException malformed) {
             banError = String.valueOf(malformed.getMessage());
             host().warn("ban refused: " + banError);
+            cache().countRefusedBan();
             return false;
         }
     }

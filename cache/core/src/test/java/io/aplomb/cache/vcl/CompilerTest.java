@@ -96,13 +96,7 @@ class CompilerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "set resp.filters = \"esi\";",
-                "set sess.timeout_idle = 1s;",
-                "std.set_ip_tos(0);",
-                "set resp.http.a = storage.s0.free_space;"
-            })
+    @ValueSource(strings = {"set resp.http.a = sess.send_timeout;", "std.set_ip_tos(0);"})
     void load_featureThatIsNotImplemented_isRefusedByName(String statement) {
         assertThat(host.load(PRELUDE + "sub vcl_deliver {" + statement + "}").render())
                 .contains("is not supported");
@@ -165,18 +159,18 @@ class CompilerTest {
         Random random = new Random(23);
         int accepted = 0;
         for (int i = 0; i < Integer.getInteger("vcl.fuzz", 4000); i++) {
-            List<String> words = new ArrayList<>(pick(seeds, random));
-            for (int edits = 1 + random.nextInt(3); edits > 0 && words.size() > 1; edits--) {
-                int at = words.size() - 1 - random.nextInt(random.nextInt(words.size()) + 1);
+            List<String> tokens = new ArrayList<>(pick(seeds, random));
+            for (int edits = 1 + random.nextInt(3); edits > 0 && tokens.size() > 1; edits--) {
+                int at = tokens.size() - 1 - random.nextInt(random.nextInt(tokens.size()) + 1);
                 switch (random.nextInt(5)) {
-                    case 0 -> words.remove(at);
-                    case 1 -> words.add(at, pick(pick(seeds, random), random));
-                    case 2 -> words.set(at, pick(pick(seeds, random), random));
-                    case 3 -> words.set(at, Character.toString(random.nextInt(256)));
-                    default -> words.subList(at + 1, words.size()).clear();
+                    case 0 -> tokens.remove(at);
+                    case 1 -> tokens.add(at, pick(pick(seeds, random), random));
+                    case 2 -> tokens.set(at, pick(pick(seeds, random), random));
+                    case 3 -> tokens.set(at, Character.toString(random.nextInt(256)));
+                    default -> tokens.subList(at + 1, tokens.size()).clear();
                 }
             }
-            Diagnostics diagnostics = host.load(String.join("", words));
+            Diagnostics diagnostics = host.load(String.join("", tokens));
             accepted += diagnostics.render().isEmpty() ? 1 : 0;
         }
         assertThat(accepted).as("mutants that passed every stage").isPositive();

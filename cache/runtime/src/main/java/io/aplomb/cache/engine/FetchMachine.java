@@ -7,10 +7,10 @@ import io.aplomb.cache.policy.BackendFetch;
 import io.aplomb.cache.policy.FetchAction;
 import io.aplomb.cache.policy.FetchAction.Step;
 import io.aplomb.cache.policy.Policy;
+import io.aplomb.cache.rules.ByteRange;
 import io.aplomb.cache.rules.CacheControl;
 import io.aplomb.cache.rules.Freshness;
 import io.aplomb.cache.rules.Lifetime;
-import io.aplomb.cache.rules.Storability;
 import io.aplomb.cache.rules.StoredHead;
 import io.aplomb.cache.rules.Validators;
 import io.aplomb.cache.rules.Variant;
@@ -27,6 +27,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +77,8 @@ final class FetchMachine implements Fetch.Listener {
     private @Nullable Requester requester;
     private @Nullable BufferedBody prefetching;
     private boolean conditional;
+    private @Nullable Slice slice;
+    private String sliceTag = "";
     private long sentMs;
 
     /** Whether the body goes to the store, so that the fetch does not depend on the requester. */
@@ -116,6 +120,16 @@ final class FetchMachine implements Fetch.Listener {
 
     void bind(Policy.Fetch policy) {
         steps = policy;
+        if (fill != null) {
+            fill.setUrl(fetch.url);
+        }
+    }
+
+    /** Asks the server for one slice only. */
+    void restrictTo(Slice part, String tag) {
+        slice = part;
+        sliceTag = tag;
+        fetch.request.set(ByteRange.RANGE, part.range());
     }
 
     private Policy.Fetch steps() {
@@ -195,6 +209,9 @@ final class FetchMachine implements Fetch.Listener {
     @Override
     public void responded(BodySource body) {
         long nowMs = fetch.nowMs();
+        if (slice != null) {
+            slice.normalize(fetch.response);
+        }
         resetResult(nowMs - Freshness.initialAgeMs(fetch.response, nowMs - sentMs));
         if (stale != null
                 && conditional
@@ -257,6 +274,7 @@ final class FetchMachine implements Fetch.Listener {
     /** Moves the fetch to the store that the policy chose. A confirmed body stays where it is. */
     private void changeStore() {
         if (fill != null
+                && slice == null
                 && fetch.storage != null
                 && !fetch.revalidated
                 && cache.otherStores() != null) {
@@ -325,9 +343,12 @@ final class FetchMachine implements Fetch.Listener {
         }
         StoredHead head = StoredHead.of(fetch.response);
         Variant variant =
-                Variant.of(fetch.response, fetch.request, fetch.variesByCoding).orElse(null);
+                fetch.ignoresVary
+                        ? Variant.ANY
+                        : Variant.of(fetch.response, fetch.request, fetch.variesByCoding)
+                                .orElse(null);
         String refusal = variant == null ? "Vary: *" : refusal(fill, head, body);
-        boolean serverError = !fetch.revalidated && Storability.isServerError(head.status());
+        boolean serverError = !fetch.revalidated && fetch.isError.test(head.status());
         if (serverError && prefersStale(refusal == null)) {
             body.close();
             abandon(false);
@@ -373,7 +394,10 @@ final class FetchMachine implements Fetch.Listener {
                 head,
                 unedited,
                 variant,
-                Set.copyOf(fetch.tags),
+                slice == null
+                        ? Set.copyOf(fetch.tags)
+                        : Stream.concat(fetch.tags.stream(), Stream.of(sliceTag))
+                                .collect(Collectors.toUnmodifiableSet()),
                 fetch.esi,
                 "");
     }

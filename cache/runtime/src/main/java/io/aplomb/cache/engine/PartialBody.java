@@ -2,6 +2,7 @@ package io.aplomb.cache.engine;
 
 import io.aplomb.balancer.routing.cache.BodySource;
 import io.aplomb.cache.rules.ByteRange;
+import io.aplomb.vip.vrrp.router.State;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,11 @@ final class PartialBody implements BodySource {
     PartialBody(BodySource whole, ByteRange range) {
         this.whole = whole;
         this.lengthBytes = range.lengthBytes();
-        this.skipBytes = range.firstByte();
+        if (whole instanceof SlicedResponse sliced) {
+            sliced.seek(range.firstByte());
+        } else {
+            skipBytes = range.firstByte();
+        }
         this.remainingBytes = lengthBytes;
     }
 

@@ -20,6 +20,7 @@ import io.aplomb.cache.store.Lookup;
 import io.aplomb.cache.store.OpenObject;
 import io.aplomb.cache.store.Query;
 import io.aplomb.cache.store.Statistic;
+import io.aplomb.cache.store.Store;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
@@ -53,6 +54,11 @@ public final class RequestMachine implements Subrequests {
     private @Nullable OpenObject stale;
     private @Nullable FetchMachine fetch;
     private @Nullable Wait wait;
+    private @Nullable SlicedResponse sliced;
+
+    /** The part of the response that a subrequest is for, or null. */
+    private @Nullable Slice slice;
+
     private int waits;
 
     /** Whether the fetch that this request waited for failed or took too long. */
@@ -76,7 +82,12 @@ public final class RequestMachine implements Subrequests {
         this.request =
                 new ClientRequest(
                         client.request(), client.response(), context, cache.store(), parent);
+        request.log = cache.store().log()::message;
         this.steps = cache.policy().client(request);
+    }
+
+    void restrictTo(@Nullable Slice part) {
+        slice = part;
     }
 
     /** Starts at the first step. */
@@ -117,6 +128,10 @@ public final class RequestMachine implements Subrequests {
     }
 
     private void releaseAttempt() {
+        if (sliced != null) {
+            sliced.close();
+            sliced = null;
+        }
         if (wait != null) {
             wait.end();
         }
@@ -146,7 +161,10 @@ public final class RequestMachine implements Subrequests {
             ClientAction hashed = steps.hash();
             action = hashed == Step.LOOKUP ? action : hashed;
         }
-        if (action == Step.HASH) {
+        if (action == Step.HASH && request.sliceBytes > 0 && request.parent == null) {
+            sliced = new SlicedResponse(request, this::startSlice);
+            sliced.start(new SliceReceiver());
+        } else if (action == Step.HASH) {
             lookUp();
         } else if (action == Step.PURGE) {
             request.purged = cache.store().purge(request.key);
@@ -186,9 +204,13 @@ public final class RequestMachine implements Subrequests {
         }
     }
 
+    private String storedKey() {
+        return slice == null ? request.key : Store.sliceKey(request.key, slice.range());
+    }
+
     private Query query() {
         return new Query(
-                request.key,
+                storedKey(),
                 request.head,
                 request.limits,
                 request.nowMs(),
@@ -200,7 +222,7 @@ public final class RequestMachine implements Subrequests {
         Wait waiter = request.ignoreBusy || waits >= MAX_WAITS ? null : new Wait();
         Lookup result =
                 request.alwaysMiss
-                        ? new Lookup.Miss(cache.store().register(request.key, false), null, false)
+                        ? new Lookup.Miss(cache.store().register(storedKey(), false), null, false)
                         : cache.store().lookUp(query(), waiter);
         switch (result) {
             case Lookup.Hit found ->
@@ -297,6 +319,7 @@ public final class RequestMachine implements Subrequests {
         ClientAction action = steps.pipe();
         if (action == Step.PIPE) {
             cache.store().count(Statistic.PIPES);
+            cache.store().log().request(request, 0);
             client.forward(request.backend);
         } else {
             continueWith(action);
@@ -314,10 +337,14 @@ public final class RequestMachine implements Subrequests {
                         transfer.context(),
                         cache.store());
         variables.backend = request.backend;
+        variables.log = request.log;
         variables.storeRules = transfer::runStoreRules;
         OpenObject own = previous == null ? null : previous.object().open(client.loop());
         FetchMachine machine =
                 new FetchMachine(cache, transfer, variables, fill, own, client.loop());
+        if (slice != null) {
+            machine.restrictTo(slice, Store.sliceTag(request.key));
+        }
         machine.bind(steps.fetch(variables));
         return machine;
     }
@@ -361,10 +388,15 @@ public final class RequestMachine implements Subrequests {
         hit = request.status.isHit();
         if (replacement != null) {
             body.close();
-            client.respond(BodySource.of(replacement));
+            respond(BodySource.of(replacement));
         } else {
-            client.respond(applyConditions(cache.filters().delivered(request, body, this)));
+            respond(applyConditions(cache.filters().delivered(request, body, this)));
         }
+    }
+
+    private void respond(BodySource body) {
+        cache.store().log().request(request, request.response.status());
+        client.respond(body);
     }
 
     /** Answers the conditions and the range of a request, unless the server has done so. */
@@ -403,7 +435,7 @@ public final class RequestMachine implements Subrequests {
         if (action == Step.RESTART && request.restarts < cache.policy().maxRestarts()) {
             restart();
         } else if (action == Step.DELIVER || action == Step.RESTART) {
-            client.respond(BodySource.of(Objects.requireNonNullElse(request.syntheticBody, EMPTY)));
+            respond(BodySource.of(Objects.requireNonNullElse(request.syntheticBody, EMPTY)));
         } else {
             client.fail(null);
         }
@@ -422,8 +454,34 @@ public final class RequestMachine implements Subrequests {
     @Override
     public Subrequest start(HttpHead head) {
         Subrequest subrequest = new Subrequest(cache, client, request, head);
-        subrequest.start();
+        subrequest.start(null);
         return subrequest;
+    }
+
+    private Subrequest startSlice(Slice part) {
+        Subrequest subrequest = new Subrequest(cache, client, request, copyOfRequest());
+        subrequest.start(part);
+        return subrequest;
+    }
+
+    /** Receives the response that is made of slices. */
+    private final class SliceReceiver implements SlicedResponse.Receiver {
+        @Override
+        public void respond(BodySource body, boolean found) {
+            hit = found;
+            request.status = found ? CacheStatus.HIT : CacheStatus.MISS;
+            RequestMachine.this.respond(applyConditions(body));
+        }
+
+        @Override
+        public void unsliceable() {
+            continueWith(Step.PIPE);
+        }
+
+        @Override
+        public void failed(@Nullable Fetch failed) {
+            client.fail(failed);
+        }
     }
 
     /** Receives the result of this request's own fetch. */
@@ -468,6 +526,7 @@ public final class RequestMachine implements Subrequests {
             }
             client.servedBy(transfer);
             if (proxyError) {
+                cache.store().log().request(request, 0);
                 client.fail(transfer);
             } else {
                 continueWith(UNAVAILABLE);

@@ -5,6 +5,7 @@ import io.aplomb.balancer.routing.cache.CacheClient;
 import io.aplomb.balancer.routing.cache.Fetch;
 import io.aplomb.cache.policy.ClientRequest;
 import io.aplomb.http.HttpHead;
+import io.aplomb.vip.vrrp.router.State;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ public final class Subrequest implements BodySource {
     private @Nullable BodySource body;
     private @Nullable Runnable reader;
     private boolean failed;
+    private @Nullable Fetch failedFetch;
 
     Subrequest(Cache cache, CacheClient parent, ClientRequest including, HttpHead request) {
         this.parent = parent;
@@ -26,8 +28,26 @@ public final class Subrequest implements BodySource {
         this.machine = new RequestMachine(cache, new Client(), including.context, including);
     }
 
-    void start() {
+    void start(@Nullable Slice slice) {
+        machine.restrictTo(slice);
         machine.start();
+    }
+
+    /** Runs an action once the head is known or the request has failed, which may be at once. */
+    void whenAnswered(Runnable action) {
+        if (body != null || failed) {
+            action.run();
+        } else {
+            reader = action;
+        }
+    }
+
+    boolean isHit() {
+        return machine.isHit();
+    }
+
+    @Nullable Fetch failedFetch() {
+        return failedFetch;
     }
 
     /** Returns the status of the response, or 0 if it is not known. */
@@ -138,6 +158,7 @@ public final class Subrequest implements BodySource {
 
         @Override
         public void fail(@Nullable Fetch fetch) {
+            failedFetch = fetch;
             failed = true;
             wakeReader();
         }

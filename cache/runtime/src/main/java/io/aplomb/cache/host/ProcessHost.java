@@ -1,7 +1,5 @@
 package io.aplomb.cache.host;
 
-import io.aplomb.host.file.NamedFiles;
-
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.aplomb.balancer.haproxy.compile.FileResolver;
@@ -10,12 +8,11 @@ import io.aplomb.base.Bytes;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cache.vcl.VclHost;
 import io.aplomb.cache.vcl.syntax.SourceFile;
+import io.aplomb.host.file.NamedFiles;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -102,7 +99,8 @@ public abstract class ProcessHost implements VclHost {
 
     @Override
     public final byte @Nullable [] readFile(String path) {
-        try { byte[] bytes = NamedFiles.read(Path.of(path));
+        try {
+            byte[] bytes = NamedFiles.read(Path.of(path));
             return bytes.length > MAX_FILE_BYTES ? null : bytes;
         } catch (IOException | InvalidPathException _) {
             return null;

@@ -6,8 +6,10 @@ import io.aplomb.cache.store.CachedObject;
 import io.aplomb.cache.store.PendingBan;
 import io.aplomb.cache.store.Store;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
@@ -22,6 +24,8 @@ final class CacheAdministration {
 
     /** Bounds the response, which is built in memory. */
     private static final int MAX_LISTED = 10_000;
+
+    private static final int TOP_LINES = 20;
 
     private static final String TAG = "--tag";
     private static final String SOFT = "--soft";
@@ -46,6 +50,9 @@ final class CacheAdministration {
                             .flatMap(section -> command.apply(section).stream())
                             .collect(Collectors.joining("\n")));
         } catch (IllegalArgumentException malformed) {
+            if (arguments.getFirst().equals("ban")) {
+                sections.forEach(section -> section.store().countRefusedBan());
+            }
             LOG.warn("cache command {} refused: {}", arguments, malformed.getMessage());
             return new ActionOutcome(false, String.valueOf(malformed.getMessage()));
         }
@@ -59,6 +66,15 @@ final class CacheAdministration {
                 return List.of(label(section) + "banned " + ban);
             };
         }
+        if (name.equals("log") && rest.size() == 1) {
+            return section ->
+                    section.store().log().read(rest.getFirst()).stream()
+                            .map(line -> label(section) + line)
+                            .toList();
+        }
+        if (name.equals("top") && rest.isEmpty()) {
+            return CacheAdministration::top;
+        }
         boolean soft = name.equals("purge") && rest.remove(SOFT);
         boolean byTag = rest.remove(TAG);
         if (name.equals("stat") && !byTag && rest.isEmpty()) {
@@ -70,10 +86,10 @@ final class CacheAdministration {
             return section -> purged(section, section.store().purgeTags(rest, soft));
         } else if (name.equals("purge") && !rest.isEmpty()) {
             List<String> urls = rest.stream().flatMap(url -> withSchemes(url).stream()).toList();
-            return section -> purged(section, purge(section.store(), urls, soft));
+            return section -> purged(section, purge(section.store(), known(section, urls), soft));
         } else if (name.equals("explain") && !byTag && rest.size() == 1) {
             List<String> urls = withSchemes(rest.getFirst());
-            return section -> explain(section, urls);
+            return section -> explain(section, known(section, urls));
         }
         throw new IllegalArgumentException(CacheCommand.USAGE);
     }
@@ -91,13 +107,62 @@ final class CacheAdministration {
                 : List.of(url + path);
     }
 
+    /** The objects of VCL and of nginx's directives are recorded with the scheme http. */
+    private static List<String> known(ConfiguredCaches.Section section, List<String> urls) {
+        return section.settings().program() == null
+                ? urls
+                : urls.stream()
+                        .map(url -> url.replaceFirst("^https:", "http:"))
+                        .distinct()
+                        .toList();
+    }
+
+    private static String name(CachedObject object) {
+        return object.key().startsWith(object.url())
+                ? object.key().replace("\n", " with ")
+                : object.url();
+    }
+
+    /** Returns the objects with the most hits, most first. */
+    private static List<String> top(ConfiguredCaches.Section section) {
+        record Ranked(long hits, CachedObject object) {}
+        PriorityQueue<Ranked> best = new PriorityQueue<>(Comparator.comparingLong(Ranked::hits));
+        section.store()
+                .objects()
+                .filter(object -> object.hits() > 0)
+                .forEach(
+                        object -> {
+                            best.add(new Ranked(object.hits(), object));
+                            if (best.size() > TOP_LINES) {
+                                best.remove();
+                            }
+                        });
+        return best.stream()
+                .sorted(Comparator.comparingLong(Ranked::hits).reversed())
+                .map(
+                        each ->
+                                "%s%10d hits %12d bytes  %s"
+                                        .formatted(
+                                                label(section),
+                                                each.hits(),
+                                                each.object().lengthBytes(),
+                                                name(each.object())))
+                .toList();
+    }
+
     private int purge(Store store, List<String> urls, boolean soft) {
         // Fetches first: one that ends in between is then among the objects.
-        Set<String> keys = new HashSet<>(store.fetchedKeys());
-        keys.removeIf(key -> !urls.contains(SectionKeys.url(key)));
+        Set<String> keys = new HashSet<>();
+        store.fetchedUrls()
+                .forEach(
+                        (key, url) -> {
+                            if (urls.contains(url)) {
+                                keys.add(key);
+                            }
+                        });
         store.objects()
+                .filter(object -> urls.contains(object.url()))
                 .map(CachedObject::key)
-                .filter(key -> urls.contains(SectionKeys.url(key)))
                 .forEach(keys::add);
         return keys.stream()
                 .mapToInt(
@@ -128,7 +193,7 @@ final class CacheAdministration {
     }
 
     private List<String> explain(ConfiguredCaches.Section section, List<String> urls) {
-        List<String> lines = list(section, object -> urls.contains(SectionKeys.url(object.key())));
+        List<String> lines = list(section, object -> urls.contains(object.url()));
         if (!lines.isEmpty()) {
             section.store().bans().stream()
                     .map(PendingBan::ban)
@@ -140,8 +205,7 @@ final class CacheAdministration {
                                                     + "a pending ban may still remove it: "
                                                     + ban));
         }
-        section.store().fetchedKeys().stream()
-                .map(SectionKeys::url)
+        section.store().fetchedUrls().values().stream()
                 .filter(urls::contains)
                 .forEach(url -> lines.add(label(section) + url + " is being fetched"));
         if (lines.isEmpty()) {
@@ -155,7 +219,7 @@ final class CacheAdministration {
 
     private String describe(CachedObject object) {
         CachedObject.Description description = object.description();
-        StringJoiner text = new StringJoiner(", ", object.key().replace("\n", " with ") + " ", "");
+        StringJoiner text = new StringJoiner(", ", name(object) + " ", "");
         long remainingSeconds = Math.ceilDiv(object.lifetime().remainingMs(nowMs), 1000);
         if (description.kind() != CachedObject.Kind.RESPONSE) {
             return text.add("is not stored: " + description.reason())
@@ -181,12 +245,13 @@ final class CacheAdministration {
                                                 + (value.isEmpty()
                                                         ? "(absent)"
                                                         : value.getFirst())));
-        if (!description.tags().isEmpty()) {
-            text.add(
-                    "tags "
-                            + description.tags().stream()
-                                    .sorted()
-                                    .collect(Collectors.joining(" ")));
+        String tags =
+                description.tags().stream()
+                        .filter(tag -> !tag.startsWith(Store.sliceTag("")))
+                        .sorted()
+                        .collect(Collectors.joining(" "));
+        if (!tags.isEmpty()) {
+            text.add("tags " + tags);
         }
         return text.toString();
     }

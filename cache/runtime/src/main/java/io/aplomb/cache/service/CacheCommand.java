@@ -3,22 +3,30 @@ package io.aplomb.cache.service;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.host.control.ControlSocketDirectory;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 
 /** The subcommands of {@code aplomb cache} that inspect and invalidate this machine's caches. */
 public final class CacheCommand {
     static final String USAGE =
             """
             Usage: aplomb cache stat
+                   aplomb cache top
+                   aplomb cache log [--count LINES]
                    aplomb cache list [--tag TAG]
                    aplomb cache explain URL
                    aplomb cache purge [--soft] URL...
                    aplomb cache purge [--soft] --tag TAG...
                    aplomb cache ban EXPRESSION""";
 
-    private static final Set<String> NAMES = Set.of("stat", "list", "explain", "purge", "ban");
+    private static final Set<String> NAMES =
+            Set.of("stat", "top", "log", "list", "explain", "purge", "ban");
+
+    private static final Duration LOG_INTERVAL = Duration.ofMillis(250);
 
     private final Map<String, String> environment;
     private final PrintStream out;
@@ -44,8 +52,39 @@ public final class CacheCommand {
             err.println(USAGE);
             return 1;
         }
-        Map<Long, ActionOutcome> outcomes =
-                new ControlSocketDirectory(environment).cache(arguments);
+        return arguments.getFirst().equals("log")
+                ? followLog(arguments)
+                : print(new ControlSocketDirectory(environment).cache(arguments));
+    }
+
+    /** Prints requests as they are answered, until there are enough or the output is closed. */
+    private int followLog(List<String> arguments) {
+        if (!String.join(" ", arguments).matches("log( --count \\d{1,9})?")) {
+            err.println(USAGE);
+            return 1;
+        }
+        long remaining =
+                arguments.size() == 1 ? Long.MAX_VALUE : Long.parseLong(arguments.getLast());
+        List<String> request = List.of("log", UUID.randomUUID().toString());
+        while (remaining > 0 && !out.checkError() && !Thread.currentThread().isInterrupted()) {
+            Map<Long, ActionOutcome> outcomes =
+                    new ControlSocketDirectory(environment).cache(request);
+            if (outcomes.isEmpty() || !outcomes.values().stream().allMatch(ActionOutcome::done)) {
+                return print(outcomes);
+            }
+            List<String> lines =
+                    outcomes.values().stream()
+                            .flatMap(outcome -> outcome.text().lines())
+                            .limit(remaining)
+                            .toList();
+            lines.forEach(out::println);
+            remaining -= lines.size();
+            LockSupport.parkNanos(LOG_INTERVAL.toNanos());
+        }
+        return 0;
+    }
+
+    private int print(Map<Long, ActionOutcome> outcomes) {
         if (outcomes.isEmpty()) {
             err.println(
                     "Error: no load balancer with a cache runs on this machine, or it belongs to another user");

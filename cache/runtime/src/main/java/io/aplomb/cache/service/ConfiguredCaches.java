@@ -3,15 +3,18 @@ package io.aplomb.cache.service;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.balancer.model.CacheSection;
+import io.aplomb.balancer.model.NginxCache;
 import io.aplomb.balancer.routing.cache.CacheTransaction;
 import io.aplomb.balancer.routing.cache.Caches;
 import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
+import io.aplomb.cache.engine.BodyFilters;
 import io.aplomb.cache.engine.Cache;
 import io.aplomb.cache.host.VclCache;
 import io.aplomb.cache.rules.Variant;
 import io.aplomb.cache.store.CachedObject;
 import io.aplomb.cache.store.Store;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,15 +48,47 @@ public final class ConfiguredCaches implements Caches {
     ConfiguredCaches(List<CacheSection> settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
-        double share = share(settings.stream().mapToLong(CacheSection::totalBytes).sum());
+        long heapBytes = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR / settings.size();
+        double share =
+                share(
+                        settings.stream()
+                                .filter(section -> section.file() == null)
+                                .mapToLong(CacheSection::totalBytes)
+                                .sum());
         for (CacheSection section : settings) {
-            long sizeBytes = (long) (section.totalBytes() * share);
-            Store.Limits limits =
-                    new Store.Limits(
-                            sizeBytes,
-                            Math.min(section.maxObjectBytes(), sizeBytes / 2),
-                            section.maxVariants());
-            byName.put(section.name(), new Section(section, new Store(limits, clock)));
+            String file = section.file();
+            byName.put(
+                    section.name(),
+                    new Section(
+                            section,
+                            file == null
+                                    ? new Store(
+                                            limits(section, (long) (section.totalBytes() * share)),
+                                            clock)
+                                    : openFile(section, file, heapBytes)));
+        }
+    }
+
+    private static Store.Limits limits(CacheSection section, long sizeBytes) {
+        return new Store.Limits(
+                sizeBytes,
+                Math.min(section.maxObjectBytes(), sizeBytes / 2),
+                section.maxVariants());
+    }
+
+    /**
+     * A site must not be down for lack of a disk, so memory takes the place of an unusable file.
+     */
+    private Store openFile(CacheSection section, String file, long heapBytes) {
+        try {
+            return StoreFiles.open(file, limits(section, section.totalBytes()), heapBytes, clock);
+        } catch (IOException e) {
+            LOG.error(
+                    "the cache {} is kept in memory, because {} cannot be used: {}",
+                    section.name(),
+                    file,
+                    e.toString());
+            return new Store(limits(section, Math.min(section.totalBytes(), heapBytes)), clock);
         }
     }
 
@@ -91,6 +126,13 @@ public final class ConfiguredCaches implements Caches {
             }
             return new Cache(section.store(), vcl.policy(), vcl.filters()).begin(name, stream);
         }
+        if (section.settings().program() instanceof NginxCache nginx) {
+            return new Cache(
+                            section.store(),
+                            request -> new NginxPolicy(nginx, request),
+                            BodyFilters.NONE)
+                    .begin(name, stream);
+        }
         return new SectionTransaction(
                 this,
                 name,
@@ -106,6 +148,8 @@ public final class ConfiguredCaches implements Caches {
                         Section old = before.byName.get(name);
                         boolean unchanged =
                                 old != null
+                                        && !fresh.store().isPersistent()
+                                        && !old.store().isPersistent()
                                         && sameContents(old.settings(), fresh.settings())
                                         && old.store().limits().equals(fresh.store().limits());
                         return old != null && unchanged
@@ -131,7 +175,7 @@ public final class ConfiguredCaches implements Caches {
         byName.values().stream()
                 .map(Section::store)
                 .filter(store -> !takenOver.contains(store))
-                .forEach(Store::close);
+                .forEach(StoreFiles::close);
     }
 
     @Override

@@ -59,10 +59,4 @@ final class SectionKeys {
         }
         return key;
     }
-
-    /** Returns the URL in a key. */
-    static String url(String key) {
-        int end = key.indexOf('\n');
-        return end < 0 ? key : key.substring(0, end);
-    }
 }

@@ -38,8 +38,9 @@ final class SectionPolicy implements Policy, Policy.Client {
 
     @Override
     public Client client(ClientRequest request) {
-        bound = request;
-        return this;
+        SectionPolicy steps = bound == null ? this : new SectionPolicy(transaction, client);
+        steps.bound = request;
+        return steps;
     }
 
     private ClientRequest request() {
@@ -50,6 +51,10 @@ final class SectionPolicy implements Policy, Policy.Client {
     public ClientAction recv() {
         request().limits = transaction.limits();
         request().ignoreBusy = transaction.isOnlyIfCached();
+        if (request().head.contains(ByteRange.RANGE)
+                && request().head.methodToken() == HttpMethod.GET) {
+            request().sliceBytes = transaction.section().settings().sliceBytes();
+        }
         return client.canFetch() ? Step.HASH : Step.PIPE;
     }
 
@@ -85,7 +90,7 @@ final class SectionPolicy implements Policy, Policy.Client {
 
     @Override
     public ClientAction pass() {
-        return Step.PIPE;
+        return request().parent == null ? Step.PIPE : Step.FETCH;
     }
 
     @Override

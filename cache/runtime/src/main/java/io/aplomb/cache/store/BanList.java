@@ -28,6 +28,16 @@ final class BanList {
 
     private volatile Snapshot current = new Snapshot(List.of(), 0, 0);
 
+    private final @Nullable Persistence persistence;
+
+    BanList(@Nullable Persistence persistence) {
+        this.persistence = persistence;
+    }
+
+    synchronized void restore(Persistence.Contents saved) {
+        current = new Snapshot(saved.bans(), saved.newestBan(), saved.droppedBan());
+    }
+
     long newest() {
         return current.newest();
     }
@@ -45,6 +55,10 @@ final class BanList {
         entries.add(new PendingBan(current.newest() + 1, ban, nowMs));
         long dropped =
                 entries.size() > MAX_BANS ? entries.removeFirst().number() : current.dropped();
+        if (persistence != null) {
+            persistence.addBan(entries.getLast(), dropped);
+            persistence.retainBans(entries);
+        }
         current = new Snapshot(entries, current.newest() + 1, dropped);
     }
 
@@ -53,6 +67,9 @@ final class BanList {
         List<PendingBan> entries =
                 current.entries().stream().filter(entry -> entry.number() > number).toList();
         current = new Snapshot(entries, current.newest(), current.dropped());
+        if (persistence != null) {
+            persistence.retainBans(entries);
+        }
     }
 
     /**

@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +27,13 @@ final class Body {
     /** The distance by which the writer of a window may lead its slowest reader. */
     private static final int WINDOW_BYTES = 2 * MAX_SEGMENT_BYTES;
 
-    /** Heap used by a segment's buffer object and its list slot. */
+    /** Heap used by a segment's buffer object and its list slot; twice as much in a file. */
     private static final int SEGMENT_OVERHEAD_BYTES = 128;
+
+    /**
+     * What a file records about a complete body, besides its segments. The checksum is a CRC-32C.
+     */
+    record Summary(long lengthBytes, long checksum, String trailers) {}
 
     private final BodyMemory memory;
     private final long declaredBytes;
@@ -45,6 +51,11 @@ final class Body {
     private BodySource.State state = BodySource.State.OPEN;
     private String trailers = "";
     private boolean window;
+
+    /** The checksum so far, while a body in a file is being written. */
+    private @Nullable CRC32C running;
+
+    private long checksum;
     private @Nullable Runnable waitingWriter;
 
     /**
@@ -55,6 +66,45 @@ final class Body {
     Body(BodyMemory memory, long declaredBytes) {
         this.memory = memory;
         this.declaredBytes = declaredBytes;
+        running = memory.hasFile() ? new CRC32C() : null;
+    }
+
+    /**
+     * Returns a complete body with one reference, which takes over segments that hold its bytes.
+     */
+    static Body restored(BodyMemory memory, List<ByteBuf> segments, Summary summary) {
+        Body body = new Body(memory, summary.trailers().isEmpty() ? summary.lengthBytes() : -1);
+        for (ByteBuf segment : segments) {
+            body.segments.add(
+                    segment.writerIndex(
+                            (int)
+                                    Math.min(
+                                            segment.capacity(),
+                                            summary.lengthBytes() - body.lengthBytes)));
+            body.lengthBytes += segment.writerIndex();
+            body.capacityBytes += segment.capacity();
+        }
+        body.state = BodySource.State.ENDED;
+        body.trailers = summary.trailers();
+        body.checksum = summary.checksum();
+        body.running = null;
+        body.followers = List.of();
+        return body;
+    }
+
+    synchronized Summary summary() {
+        return new Summary(lengthBytes, checksum, trailers);
+    }
+
+    synchronized List<ByteBuf> segments() {
+        return List.copyOf(segments);
+    }
+
+    /** Reads a restored body, and returns whether it is what was written. */
+    synchronized boolean matchesChecksum() {
+        CRC32C actual = new CRC32C();
+        segments.forEach(segment -> actual.update(segment.nioBuffer()));
+        return actual.getValue() == checksum;
     }
 
     synchronized long lengthBytes() {
@@ -67,7 +117,8 @@ final class Body {
     }
 
     synchronized long heapBytes() {
-        return (long) segments.size() * SEGMENT_OVERHEAD_BYTES + trailers.length();
+        return (long) segments.size() * SEGMENT_OVERHEAD_BYTES * (memory.hasFile() ? 2 : 1)
+                + trailers.length();
     }
 
     /** Returns the number of open readers of a stored body. */
@@ -102,6 +153,9 @@ final class Body {
 
     /** Copies the readable bytes of a piece to the end. */
     synchronized void append(ByteBuf piece) {
+        if (running != null) {
+            running.update(piece.nioBuffer());
+        }
         while (piece.isReadable()) {
             if (lengthBytes == capacityBytes) {
                 long wanted =
@@ -122,6 +176,10 @@ final class Body {
     synchronized void end(BodySource.State result, String trailerLines) {
         state = result;
         trailers = trailerLines;
+        if (running != null) {
+            checksum = running.getValue();
+            running = null;
+        }
         if (declaredBytes < 0 && !segments.isEmpty() && result == BodySource.State.ENDED) {
             shrinkLastSegment();
         }
@@ -132,8 +190,12 @@ final class Body {
     private void shrinkLastSegment() {
         ByteBuf last = segments.getLast();
         if (last.writerIndex() <= last.capacity() / 2) {
-            ByteBuf exact =
-                    memory.allocate(last.writerIndex()).writeBytes(last, 0, last.writerIndex());
+            ByteBuf exact = memory.allocate(last.writerIndex());
+            if (exact.capacity() < last.writerIndex()) {
+                memory.free(exact);
+                return;
+            }
+            exact.writeBytes(last, 0, last.writerIndex());
             capacityBytes += exact.capacity() - last.capacity();
             segments.set(segments.size() - 1, exact);
             memory.free(last);

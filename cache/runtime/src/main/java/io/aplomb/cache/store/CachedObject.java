@@ -46,7 +46,19 @@ public final class CachedObject implements ObjectView {
             boolean esi,
             String reason) {}
 
+    /**
+     * The identity of an object.
+     *
+     * @param url the URL for which it was fetched, or empty if that is the first line of the key
+     */
+    record Name(String key, String url) {
+        String shownUrl() {
+            return url.isEmpty() ? key.split("\n", 2)[0] : url;
+        }
+    }
+
     final String key;
+    private final String url;
     final @Nullable Body body;
 
     /** The number of the newest ban that is known not to match, nor any older one. */
@@ -57,12 +69,13 @@ public final class CachedObject implements ObjectView {
     private volatile Lifetime lifetime;
 
     CachedObject(
-            String key,
+            Name name,
             Description description,
             Lifetime lifetime,
             @Nullable Body body,
             long clearedBan) {
-        this.key = key;
+        this.key = name.key();
+        this.url = name.url();
         this.description = description;
         this.lifetime = lifetime;
         this.body = body;
@@ -71,6 +84,15 @@ public final class CachedObject implements ObjectView {
 
     public String key() {
         return key;
+    }
+
+    Name name() {
+        return new Name(key, url);
+    }
+
+    /** Returns the URL for which the object was fetched. */
+    public String url() {
+        return name().shownUrl();
     }
 
     public Description description() {
@@ -128,13 +150,21 @@ public final class CachedObject implements ObjectView {
 
     /** Returns the memory that the object uses, with an estimate for the part on the heap. */
     public long sizeBytes() {
-        long bytes = (long) OVERHEAD_BYTES + head().heapBytes() + description.variant().heapBytes();
+        return heapBytes() + (body == null ? 0 : body.capacityBytes());
+    }
+
+    long heapBytes() {
+        long bytes =
+                (long) OVERHEAD_BYTES
+                        + url.length()
+                        + head().heapBytes()
+                        + description.variant().heapBytes();
         if (!description.unedited().equals(head())) {
             bytes += description.unedited().heapBytes();
         }
         for (String tag : description.tags()) {
             bytes += TAG_OVERHEAD_BYTES + tag.length();
         }
-        return bytes + (body == null ? 0 : body.heapBytes() + body.capacityBytes());
+        return bytes + (body == null ? 0 : body.heapBytes());
     }
 }

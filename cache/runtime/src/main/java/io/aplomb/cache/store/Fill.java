@@ -52,6 +52,7 @@ public final class Fill {
     boolean streaming;
 
     private final Store store;
+    private volatile String url = "";
     private final Set<String> purgedTags = new HashSet<>();
     private boolean registered = true;
     private @Nullable Body body;
@@ -61,6 +62,15 @@ public final class Fill {
         this.key = key;
         this.exclusive = exclusive;
         this.clearedBan = clearedBan;
+    }
+
+    /** Sets the URL by which operators find the object, if it is not the first line of the key. */
+    public void setUrl(String fetched) {
+        url = fetched;
+    }
+
+    CachedObject.Name name() {
+        return new CachedObject.Name(key, url);
     }
 
     /** Returns whether other requests may be waiting for this fetch. */
@@ -102,7 +112,7 @@ public final class Fill {
     private OpenObject begin(
             CachedObject.Description description, Lifetime lifetime, Body content, Executor loop) {
         body = content;
-        CachedObject created = new CachedObject(key, description, lifetime, content, clearedBan);
+        CachedObject created = new CachedObject(name(), description, lifetime, content, clearedBan);
         synchronized (store) {
             object = created;
             if (!Collections.disjoint(description.tags(), purgedTags)) {
@@ -175,7 +185,8 @@ public final class Fill {
     public void mark(CachedObject.Description description, Lifetime lifetime, HttpHead request) {
         synchronized (store) {
             if (registered) {
-                store.add(new CachedObject(key, description, lifetime, null, clearedBan), request);
+                store.add(
+                        new CachedObject(name(), description, lifetime, null, clearedBan), request);
             }
             cancel();
         }

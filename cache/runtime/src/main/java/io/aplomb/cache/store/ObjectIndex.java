@@ -36,6 +36,11 @@ final class ObjectIndex {
 
     private final long sizeBytes;
     private final BodyMemory memory;
+    private final @Nullable Persistence persistence;
+
+    /** The weight of a byte on the heap, which keeps a large file from exhausting the heap. */
+    private final long heapWeight;
+
     private final com.github.benmanes.caffeine.cache.Cache<String, List<CachedObject>> byKey;
     private final Map<String, Set<CachedObject>> byTag = new ConcurrentHashMap<>();
     private final AtomicLong indexedBodyBytes = new AtomicLong();
@@ -45,18 +50,22 @@ final class ObjectIndex {
 
     ObjectIndex(
             long sizeBytes,
+            long heapBytes,
             BodyMemory memory,
+            @Nullable Persistence persistence,
             Clock clock,
             Function<Statistic, LongAdder> counters) {
         this.sizeBytes = sizeBytes;
         this.memory = memory;
+        this.persistence = persistence;
+        this.heapWeight = Math.ceilDiv(sizeBytes, heapBytes);
         this.counters = counters;
         this.byKey =
                 Caffeine.newBuilder()
                         .executor(Runnable::run)
                         .ticker(clock::monotonicNs)
                         .maximumWeight(sizeBytes / WEIGHT_UNIT_BYTES)
-                        .weigher(ObjectIndex::weight)
+                        .weigher(this::weight)
                         .expireAfter(
                                 Expiry.<String, List<CachedObject>>writing(
                                         (_, variants) -> remaining(variants, clock.wallMs())))
@@ -163,6 +172,9 @@ final class ObjectIndex {
 
     private void link(CachedObject object) {
         objects.incrementAndGet();
+        if (persistence != null) {
+            persistence.add(object);
+        }
         if (object.body != null) {
             object.body.retain();
             indexedBodyBytes.addAndGet(object.body.capacityBytes());
@@ -181,6 +193,9 @@ final class ObjectIndex {
 
     private void unlink(CachedObject object) {
         objects.decrementAndGet();
+        if (persistence != null) {
+            persistence.remove(object);
+        }
         if (object.body != null) {
             indexedBodyBytes.addAndGet(-object.body.capacityBytes());
             object.body.release();
@@ -205,12 +220,15 @@ final class ObjectIndex {
         }
     }
 
-    private static int weight(String key, List<CachedObject> variants) {
+    private int weight(String key, List<CachedObject> variants) {
         // Each variant may hold its own copy of the key.
         long bytes = KEY_OVERHEAD_BYTES + (long) key.length();
+        long heapBytes = bytes;
         for (CachedObject object : variants) {
             bytes += object.sizeBytes() + key.length();
+            heapBytes += object.heapBytes() + key.length();
         }
+        bytes = Math.max(bytes, heapBytes * heapWeight);
         return (int) Math.min(Integer.MAX_VALUE, Math.ceilDiv(bytes, WEIGHT_UNIT_BYTES));
     }
 

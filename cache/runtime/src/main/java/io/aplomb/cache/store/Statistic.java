@@ -25,6 +25,7 @@ public enum Statistic {
     EXPIRED("Objects removed at the end of their lifetime."),
     PURGED("Objects purged."),
     BANS("Bans added."),
+    BANS_REFUSED("Bans that were refused because they were malformed."),
     BANNED("Objects removed by bans.");
 
     private final String description;

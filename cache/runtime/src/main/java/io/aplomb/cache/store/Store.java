@@ -1,5 +1,7 @@
 package io.aplomb.cache.store;
 
+import static java.util.Objects.requireNonNull;
+
 import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
 import io.aplomb.cache.ban.Ban;
@@ -7,6 +9,9 @@ import io.aplomb.cache.policy.Invalidator;
 import io.aplomb.cache.rules.Lifetime;
 import io.aplomb.cache.rules.RequestLimits;
 import io.aplomb.http.HttpHead;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,12 +19,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,23 +51,101 @@ public final class Store implements Invalidator, AutoCloseable {
      */
     public record Limits(long sizeBytes, long maxObjectBytes, int maxVariants) {}
 
-    final BodyMemory memory = new BodyMemory();
+    private static final String SLICE = "\nslice ";
+
+    final BodyMemory memory;
+    private final @Nullable Persistence persistence;
+    private final RequestLog log;
     final ObjectIndex index;
 
     private final Limits limits;
     private final Clock clock;
-    private final BanList bans = new BanList();
+    private final BanList bans;
     private final Map<String, Set<Fill>> fills = new HashMap<>();
     private final List<LongAdder> statistics =
             Arrays.stream(Statistic.values()).map(_ -> new LongAdder()).toList();
     private final AtomicBoolean sweepPending = new AtomicBoolean();
     private final Object sweepLock = new Object();
     private boolean closed;
+    private boolean hasSlices;
 
+    /** Creates a store in memory. */
     public Store(Limits limits, Clock clock) {
+        this(limits, limits.sizeBytes(), null, clock);
+    }
+
+    private Store(Limits limits, long heapBytes, @Nullable StorageFile file, Clock clock) {
         this.limits = limits;
         this.clock = clock;
-        this.index = new ObjectIndex(limits.sizeBytes(), memory, clock, this::counter);
+        memory = new BodyMemory(file);
+        log = new RequestLog(clock);
+        persistence = file == null ? null : new Persistence(file);
+        bans = new BanList(persistence);
+        // The total may exceed the size of the index by one step.
+        long sizeBytes =
+                file == null
+                        ? limits.sizeBytes()
+                        : StorageFile.dataBytes(limits.sizeBytes())
+                                / (ObjectIndex.LIMIT_STEPS + 1)
+                                * ObjectIndex.LIMIT_STEPS;
+        index = new ObjectIndex(sizeBytes, heapBytes, memory, persistence, clock, this::counter);
+    }
+
+    /**
+     * Opens a store whose bodies are in a file, with the objects and bans that the file holds.
+     *
+     * @param limits its size is that of the file
+     * @param heapBytes the limit on the heap for keys, heads and tags
+     * @throws IOException if the file cannot be used
+     */
+    public static Store open(Path file, Limits limits, long heapBytes, Clock clock)
+            throws IOException {
+        UUID boot =
+                UUID.fromString(
+                        Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip());
+        return open(
+                StorageFile.open(file, limits.sizeBytes(), boot.getLeastSignificantBits()),
+                limits,
+                heapBytes,
+                clock);
+    }
+
+    static Store open(StorageFile file, Limits limits, long heapBytes, Clock clock) {
+        Store store = new Store(limits, heapBytes, file, clock);
+        store.restore(requireNonNull(store.persistence).load(store.memory, clock.wallMs()));
+        return store;
+    }
+
+    private synchronized void restore(Persistence.Contents saved) {
+        bans.restore(saved);
+        for (CachedObject object : saved.objects()) {
+            hasSlices |= object.key.contains(SLICE);
+            index.add(
+                    object,
+                    old -> old.description().variant().equals(object.description().variant()),
+                    limits.maxVariants());
+            requireNonNull(object.body).release();
+        }
+        sweepSoon();
+    }
+
+    /** Returns whether the objects are kept in a file. */
+    public boolean isPersistent() {
+        return persistence != null;
+    }
+
+    public RequestLog log() {
+        return log;
+    }
+
+    /** Returns the key of one slice of a response. A purge of the response's key removes it too. */
+    public static String sliceKey(String key, String range) {
+        return key + SLICE + range;
+    }
+
+    /** Returns the tag that all slices of a response must have. No field can contain it. */
+    public static String sliceTag(String key) {
+        return SLICE + key;
     }
 
     public Limits limits() {
@@ -190,6 +275,7 @@ public final class Store implements Invalidator, AutoCloseable {
      * @param exclusive whether other requests wait for it
      */
     public synchronized Fill register(String key, boolean exclusive) {
+        hasSlices |= key.contains(SLICE);
         Fill fill = new Fill(this, key, exclusive, bans.newest());
         fills.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(fill);
         return fill;
@@ -247,13 +333,17 @@ public final class Store implements Invalidator, AutoCloseable {
     @Override
     public synchronized int purge(String key) {
         List.copyOf(fillsOf(key)).forEach(Fill::cancel);
-        return countPurged(index.removeIf(key, _ -> true));
+        return purgeSlices(key, false) + countPurged(index.removeIf(key, _ -> true));
     }
 
     @Override
     public synchronized int softPurge(String key, UnaryOperator<Lifetime> change) {
         List.copyOf(fillsOf(key)).forEach(Fill::cancel);
-        return countPurged(changeLifetimes(index.peek(key), change));
+        return purgeSlices(key, true) + countPurged(changeLifetimes(index.peek(key), change));
+    }
+
+    private int purgeSlices(String key, boolean soft) {
+        return hasSlices ? purgeTags(List.of(sliceTag(key)), soft) : 0;
     }
 
     @Override
@@ -273,6 +363,9 @@ public final class Store implements Invalidator, AutoCloseable {
             List<CachedObject> objects, UnaryOperator<Lifetime> change) {
         for (CachedObject object : objects) {
             object.lifetime(change.apply(object.lifetime()));
+            if (persistence != null) {
+                persistence.update(object);
+            }
             index.removeIf(object.key, each -> each.lifetime().endMs() <= clock.wallMs());
         }
         return objects;
@@ -289,6 +382,11 @@ public final class Store implements Invalidator, AutoCloseable {
         bans.add(ban, clock.wallMs());
         count(Statistic.BANS);
         sweepSoon();
+    }
+
+    @Override
+    public void countRefusedBan() {
+        count(Statistic.BANS_REFUSED);
     }
 
     private void sweepSoon() {
@@ -336,10 +434,13 @@ public final class Store implements Invalidator, AutoCloseable {
         index.clear();
     }
 
-    /** Frees all objects. Fetches in progress finish, but are not stored. */
+    /** Frees all objects; a file keeps them. Fetches in progress finish, but are not stored. */
     @Override
     public synchronized void close() {
         closed = true;
+        if (persistence != null) {
+            persistence.close();
+        }
         index.clear();
     }
 
@@ -355,6 +456,16 @@ public final class Store implements Invalidator, AutoCloseable {
         return index.peek(key).stream()
                 .filter(object -> clock.wallMs() < object.lifetime().endMs())
                 .toList();
+    }
+
+    /** Returns the URL of each key that is being fetched. */
+    public synchronized Map<String, String> fetchedUrls() {
+        return allFills().stream()
+                .collect(
+                        Collectors.toMap(
+                                fill -> fill.key,
+                                fill -> fill.name().shownUrl(),
+                                (first, _) -> first));
     }
 
     /** Returns the keys that are being fetched. */

@@ -54,6 +54,14 @@ final class BalancerText {
         return text.out.toString();
     }
 
+    /** Returns the section that serves Prometheus metrics. */
+    static String metrics(Listen listen, Parameters parameters) {
+        BalancerText text = new BalancerText(parameters);
+        text.line("frontend metrics\n http-request use-service prometheus-exporter");
+        text.bind(listen);
+        return text.out.toString();
+    }
+
     /**
      * Returns the name of the balancer's backend for a VCL backend. Equal declarations get the same
      * name, and so share their health and their connections across programs.

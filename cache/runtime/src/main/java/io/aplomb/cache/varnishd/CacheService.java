@@ -118,9 +118,12 @@ final class CacheService {
 
     private String text() {
         return BalancerText.of(
-                listeners,
-                programs.parameters(),
-                programs.isServing() ? programs.backends() : Map.of());
+                        listeners,
+                        programs.parameters(),
+                        programs.isServing() ? programs.backends() : Map.of())
+                + (options.metrics == null
+                        ? ""
+                        : BalancerText.metrics(options.metrics, programs.parameters()));
     }
 
     /** Returns the listeners with their actual ports. */
@@ -160,7 +163,9 @@ final class CacheService {
         server.engine().pause(frontend());
         programs.serve(false);
         refresh();
-        store().clear();
+        if (!store().isPersistent()) {
+            store().clear();
+        }
     }
 
     private ProxyConfig withPolicy(String text) throws CommandException {
@@ -176,7 +181,8 @@ final class CacheService {
                 List.of(
                         config.caches()
                                 .getFirst()
-                                .with(options.sizeBytes, options.sizeBytes / 2, program)));
+                                .with(options.sizeBytes, options.sizeBytes / 2, program)
+                                .inFile(options.storageFile)));
     }
 
     /**

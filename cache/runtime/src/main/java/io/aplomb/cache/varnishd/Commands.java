@@ -180,6 +180,7 @@ final class Commands {
             service.store().ban(Ban.of(call.arguments()));
             return "";
         } catch (IllegalArgumentException malformed) {
+            service.store().countRefusedBan();
             throw new CommandException(String.valueOf(malformed.getMessage()), malformed);
         }
     }

@@ -25,12 +25,15 @@ public final class HostedVcl implements VclLoader {
                                     ? ParamsFile.argumentsOf(files.get(1).text())
                                     : List.of("-a", DEFAULT_ADDRESS, "-f", vcl.name()));
             Programs programs = new Programs(options, environment);
-            String warnings = programs.load("boot", new SourceFile(vcl.name(), vcl.text()), Programs.State.AUTO);
+            String warnings =
+                    programs.load(
+                            "boot", new SourceFile(vcl.name(), vcl.text()), Programs.State.AUTO);
             programs.use("boot");
             if (!warnings.isEmpty()) {
                 diagnostics.warning(SourcePosition.ofFile(vcl.name()), 0, warnings.strip());
             }
-            String text = BalancerText.of(options.listeners, programs.parameters(), programs.backends());
+            String text =
+                    BalancerText.of(options.listeners, programs.parameters(), programs.backends());
             Runnable onClose = programs.entry("boot").program()::discard;
             return new LoadResult(
                     CacheService.withPolicy(text, options, programs, onClose), diagnostics.all());

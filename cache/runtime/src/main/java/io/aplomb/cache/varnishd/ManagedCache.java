@@ -1,7 +1,5 @@
 package io.aplomb.cache.varnishd;
 
-import io.aplomb.host.file.ConfigurationCheck;
-
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.aplomb.api.platform.Action;
@@ -11,6 +9,7 @@ import io.aplomb.cache.vcl.VclProgram;
 import io.aplomb.cache.vcl.syntax.SourceFile;
 import io.aplomb.host.control.ManagedService;
 import io.aplomb.host.control.ProcessStatusReport;
+import io.aplomb.host.file.ConfigurationCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -42,9 +41,13 @@ record ManagedCache(Options options, Programs programs, CacheService service, Co
     }
 
     @Override
-    public ActionOutcome check(Path file, byte[] content) { return ConfigurationCheck.run(options.files.stream().map(each -> Path.of(each).toAbsolutePath()).toList(), () -> compile(file, content)); }
+    public ActionOutcome check(Path file, byte[] content) {
+        return ConfigurationCheck.run(
+                options.files.stream().map(each -> Path.of(each).toAbsolutePath()).toList(),
+                () -> compile(file, content));
+    }
 
-private ActionOutcome compile(Path file, byte[] content) {
+    private ActionOutcome compile(Path file, byte[] content) {
         Diagnostics diagnostics = new Diagnostics();
         VclProgram program =
                 VclProgram.load(

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.aplomb.cache.vcl.Numbers;
 import io.aplomb.cache.vcl.Parameters;
+import java.io.File;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The command line of {@code aplomb cache}, which is that of varnishd(1). Read-only once parsed.
@@ -29,6 +31,7 @@ final class Options {
               -f file                 a VCL program; repeatable, and the last is active
               -f ''                   no program: wait for management commands
               -s [name=]malloc,size   the size of the cache (default 100m)
+              -s [name=]file,path,size  keep the cache in a file, across restarts
               -p name=value           set a parameter
               -t seconds              set default_ttl
               -r name[,name...]       make parameters read-only
@@ -45,6 +48,7 @@ final class Options {
               -C                      check the VCL program and exit
               -V                      print the version and exit
               -x builtin | optstring  print the built-in VCL or the option letters
+              --metrics address:port  serve Prometheus metrics
               --params file           take the options from a varnish.params file""";
 
     private static final String FLAGS = "FCVd";
@@ -65,9 +69,15 @@ final class Options {
     final Map<String, String> tuning = new TreeMap<>();
 
     final Set<String> readOnly = new HashSet<>();
+    @Nullable Listen metrics;
     final List<String> notices = new ArrayList<>();
     Parameters parameters = Parameters.DEFAULT;
     long sizeBytes;
+
+    /** The file of the store, or null for memory. */
+    @Nullable String storageFile;
+
+    private long fileBytes;
     private final Map<Character, String> values = new HashMap<>();
 
     private Options() {}
@@ -82,7 +92,10 @@ final class Options {
         if (options.listeners.isEmpty()) {
             options.listeners.add(Listen.parse(":80", 0));
         }
-        options.sizeBytes = options.sizeBytes == 0 ? DEFAULT_SIZE_BYTES : options.sizeBytes;
+        options.sizeBytes =
+                options.storageFile != null
+                        ? options.fileBytes
+                        : options.sizeBytes == 0 ? DEFAULT_SIZE_BYTES : options.sizeBytes;
         if (options.storages.keySet().stream().allMatch("Transient"::equals)) {
             options.storages.put("s0", "malloc");
         }
@@ -112,29 +125,33 @@ final class Options {
     }
 
     private void next(Deque<String> rest) throws CommandException {
-        String word = rest.removeFirst();
-        if (word.equals("--params") && !rest.isEmpty()) {
+        String argument = rest.removeFirst();
+        if (argument.equals("--params") && !rest.isEmpty()) {
             ParamsFile.arguments(rest.removeFirst()).reversed().forEach(rest::addFirst);
             return;
         }
-        if (word.length() < 2 || word.charAt(0) != '-') {
-            throw new CommandException("unexpected argument '" + word + "'");
+        if (argument.equals("--metrics") && !rest.isEmpty()) {
+            metrics = Listen.parse(rest.removeFirst(), 0);
+            return;
         }
-        char option = word.charAt(1);
+        if (argument.length() < 2 || argument.charAt(0) != '-') {
+            throw new CommandException("unexpected argument '" + argument + "'");
+        }
+        char option = argument.charAt(1);
         if (FLAGS.indexOf(option) >= 0) {
             values.put(option, "");
-            if (word.length() > 2) {
-                rest.addFirst("-" + word.substring(2));
+            if (argument.length() > 2) {
+                rest.addFirst("-" + argument.substring(2));
             }
         } else if (option == 'E') {
             throw new CommandException(
                     "-E loads an extension written in C, which is not supported");
         } else if ((SINGLE + "afsptrlhW").indexOf(option) < 0) {
-            throw new CommandException("the option " + word + " is not supported");
-        } else if (word.length() == 2 && rest.isEmpty()) {
-            throw new CommandException(word + " needs an argument");
+            throw new CommandException("the option " + argument + " is not supported");
+        } else if (argument.length() == 2 && rest.isEmpty()) {
+            throw new CommandException(argument + " needs an argument");
         } else {
-            apply(option, word.length() > 2 ? word.substring(2) : rest.removeFirst());
+            apply(option, argument.length() > 2 ? argument.substring(2) : rest.removeFirst());
         }
     }
 
@@ -181,16 +198,17 @@ final class Options {
         }
     }
 
-    /** There is one store, whose size is the sum of all. */
+    /** There is one store, whose size is that of the file or else the sum of all. */
     private void storage(String text) throws CommandException {
         String[] fields = text.substring(text.indexOf('=') + 1).split(",", -1);
-        if (!Set.of("malloc", "default", "umem").contains(fields[0])) {
+        boolean inFile = Set.of("file", "persistent").contains(fields[0]);
+        if (!inFile && !Set.of("malloc", "default", "umem").contains(fields[0])) {
             throw new CommandException(
                     "-s "
                             + text
                             + ": the storage '"
                             + fields[0]
-                            + "' is not supported; use malloc,SIZE");
+                            + "' is not supported; use malloc,SIZE or file,PATH,SIZE");
         }
         String name =
                 text.contains("=")
@@ -199,10 +217,13 @@ final class Options {
                                 + storages.keySet().stream()
                                         .filter(each -> each.matches("s\\d+"))
                                         .count();
-        if (!name.matches("[A-Za-z]\\w*") || storages.put(name, "malloc") != null) {
+        if (!name.matches("[A-Za-z]\\w*")
+                || storages.put(name, inFile ? "file" : "malloc") != null) {
             throw new CommandException("-s " + text + ": the name is malformed or already taken");
         }
-        if (fields.length > 1) {
+        if (inFile) {
+            fileStorage(text, fields);
+        } else if (fields.length > 1) {
             sizeBytes += size(text, fields[1]);
         } else if (!name.equals("Transient")) {
             notices.add("-s " + text + " has no size, and gets 100m");
@@ -210,9 +231,27 @@ final class Options {
         }
     }
 
+    private void fileStorage(String option, String[] fields) throws CommandException {
+        if (fields.length < 2 || fields[1].isEmpty() || storageFile != null) {
+            throw new CommandException(
+                    "-s " + option + ": expected a path, and only one storage of this kind");
+        }
+        File file =
+                new File(fields[1]).isDirectory()
+                        ? new File(fields[1], "aplomb.cache")
+                        : new File(fields[1]);
+        storageFile = file.getAbsolutePath();
+        fileBytes =
+                size(
+                        option,
+                        fields.length > 2 && !fields[2].isEmpty()
+                                ? fields[2]
+                                : Long.toString(file.length()));
+    }
+
     private static long size(String option, String text) throws CommandException {
         Long size = Numbers.bytes(text);
-        if (size == null || size < 1 << 20) {
+        if (size == null || size < 1 << 20 || size >= 1L << 40) {
             throw new CommandException(
                     "-s " + option + ": expected a size of at least 1m, as in malloc,256m");
         }

@@ -55,7 +55,7 @@ final class ParamsFile {
         }
         List<String> extra =
                 Stream.of(values.getOrDefault("DAEMON_OPTS", "").split("\\s+"))
-                        .filter(word -> !word.isEmpty())
+                        .filter(argument -> !argument.isEmpty())
                         .toList();
         List<String> arguments = new ArrayList<>(extra);
         BiConsumer<String, Optional<String>> add =

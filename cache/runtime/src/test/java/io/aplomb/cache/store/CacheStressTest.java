@@ -65,7 +65,7 @@ class CacheStressTest {
 
     @Test
     void everyCompleteResponse_isRight_andAllMemoryIsReturned() throws Exception {
-        ByteBuf probe = new BodyMemory().allocate(1);
+        ByteBuf probe = new BodyMemory(null).allocate(1);
         PooledByteBufAllocator allocator = (PooledByteBufAllocator) probe.alloc();
         probe.release();
         long before = activeBuffers(allocator);

@@ -14,8 +14,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -27,16 +30,26 @@ final class TestOrigin implements AutoCloseable {
     private static final Pattern SHOWN =
             Pattern.compile("t-.*|cookie|authorization|accept-encoding|range|if-.*|surrogate-.*");
 
+    static final long HUGE_BYTES = 10_000_000_000L;
+
     final int[] ports = {Ports.free(), Ports.free()};
     private final List<HttpServer> servers = new ArrayList<>();
     private final AtomicInteger count = new AtomicInteger();
     private volatile List<String> rules = List.of();
+
+    /**
+     * The version of {@code /huge}, a file of 10 GB whose bytes depend on it and on their offset.
+     */
+    volatile int version;
+
+    final List<String> ranges = new CopyOnWriteArrayList<>();
 
     TestOrigin() throws IOException {
         for (int i = 0; i < ports.length; i++) {
             String name = i == 0 ? "one" : "two";
             HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", ports[i]), 0);
             server.createContext("/", exchange -> answer(exchange, name));
+            server.createContext("/huge", this::answerRange);
             server.start();
             servers.add(server);
         }
@@ -79,6 +92,28 @@ final class TestOrigin implements AutoCloseable {
             if (!empty) {
                 exchange.getResponseBody().write(body);
             }
+        }
+    }
+
+    static String hugePart(int version, long first, long last) {
+        return LongStream.rangeClosed(first, last)
+                .mapToObj(offset -> Character.toString('a' + (int) ((offset + version) % 23)))
+                .collect(Collectors.joining());
+    }
+
+    private void answerRange(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            String range = exchange.getRequestHeaders().getFirst("Range");
+            ranges.add(range);
+            String[] bounds = range.substring("bytes=".length()).split("-", 2);
+            long first = Long.parseLong(bounds[0]);
+            long last = Math.min(Long.parseLong(bounds[1]), HUGE_BYTES - 1);
+            exchange.getResponseHeaders()
+                    .add("Content-Range", "bytes " + first + "-" + last + "/" + HUGE_BYTES);
+            exchange.getResponseHeaders().add("ETag", "\"" + version + "\"");
+            exchange.getResponseHeaders().add("Cache-Control", "max-age=3600");
+            exchange.sendResponseHeaders(206, last - first + 1);
+            exchange.getResponseBody().write(hugePart(version, first, last).getBytes(ISO_8859_1));
         }
     }
 

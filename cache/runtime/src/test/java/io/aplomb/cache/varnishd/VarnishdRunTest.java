@@ -231,7 +231,8 @@ class VarnishdRunTest {
             value = {
                 "-p default_tll=1|did you mean 'default_ttl'?",
                 "-p default_ttl=x|malformed",
-                "-s file,/tmp/x,1g|the storage 'file' is not supported",
+                "-s mse,1g|the storage 'mse' is not supported",
+                "-s file,/none|expected a size",
                 "-d|only one of -C, -F and -d",
                 "-E x.so|written in C",
                 "-a :80,FTP|unknown option",
@@ -274,7 +275,7 @@ class VarnishdRunTest {
         }
     }
 
-    private static String varnishadm(RunningCache cache, String secret, String... words)
+    private static String varnishadm(RunningCache cache, String secret, String... arguments)
             throws Exception {
         List<String> command =
                 new ArrayList<>(
@@ -286,7 +287,7 @@ class VarnishdRunTest {
                                 "127.0.0.1:" + cache.managementPort,
                                 "-S",
                                 secret));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         process.waitFor();

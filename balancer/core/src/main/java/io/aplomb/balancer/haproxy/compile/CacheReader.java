@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class CacheReader {
 
     private static final int MAX_MEGABYTES = 4095;
+    private static final int MAX_FILE_MEGABYTES = 1_000_000;
     private static final long BYTES_PER_MEGABYTE = 1 << 20;
 
     /** The default maximum object size is the cache size divided by this. */
@@ -37,6 +38,18 @@ final class CacheReader {
                     draft.objectBytes = line.integer("a number of bytes", 0, Integer.MAX_VALUE);
                     draft.objectBytesAt = line.last();
                 });
+        registry.on(
+                "file",
+                (line, draft) -> {
+                    draft.file = line.text("the path of a file");
+                    draft.fileBytes =
+                            line.integer("a number of megabytes", 1, MAX_FILE_MEGABYTES)
+                                    * BYTES_PER_MEGABYTE;
+                });
+        registry.on(
+                "slice-size",
+                (line, draft) ->
+                        draft.sliceBytes = line.integer("a number of bytes", 1, Integer.MAX_VALUE));
         registry.on("vcl", (line, draft) -> draft.program = program(line));
         registry.on("max-age", (line, draft) -> draft.maxAgeSeconds = seconds(line));
         registry.on("stale-while-revalidate", (line, draft) -> draft.graceSeconds = seconds(line));
@@ -93,7 +106,14 @@ final class CacheReader {
             directives.read(section, statement, registry, draft);
         }
         Findings findings = new Findings(load.diagnostics());
-        long totalBytes = draft.megabytes * BYTES_PER_MEGABYTE;
+        long totalBytes =
+                draft.file == null ? draft.megabytes * BYTES_PER_MEGABYTE : draft.fileBytes;
+        if (draft.file != null && draft.megabytes > 0) {
+            findings.error(
+                    Findings.nameOf(section),
+                    "'file' gives the size of this cache",
+                    "remove 'total-max-size'");
+        }
         if (totalBytes == 0) {
             findings.error(
                     Findings.nameOf(section),
@@ -105,18 +125,27 @@ final class CacheReader {
                     "an object may take half of 'total-max-size' at most",
                     "write: max-object-size " + totalBytes / 2);
         }
+        long objectBytes = draft.objectBytes == 0 ? totalBytes / OBJECT_DIVISOR : draft.objectBytes;
+        if (draft.sliceBytes > 0 && (draft.program != null || draft.sliceBytes >= objectBytes)) {
+            findings.error(
+                    Findings.nameOf(section),
+                    "'slice-size' must be below 'max-object-size', and does not apply to VCL",
+                    "leave room for the header fields");
+        }
         CacheSection cache =
                 new CacheSection(
                         section.name(),
                         totalBytes,
-                        draft.objectBytes == 0 ? totalBytes / OBJECT_DIVISOR : draft.objectBytes,
+                        objectBytes,
                         draft.maxAgeSeconds,
                         draft.vary,
                         draft.variants,
                         draft.graceSeconds,
                         draft.errorSeconds,
                         draft.status,
-                        draft.program);
+                        draft.program,
+                        draft.file,
+                        draft.sliceBytes);
         directives.checkUnique(section, load.shared().caches.put(section.name(), cache) != null);
     }
 
@@ -143,6 +172,9 @@ final class CacheReader {
         private int graceSeconds;
         private int errorSeconds = 60;
         private boolean status;
+        private @Nullable String file;
+        private long fileBytes;
+        private int sliceBytes;
         private CacheSection.@Nullable Program program;
     }
 }

@@ -68,7 +68,7 @@ final class Frontend {
                         rules, new Interpolator(variables, Map.of()), site.files(), findings);
         this.responses = new LocalResponses(rules, errors, findings);
         this.rewriting = new Rewriting(rules, variables, responses, findings);
-        this.passing = new ProxyPass(rules, rules, site.backends(), findings);
+        this.passing = new ProxyPass(rules, rules, site.backends(), site.caches(), findings);
         this.mirroring = new Mirroring(rules, site.backends(), findings);
         this.limits = site.limits();
         this.choice = new LocationChoice(rules, responses, findings);
@@ -83,6 +83,7 @@ final class Frontend {
             Map<String, Directive> maps,
             Map<String, Directive> logFormats,
             Limits limits,
+            CacheZones caches,
             UserFiles users,
             FileResolver files,
             NginxDiagnostics findings) {}

@@ -19,6 +19,7 @@ import java.util.Set;
 final class HttpBlock {
 
     private final Level level;
+    private final String directory;
     private final Binding binding;
     private final NginxDiagnostics findings;
     private final FileResolver files;
@@ -34,17 +35,20 @@ final class HttpBlock {
         this.files = files;
         this.users = new UserFiles(directory, files, findings);
         this.level = level;
+        this.directory = directory;
         this.binding = new Binding(directory, global, findings);
         this.findings = findings;
     }
 
-    List<Section> sections() {
+    List<Section> sections(CacheZones caches) {
+        caches.declare(level, directory);
         Backends backends = new Backends(upstreams(level, findings), Set.of(), findings);
         Map<String, Directive> maps = Maps.of(level);
         Map<String, Directive> logFormats = AccessLog.formats(level);
         Limits limits = new Limits(zones(), findings);
         Frontend.Site site =
-                new Frontend.Site(backends, maps, logFormats, limits, users, files, findings);
+                new Frontend.Site(
+                        backends, maps, logFormats, limits, caches, users, files, findings);
         List<Section> sections = new ArrayList<>();
         for (Shared shared : shared(servers())) {
             String name = shared.binds().getFirst().address().replaceAll("[^A-Za-z0-9_.:-]", "");
@@ -62,6 +66,7 @@ final class HttpBlock {
         }
         sections.addAll(backends.sections());
         sections.addAll(limits.sections());
+        sections.addAll(caches.sections());
         sections.addAll(users.sections());
         return sections;
     }

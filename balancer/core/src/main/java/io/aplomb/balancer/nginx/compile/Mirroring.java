@@ -58,7 +58,7 @@ final class Mirroring {
             copy.add(uri, "http-request", "set-path", Interpolator.literal(uri.text()));
         }
         ProxyPass.Target target =
-                new ProxyPass(copy, copy, backends, findings)
+                new ProxyPass(copy, copy, backends, null, findings)
                         .prepare(mirror, address, address.text(), RuleCondition.ALWAYS, text);
         String backend = backends.forMirror(target.upstream(), target.settings(), copy);
         if (location.level().isOn("mirror_request_body", true)) {

@@ -8,6 +8,7 @@ import io.aplomb.balancer.haproxy.syntax.ConfigSource;
 import io.aplomb.balancer.haproxy.syntax.ConfigTree;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
+import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.nginx.NginxFiles;
 import io.aplomb.balancer.nginx.keyword.DirectiveCheck;
 import io.aplomb.balancer.nginx.syntax.ConfigReader;
@@ -65,18 +66,24 @@ public final class NginxConfig {
         List<Directive> effective = DirectiveCheck.check(all, diagnostics);
         String first = sources.getFirst().name();
         String directory = first.substring(0, first.lastIndexOf('/') + 1);
-        List<Section> sections =
-                sections(effective, directory, files, new NginxDiagnostics(diagnostics));
+        NginxDiagnostics findings = new NginxDiagnostics(diagnostics);
+        CacheZones caches = new CacheZones(findings);
+        List<Section> sections = sections(effective, directory, files, caches, findings);
         if (diagnostics.hasErrors()) {
             return new LoadResult(null, diagnostics.all());
         }
-        return Regexes.failingRequests(
-                () ->
-                        HaproxyConfig.compile(
-                                new ConfigTree(sections, Map.of()),
-                                new GeneratedFiles(files),
-                                options,
-                                diagnostics));
+        LoadResult result =
+                Regexes.failingRequests(
+                        () ->
+                                HaproxyConfig.compile(
+                                        new ConfigTree(sections, Map.of()),
+                                        new GeneratedFiles(files),
+                                        options,
+                                        diagnostics));
+        ProxyConfig config = result.config();
+        return config == null
+                ? result
+                : new LoadResult(caches.applyTo(config), result.diagnostics());
     }
 
     /**
@@ -86,6 +93,7 @@ public final class NginxConfig {
             List<Directive> directives,
             String directory,
             NginxFiles files,
+            CacheZones caches,
             NginxDiagnostics findings) {
         if (directives.isEmpty()) {
             return List.of();
@@ -109,7 +117,7 @@ public final class NginxConfig {
         List<Section> sections =
                 new ArrayList<>(
                         new HttpBlock(new Level(null, http), directory, files, global, findings)
-                                .sections());
+                                .sections(caches));
         Set<String> taken = Set.copyOf(sections.stream().map(Section::name).toList());
         for (Directive each : directives) {
             if (each.is("stream")) {

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translator of {@code proxy_pass} and the related directives that determine the path and headers
@@ -24,6 +25,7 @@ final class ProxyPass {
     private final SectionDraft rules;
     private final SectionDraft responseRules;
     private final Backends backends;
+    private final @Nullable CacheZones caches;
     private final ResponseRewrites rewrites;
     private final NginxDiagnostics findings;
 
@@ -32,15 +34,18 @@ final class ProxyPass {
      *
      * @param rules receives the request rules
      * @param responseRules receives the response rules
+     * @param caches null if responses are not cached
      */
     ProxyPass(
             SectionDraft rules,
             SectionDraft responseRules,
             Backends backends,
+            @Nullable CacheZones caches,
             NginxDiagnostics findings) {
         this.rules = rules;
         this.responseRules = responseRules;
         this.backends = backends;
+        this.caches = caches;
         this.rewrites = new ResponseRewrites(responseRules, findings);
         this.findings = findings;
     }
@@ -104,6 +109,7 @@ final class ProxyPass {
         String named = host.startsWith("unix:") ? "localhost" : host;
         Interpolator text = outer.with(Map.of("proxy_host", named, "proxy_port", port));
         headers(location.level(), at, guard, text);
+        cache(location.level(), guard, text);
         ofServers(location.level(), at, guard);
         if (upstream.hashKey() != null) {
             String key = text.format(upstream.hashKey());
@@ -116,6 +122,13 @@ final class ProxyPass {
                 UpstreamSettings.ofLocation(location.level(), tls, findings),
                 address,
                 text);
+    }
+
+    private void cache(Level level, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
+        if (caches != null) {
+            caches.write(level, rules, guard, text);
+        }
     }
 
     private static String cutLast(String text) {
@@ -142,6 +155,7 @@ final class ProxyPass {
         Interpolator text = outer.with(Map.of("proxy_host", name));
         headers(location.level(), at, guard, text);
         path(location, at, address.group(3), guard, text);
+        cache(location.level(), guard, text);
         ofServers(location.level(), at, guard);
         rules.add(guard, at, "use_backend", name + suffix);
         rewrites.write(location.level(), guard, text);
@@ -212,7 +226,8 @@ final class ProxyPass {
         }
         for (Directive header : configured) {
             // Connection is a hop-by-hop header (RFC 9110 section 7.6.1).
-            if (!isNamed(header, "connection")) {
+            // The cache sets the range of a slice itself.
+            if (!isNamed(header, "connection") && !header.text(1).equals("$slice_range")) {
                 findings.each(() -> header(header, guard, text));
             }
         }

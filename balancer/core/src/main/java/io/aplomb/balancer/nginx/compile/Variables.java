@@ -2,6 +2,7 @@ package io.aplomb.balancer.nginx.compile;
 
 import static java.util.Map.entry;
 
+import io.aplomb.balancer.model.NginxCache;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
@@ -49,9 +50,11 @@ final class Variables {
                     entry("msec", "date(0,ms)," + SECONDS),
                     entry("time_iso8601", "date," + ISO_8601),
                     entry("ssl_preread_server_name", "req.ssl_sni"),
-                    // Neither early data nor a cache is supported.
+                    // Early data is not supported.
                     entry("ssl_early_data", "str()"),
-                    entry("upstream_cache_status", "str()"),
+                    entry("upstream_cache_status", "var(" + NginxCache.STATUS + ")"),
+                    // The cache adds the range of a slice to the key itself.
+                    entry("slice_range", "str()"),
                     entry("binary_remote_addr", "src"),
                     entry("remote_port", "src_port"),
                     entry("server_addr", "so_addr"),

@@ -66,10 +66,10 @@ public final class Parser {
         };
     }
 
-    private static VclException unknown(String what, Token word, List<String> known) {
-        return word.error(
-                "unknown " + what + " '" + word.text() + "'",
-                VCL_3.getOrDefault(word.text(), Suggestions.advice(word.text(), known)));
+    private static VclException unknown(String what, Token first, List<String> known) {
+        return first.error(
+                "unknown " + what + " '" + first.text() + "'",
+                VCL_3.getOrDefault(first.text(), Suggestions.advice(first.text(), known)));
     }
 
     private Token name() {
@@ -171,23 +171,23 @@ public final class Parser {
             throw tokens.peek()
                     .error("expected a statement or '}', found " + tokens.peek().describe());
         }
-        Token word = expressions.dottedName();
-        if (word.is("if")) {
+        Token first = expressions.dottedName();
+        if (first.is("if")) {
             return conditional();
         }
         Statement statement =
-                switch (word.text()) {
+                switch (first.text()) {
                     case "set" -> assignment();
                     case "unset" -> new Statement.Unset(expressions.dottedName());
                     case "call" -> new Statement.Invoke(name());
                     case "return" ->
-                            new Statement.Return(word, tokens.peek().is(";") ? null : action());
+                            new Statement.Return(first, tokens.peek().is(";") ? null : action());
                     case "new" -> construction();
                     default -> {
                         if (!tokens.peek().is("(")) {
-                            throw unknown("statement", word, STATEMENTS);
+                            throw unknown("statement", first, STATEMENTS);
                         }
-                        yield new Statement.Procedure(expressions.call(word));
+                        yield new Statement.Procedure(expressions.call(first));
                     }
                 };
         tokens.expect(";");
