@@ -127,6 +127,10 @@ class PrivilegeSeparationTest {
                 "bind 127.0.0.1:%d ssl crt %s crt-list %s ca-file %s"
                         .formatted(tlsPort, site, list, authority);
         Path config = configure("a", port, planted, lines);
+        // The restart below must bind this port, although it loads the files without root.
+        secret(
+                "conf.d/b.cfg",
+                "log-forward syslog\n dgram-bind 127.0.0.77:514\n log stderr local0\n");
         Process proxy = start();
 
         link("own/planted.map", leaked);

@@ -4,6 +4,7 @@ import io.aplomb.balancer.model.BackendPart;
 import io.aplomb.balancer.model.GlobalSettings;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.model.ServersFile;
+import io.aplomb.balancer.observability.log.DatagramPort;
 import io.aplomb.balancer.service.cli.ProxyProgram.Notice;
 import io.aplomb.balancer.tls.LoadedTlsContexts;
 import io.aplomb.balancer.tls.PrivilegedFileCollector;
@@ -14,6 +15,7 @@ import io.aplomb.linux.PathTrustCheck;
 import io.aplomb.linux.ResourceLimit;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -79,11 +81,23 @@ record Preparation(
                         loaded.kind(),
                         files,
                         Confinement.of(options.setup(), config, identity, readable),
-                        files.withheld().isEmpty(),
+                        files.withheld().keySet().stream().allMatch(path -> isSafe(path, check)),
                         global.process()
                                 .limits()
-                                .wanted(ResourceLimit.DESCRIPTORS.hard(), global.maxConn()));
+                                .wanted(ResourceLimit.DESCRIPTORS.hard(), global.maxConn()),
+                        DatagramPort.of(config.logs()));
         return new Preparation(loaded, deployment, files, watched);
+    }
+
+    private static boolean isSafe(Path path, Optional<PathTrustCheck> check) {
+        try {
+            if (check.isPresent()) {
+                var _ = check.get().resolve(path);
+            }
+            return true;
+        } catch (IOException refused) {
+            return refused instanceof NoSuchFileException;
+        }
     }
 
     /** Returns the check for a data plane's user; empty if it has the supervisor's privileges. */

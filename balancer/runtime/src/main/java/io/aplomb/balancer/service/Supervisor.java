@@ -334,7 +334,12 @@ final class Supervisor {
                                         accepted.with(
                                                 supplied,
                                                 accepted.startsAsRoot()
-                                                        && supplied.withheld().isEmpty()))
+                                                        && accepted.files()
+                                                                .withheld()
+                                                                .keySet()
+                                                                .containsAll(
+                                                                        supplied.withheld()
+                                                                                .keySet())))
                                 .result();
                 if (result.applied()) {
                     LOG.warn(

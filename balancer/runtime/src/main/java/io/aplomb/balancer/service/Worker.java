@@ -7,6 +7,7 @@ import io.aplomb.balancer.engine.ProxyServer;
 import io.aplomb.balancer.engine.RouteTable;
 import io.aplomb.balancer.engine.ServerStartException;
 import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.observability.log.DatagramPort;
 import io.aplomb.balancer.service.WorkerProtocol.Applied;
 import io.aplomb.balancer.service.cli.ProxyProgram.Reload;
 import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
@@ -140,6 +141,9 @@ final class Worker {
         ProcessName.apply();
         if (!deployment.startsAsRoot()) {
             KernelLimits.setDescriptorLimit(deployment.descriptorLimit());
+            for (DatagramPort port : deployment.datagramPorts()) {
+                port.reserve();
+            }
             drop(deployment.confinement(), false);
         }
         Configuration loaded = Configuration.load(setup, deployment.kind(), Map.of());

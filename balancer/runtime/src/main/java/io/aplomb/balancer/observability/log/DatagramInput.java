@@ -10,6 +10,8 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,21 +27,37 @@ final class DatagramInput implements AutoCloseable {
     /** Upper bound on the size of a UDP datagram. */
     private static final int MAX_BYTES = 65_535;
 
+    /** Sockets that were bound before the process dropped privileges. */
+    private static final Map<InetSocketAddress, DatagramChannel> RESERVED =
+            new ConcurrentHashMap<>();
+
     private final DatagramChannel channel;
     private volatile Consumer<String> messages = _ -> {};
 
     DatagramInput(EndpointSpec endpoint) throws IOException {
-        channel = DatagramChannel.open();
+        InetSocketAddress address = address(endpoint);
+        DatagramChannel reserved = RESERVED.remove(address);
+        channel = reserved == null ? bind(address) : reserved;
+    }
+
+    static void reserve(InetSocketAddress address) throws IOException {
+        if (!RESERVED.containsKey(address)) {
+            RESERVED.put(address, bind(address));
+        }
+    }
+
+    private static DatagramChannel bind(InetSocketAddress address) throws IOException {
+        DatagramChannel opened = DatagramChannel.open();
         try {
-            channel.setOption(StandardSocketOptions.SO_REUSEPORT, true);
-            channel.bind(address(endpoint));
+            opened.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+            return opened.bind(address);
         } catch (IOException refused) {
-            Closing.quietly(channel);
+            Closing.quietly(opened);
             throw refused;
         }
     }
 
-    private static InetSocketAddress address(EndpointSpec endpoint) throws IOException {
+    static InetSocketAddress address(EndpointSpec endpoint) throws IOException {
         return switch (endpoint) {
             case EndpointSpec.Inet(var address, int port) ->
                     address == null
