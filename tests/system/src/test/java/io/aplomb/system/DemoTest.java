@@ -35,6 +35,7 @@ class DemoTest {
                 .contains(
                         "An application server dies",
                         "A balancer dies",
+                        "The daemon dies",
                         "The database dies",
                         "A cable is pulled",
                         "A machine loses its power")

@@ -35,8 +35,28 @@ final class DemoScenarios {
                                 return () ->
                                         stage.hasNewTomcat("tomcat2", before) && stage.isHealthy();
                             }),
-                    BALANCER_DIES,
-                    BALANCER_RESTARTS,
+                    new DemoScenario(
+                            "A balancer dies: kill -9 of its process on haproxy1",
+                            "the daemon has started it again, and haproxy1 serves",
+                            stage -> {
+                                String before = stage.balancerProcess("haproxy1");
+                                stage.killBalancer("haproxy1");
+                                return () ->
+                                        !stage.balancerProcess("haproxy1").equals(before)
+                                                && stage.isOnlyBalancer("haproxy1", "haproxy2");
+                            }),
+                    new DemoScenario(
+                            "The daemon dies: kill -9 on haproxy1",
+                            "a new daemon has adopted the balancer and the address",
+                            stage -> {
+                                String before = stage.balancerProcess("haproxy1");
+                                stage.killService("haproxy1", "aplomb");
+                                stage.startService("haproxy1", "aplomb");
+                                return () ->
+                                        stage.isSupervised("haproxy1")
+                                                && stage.balancerProcess("haproxy1").equals(before)
+                                                && stage.isOnlyBalancer("haproxy1", "haproxy2");
+                            }),
                     new DemoScenario(
                             "The database dies: kill -9 of PostgreSQL",
                             "the cluster has started it again, with all committed data",

@@ -20,6 +20,9 @@ record ProgresLab(Lab lab) {
     /** The file in which the process agent records a resource's PID and start time. */
     private static final String PROCESS = "/run/aplomb-process/%s.pid";
 
+    /** Prints the PID of the process named {@code haproxy}. A lab does not require pgrep. */
+    private static final String FIND_BALANCER = "grep -lsx haproxy /proc/[0-9]*/comm | cut -d/ -f3";
+
     LabMachine machine(String name) {
         return lab.machine(name);
     }
@@ -37,6 +40,21 @@ record ProgresLab(Lab lab) {
     /** Returns an identifier of a resource's current process, which changes with each start. */
     String process(String machine, String resource) throws IOException {
         return machine(machine).run("cat", PROCESS.formatted(resource)).output();
+    }
+
+    /** Returns the PID of the machine's balancer, or an empty string. */
+    String balancerProcess(String machine) throws IOException {
+        return machine(machine).run("sh", "-c", FIND_BALANCER).output().strip();
+    }
+
+    /** Kills the machine's balancer, and not the daemon that supervises it. */
+    void killBalancer(String machine) throws IOException {
+        String _ = machine(machine).runChecked("sh", "-c", "kill -9 " + balancerProcess(machine));
+    }
+
+    /** Returns whether the machine's daemon reports its balancer and its virtual IP as running. */
+    boolean isSupervised(String machine) throws IOException {
+        return machine(machine).run("aplomb", "status").output().contains("balancer, virtual-ip\n");
     }
 
     /** Kills one of the services that a machine starts at boot, and waits until it has exited. */

@@ -31,8 +31,15 @@ machines:
       /etc/keepalived/keepalived.conf: lb1.keepalived.conf
       /etc/keepalived/notify.sh: notify.sh
     services: &balancer
-      proxy: {run: mkdir -p /run/haproxy && exec haproxy -db -f /etc/haproxy/haproxy.cfg, ready: 443}
-      vrrp: {only: networks, run: exec keepalived --dont-fork -f /etc/keepalived/keepalived.conf, ready: "192.168.1.100:443"}
+      aplomb:
+        only: networks
+        run: >-
+          mkdir -p /etc/aplomb /run/haproxy && ln -sf /etc/haproxy/haproxy.cfg /etc/keepalived/keepalived.conf /etc/aplomb &&
+          exec aplomb daemon
+        ready: "192.168.1.100:443"
+      # The virtual address may be on the other machine, so also wait for this one.
+      listening: {only: networks, run: "until ss -Hltn 'sport = 443' | grep -q .; do sleep 0.1; done", once: true}
+      proxy: {only: loopback, run: mkdir -p /run/haproxy && exec haproxy -db -f /etc/haproxy/haproxy.cfg, ready: 443}
   lb2:
     about: load balancer
     addresses: {lan: 192.168.1.102}

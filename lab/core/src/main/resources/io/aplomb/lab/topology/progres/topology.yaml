@@ -16,10 +16,15 @@ machines:
       /etc/haproxy/haproxy.cfg: haproxy.cfg
       /etc/keepalived/keepalived.conf: haproxy1.keepalived.conf
     services: &balancer-services
-      proxy: {run: exec haproxy -db -f /etc/haproxy/haproxy.cfg, ready: 80}
-      vrrp: {only: networks, run: exec keepalived --dont-fork -f /etc/keepalived/keepalived.conf, ready: "192.168.112.180:80"}
-      # Not a cluster member; the daemon only gives the console access.
-      daemon: {only: networks, run: exec aplomb daemon}
+      aplomb:
+        only: networks
+        run: >-
+          mkdir -p /etc/aplomb && ln -sf /etc/haproxy/haproxy.cfg /etc/keepalived/keepalived.conf /etc/aplomb &&
+          exec aplomb daemon
+        ready: "192.168.112.180:80"
+      # The virtual address may be on the other machine, so also wait for this one.
+      listening: {only: networks, run: "until ss -Hltn 'sport = 80' | grep -q .; do sleep 0.1; done", once: true}
+      proxy: {only: loopback, run: exec haproxy -db -f /etc/haproxy/haproxy.cfg, ready: 80}
   haproxy2:
     about: balancer
     addresses: {lan: 192.168.112.178}
@@ -39,11 +44,13 @@ machines:
       /etc/aplomb/token: {text: "a secret of this lab alone\n"}
       /etc/mon/mon.cf: mon.cf
     services:
-      cluster: {only: networks, run: exec aplomb daemon}
-      # Start monitoring once the platform serves, so that its first start does not count as an outage.
-      mon:
+      # Monitoring is added once the platform serves, so that its first start does not count as an outage.
+      aplomb:
         only: networks
-        run: until [ -e "$SHARED_DISK/serving" ]; do sleep 0.2; done; exec aplomb mon /etc/mon/mon.cf
+        run: >-
+          [ -e /etc/aplomb/mon.cf ] ||
+          { until [ -e "$SHARED_DISK/serving" ]; do sleep 0.2; done; ln -s /etc/mon/mon.cf /etc/aplomb; kill -HUP $$; } &
+          exec aplomb daemon
   tomcat2:
     about: two Tomcats, and the database when tomcat1 is down
     addresses: {lan: 192.168.112.174}
@@ -52,7 +59,7 @@ machines:
       /etc/aplomb/token: {text: "a secret of this lab alone\n"}
       /etc/progres/tomcat.sh: tomcat.sh
     services:
-      cluster: {only: networks, run: exec aplomb daemon}
+      aplomb: {only: networks, run: exec aplomb daemon}
       app1: &app1 {only: loopback, run: exec sh /etc/progres/tomcat.sh app1 8081, ready: 8081}
       app2: &app2 {only: loopback, run: exec sh /etc/progres/tomcat.sh app2 8082, ready: 8082}
   # Boots last, because it forms the cluster from the running machines.
@@ -66,7 +73,7 @@ machines:
       /etc/progres/cluster.xml: cluster.xml
       /etc/progres/tomcat.sh: tomcat.sh
     services:
-      cluster: {only: networks, run: exec aplomb daemon}
+      aplomb: {only: networks, run: exec aplomb daemon}
       resources: {only: networks, run: exec sh /etc/progres/cluster.sh, once: true}
       serving:
         only: networks

@@ -23,17 +23,22 @@ machines:
   rp1:
     about: reverse proxy, higher priority
     addresses: {lan: 10.5.1.111}
-    aplomb-as: &programs [keepalived]
     files:
       /etc/nginx/nginx.conf: nginx.conf
       /etc/keepalived/keepalived.conf: rp1.keepalived.conf
     services: &proxy-services
-      proxy: {run: exec aplomb proxy -f /etc/nginx/nginx.conf -p /run/nginx.pid, ready: 80}
-      vrrp: {only: networks, run: exec keepalived --dont-fork -f /etc/keepalived/keepalived.conf, ready: "10.5.1.110:80"}
+      aplomb:
+        only: networks
+        run: >-
+          mkdir -p /etc/aplomb && ln -sf /etc/nginx/nginx.conf /etc/keepalived/keepalived.conf /etc/aplomb &&
+          exec aplomb daemon
+        ready: "10.5.1.110:80"
+      # The virtual address may be on the other machine, so also wait for this one.
+      listening: {only: networks, run: "until ss -Hltn 'sport = 80' | grep -q .; do sleep 0.1; done", once: true}
+      proxy: {only: loopback, run: exec aplomb proxy -f /etc/nginx/nginx.conf -p /run/nginx.pid, ready: 80}
   rp2:
     about: reverse proxy
     addresses: {lan: 10.5.1.112}
-    aplomb-as: *programs
     files:
       /etc/nginx/nginx.conf: nginx.conf
       /etc/keepalived/keepalived.conf: rp2.keepalived.conf
