@@ -199,8 +199,8 @@ final class BalancerText {
         line(" timeout " + name + " " + Math.clamp(durationMs, 1, Integer.MAX_VALUE) + "ms");
     }
 
-    private static String quoted(String word) {
-        return "'" + word.replace("'", "'\\''").replace('\n', ' ') + "'";
+    private static String quoted(String text) {
+        return "'" + text.replace("'", "'\\''").replace('\n', ' ') + "'";
     }
 
     private void line(String text) {
