@@ -212,12 +212,21 @@ class DataPlaneTest {
         Files.setAttribute(Files.createDirectory(directory.resolve("sites")), "unix:mode", 0700);
         String site = "server { listen 127.0.0.1:%d; location / { return 200 \"%s\"; } }\n";
         secret("sites/a.conf", site.formatted(port, "first"));
+        Path cache = Files.createDirectory(directory.resolve("cache"));
+        secret(
+                "sites/cached.conf",
+                """
+                proxy_cache_path %s keys_zone=z:1m max_size=16m;
+                server { listen 127.0.0.1:%d; location / { proxy_cache z; proxy_pass http://127.0.0.1:1; } }
+                """
+                        .formatted(cache, Ports.free()));
         start(
                 "NGINX",
                 secret("nginx.conf", "user daemon;\nevents {}\nhttp { include sites/*.conf; }\n"));
         long pid = pid();
         assertThat(Files.getOwner(Path.of("/proc/" + pid)).getName()).isEqualTo("daemon");
         assertThat(get()).endsWith("first");
+        assertThat(cache.resolve("aplomb.cache")).as(this::output).exists();
 
         Files.delete(directory.resolve("sites/a.conf"));
         secret("sites/b.conf", site.formatted(port, "second"));

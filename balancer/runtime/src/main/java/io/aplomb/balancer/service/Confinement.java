@@ -1,6 +1,7 @@
 package io.aplomb.balancer.service;
 
 import io.aplomb.balancer.engine.ProxyServer;
+import io.aplomb.balancer.model.AcmeCertificate;
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.GlobalSettings;
@@ -16,6 +17,7 @@ import io.aplomb.linux.Processes;
 import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The limits of a data plane process. They are fixed when it starts, so a configuration that needs
@@ -125,15 +128,15 @@ record Confinement(
 
     /** Returns the files that the process creates or replaces. */
     static List<Path> writtenFiles(ProxyConfig config) {
-        return Stream.concat(
-                        config.acmeCertificates().stream()
-                                .flatMap(
-                                        each ->
-                                                Stream.of(
-                                                        each.file(),
-                                                        each.authority().accountKey())),
-                        config.logs().rings().stream()
-                                .flatMap(ring -> Stream.ofNullable(ring.backingFile())))
+        List<@Nullable String> names = new ArrayList<>();
+        for (AcmeCertificate certificate : config.acmeCertificates()) {
+            names.add(certificate.file());
+            names.add(certificate.authority().accountKey());
+        }
+        config.logs().rings().forEach(ring -> names.add(ring.backingFile()));
+        config.caches().forEach(cache -> names.add(cache.file()));
+        return names.stream()
+                .filter(Objects::nonNull)
                 .map(name -> Path.of(name).toAbsolutePath())
                 .toList();
     }
