@@ -67,8 +67,13 @@ final class ClusterDaemon implements AutoCloseable {
                         lifecycle,
                         nodes,
                         tokens,
-                        new JoinCommand(machine, others, lifecycle),
-                        new EventsCommand(settings.environment(), others, lifecycle));
+                        Map.of(
+                                "cluster join",
+                                new JoinCommand(machine, others, lifecycle),
+                                "cluster rotate",
+                                new RotateCommand(machine, others, state.path(), clock),
+                                "cluster events",
+                                new EventsCommand(settings.environment(), others, lifecycle)));
         ClusterMachines machines =
                 new ClusterMachines(machine, others, state, lifecycle, commands, clock);
         this.programs = ClusterPrograms.of(machines, agents, clock);

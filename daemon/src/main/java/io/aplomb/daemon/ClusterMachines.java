@@ -21,6 +21,7 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.cluster.node.SessionEnd;
 import io.aplomb.cluster.pcs.ClusterRequest;
+import io.aplomb.cluster.pki.AuthorityRotation;
 import io.aplomb.cluster.pki.CertificateRequest;
 import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.NodeSubject;
@@ -646,6 +647,10 @@ final class ClusterMachines implements MachineOperations {
 
     private ClusterAuthority authority() throws CommandFailure {
         try {
+            if (new AuthorityRotation(state.path()).isUnfinished()) {
+                throw CommandFailure.because(
+                        "the CA is being replaced; complete that first: aplomb cluster rotate");
+            }
             return ClusterAuthority.load(state.path())
                     .orElseThrow(
                             () ->
@@ -718,7 +723,14 @@ final class ClusterMachines implements MachineOperations {
                             "Warning: %s could not be reached; run aplomb cluster destroy there"
                                     .formatted(name)));
         }
+        EnrolReply _ =
+                machine.handle(new EnrolRequest.Introduce(Map.of(), List.of(name)), machine.name());
+        introduce(reduced, List.of(name));
         call.print(name + ": removed from the cluster\n");
+        call.warn(
+                List.of(
+                        "%s had the cluster's keys. To make copies useless: aplomb cluster rotate"
+                                .formatted(name)));
         for (Member promoted : reduced.members()) {
             if (!membership.members().contains(promoted)) {
                 call.print(promoted.name() + ": is now a voter\n");

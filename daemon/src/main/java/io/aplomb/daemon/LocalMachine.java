@@ -1,6 +1,7 @@
 package io.aplomb.daemon;
 
 import io.aplomb.cluster.controller.IncompatibleVersionException;
+import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.MembershipCodec;
 import io.aplomb.cluster.controller.VersionRange;
@@ -30,7 +31,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,6 +106,10 @@ final class LocalMachine implements EnrolHandler {
                     lifecycle.enable(enable.on());
                     yield new EnrolReply.Done();
                 }
+                case EnrolRequest.Rotate rotate -> {
+                    new LocalRotation(state.path(), lifecycle).perform(rotate);
+                    yield new EnrolReply.Done();
+                }
                 case EnrolRequest.Destroy _ -> {
                     destroy();
                     yield new EnrolReply.Done();
@@ -127,6 +134,17 @@ final class LocalMachine implements EnrolHandler {
         } catch (IOException | GeneralSecurityException | IncompatibleVersionException failed) {
             return new EnrolReply.Refused(name + ": " + failed.getMessage());
         }
+    }
+
+    @Override
+    public Optional<Set<String>> members() throws IOException {
+        return new NodeFiles(state.path())
+                .membership()
+                .map(
+                        known ->
+                                known.members().stream()
+                                        .map(Member::name)
+                                        .collect(Collectors.toSet()));
     }
 
     EnrolReply.Status status() throws IOException {

@@ -27,28 +27,24 @@ final class MachineCommands {
     private final NodeLifecycle lifecycle;
     private final ClusterNodeFactory nodes;
     private final EnrolTokens tokens;
-    private final Tool join;
-    private final Tool events;
+    private final Map<String, Tool> others;
 
     /**
      * Creates the commands.
      *
-     * @param join the implementation of {@code cluster join}
-     * @param events the implementation of {@code cluster events}
+     * @param others further commands, by their leading arguments
      */
     MachineCommands(
             StateDirectory state,
             NodeLifecycle lifecycle,
             ClusterNodeFactory nodes,
             EnrolTokens tokens,
-            Tool join,
-            Tool events) {
+            Map<String, Tool> others) {
         this.state = state;
         this.lifecycle = lifecycle;
         this.nodes = nodes;
         this.tokens = tokens;
-        this.join = join;
-        this.events = events;
+        this.others = others;
     }
 
     /**
@@ -61,8 +57,7 @@ final class MachineCommands {
         commands.put("cluster init", new InitCommand(node, machines, tokens));
         commands.put("cluster token", this::token);
         commands.put("cluster recover", this::recover);
-        commands.put("cluster join", join);
-        commands.put("cluster events", events);
+        commands.putAll(others);
         return commands;
     }
 

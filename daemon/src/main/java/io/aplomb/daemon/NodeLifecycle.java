@@ -130,6 +130,14 @@ final class NodeLifecycle {
         }
     }
 
+    /** Replaces the running node by one that reads its files again and adopts the resources. */
+    synchronized void restart() {
+        if (running != null) {
+            detach();
+            startOrRetry();
+        }
+    }
+
     /** Returns whether the node starts with the daemon. */
     public boolean isEnabled() {
         return Files.exists(state.enabled());

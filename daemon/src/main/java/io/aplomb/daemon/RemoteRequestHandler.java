@@ -7,6 +7,7 @@ import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,5 +54,10 @@ final class RemoteRequestHandler implements EnrolHandler {
             Thread.currentThread().interrupt();
             throw new IOException("the daemon is shutting down", ended);
         }
+    }
+
+    @Override
+    public Optional<Set<String>> members() throws IOException {
+        return machine.members();
     }
 }

@@ -4,6 +4,7 @@ import io.aplomb.cluster.join.EnrolException.Reason;
 import io.aplomb.cluster.join.EnrolHello.Verdict;
 import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.cluster.pki.NodeSubject;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -106,6 +107,10 @@ public final class EnrolClient {
             throws IOException {
         EnrolReply reply = member.call(request, IDLE);
         if (reply instanceof EnrolReply.Done) {
+            // The user may have given an address, and requests are authorized by member name.
+            if (NodeSubject.isName(member.host())) {
+                hosts.add(member.host(), EnrolTls.fingerprint(member.socket()));
+            }
             member.serve(handler, IDLE);
         }
         return reply;

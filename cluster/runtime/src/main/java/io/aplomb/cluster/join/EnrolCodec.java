@@ -2,6 +2,7 @@ package io.aplomb.cluster.join;
 
 import com.google.protobuf.ByteString;
 import io.aplomb.cluster.join.proto.EnrolProto;
+import io.aplomb.cluster.pki.AuthorityRotation.Step;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -32,6 +33,14 @@ final class EnrolCodec {
             case EnrolRequest.Destroy _ -> out.setDestroy(EMPTY);
             case EnrolRequest.Forward it ->
                     out.setForward(EnrolProto.Forward.newBuilder().addAllArguments(it.arguments()));
+            case EnrolRequest.Rotate it -> {
+                ByteString authority = ByteString.copyFrom(it.authority());
+                switch (it.step()) {
+                    case TRUST -> out.setTrustAuthority(authority);
+                    case SWITCH -> out.setSwitchAuthority(authority);
+                    case RETIRE -> out.setRetireAuthorities(authority);
+                }
+            }
             case EnrolRequest.Join it -> out.setJoin(write(it));
             case EnrolRequest.Introduce it ->
                     out.setIntroduce(
@@ -65,6 +74,12 @@ final class EnrolCodec {
             case ENABLE -> new EnrolRequest.Enable(it.getEnable());
             case DESTROY -> new EnrolRequest.Destroy();
             case FORWARD -> new EnrolRequest.Forward(it.getForward().getArgumentsList());
+            case TRUST_AUTHORITY ->
+                    new EnrolRequest.Rotate(Step.TRUST, it.getTrustAuthority().toByteArray());
+            case SWITCH_AUTHORITY ->
+                    new EnrolRequest.Rotate(Step.SWITCH, it.getSwitchAuthority().toByteArray());
+            case RETIRE_AUTHORITIES ->
+                    new EnrolRequest.Rotate(Step.RETIRE, it.getRetireAuthorities().toByteArray());
             case JOIN -> read(it.getJoin());
             case INTRODUCE ->
                     new EnrolRequest.Introduce(

@@ -1,6 +1,8 @@
 package io.aplomb.cluster.join;
 
 import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Handler for requests from authenticated machines. Each connection calls it on its own virtual
@@ -24,4 +26,12 @@ public interface EnrolHandler {
      * @throws IOException if the machine stops responding
      */
     default void admit(EnrolRequest.Join join, EnrolChannel machine) throws IOException {}
+
+    /**
+     * Returns the names of the members of this machine's cluster, or empty if it is in none. The
+     * server calls this to authorize each request.
+     */
+    default Optional<Set<String>> members() throws IOException {
+        return Optional.empty();
+    }
 }

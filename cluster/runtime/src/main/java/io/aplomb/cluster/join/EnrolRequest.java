@@ -1,5 +1,6 @@
 package io.aplomb.cluster.join;
 
+import io.aplomb.cluster.pki.AuthorityRotation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,8 @@ public sealed interface EnrolRequest {
      * Passes on the sender's known hosts, as fingerprints by name. The receiver keeps its existing
      * entries unchanged.
      *
-     * @param replaced the hosts that have just joined, whose earlier fingerprints are obsolete
+     * @param replaced the hosts that have just joined or were removed, whose earlier fingerprints
+     *     are obsolete
      */
     record Introduce(Map<String, String> hosts, List<String> replaced) implements EnrolRequest {
         /** Makes an immutable copy. */
@@ -60,6 +62,13 @@ public sealed interface EnrolRequest {
             replaced = List.copyOf(replaced);
         }
     }
+
+    /**
+     * Performs a step of a CA rotation.
+     *
+     * @param authority the new CA with its private key ({@code ClusterAuthority.encoded})
+     */
+    record Rotate(AuthorityRotation.Step step, byte[] authority) implements EnrolRequest {}
 
     /** Executes a command line. The reply is {@link EnrolReply.Output}. */
     record Forward(List<String> arguments) implements EnrolRequest {

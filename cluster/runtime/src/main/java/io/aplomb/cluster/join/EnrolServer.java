@@ -20,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.crypto.spec.SecretKeySpec;
@@ -40,7 +39,7 @@ public final class EnrolServer implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EnrolServer.class);
 
-    /** Limit on concurrent connections. Further ones are closed immediately. */
+    /** Limit on the connections that have authenticated, and on those that have not yet. */
     private static final int MAX_CONNECTIONS = 64;
 
     private static final int BACKLOG = 64;
@@ -59,7 +58,8 @@ public final class EnrolServer implements Closeable {
     private final SSLSocketFactory tls;
     private final ServerSocket listening;
     private final AttemptLimit limit = new AttemptLimit();
-    private final Semaphore permits = new Semaphore(MAX_CONNECTIONS);
+    private final ConnectionLimit<Socket> unauthenticated = new ConnectionLimit<>(MAX_CONNECTIONS);
+    private final ConnectionLimit<Socket> authenticated = new ConnectionLimit<>(MAX_CONNECTIONS);
 
     /**
      * The underlying TCP sockets. A thread blocked in TLS cannot prevent another from closing
@@ -118,11 +118,10 @@ public final class EnrolServer implements Closeable {
         while (!listening.isClosed()) {
             try {
                 Socket socket = listening.accept();
-                if (permits.tryAcquire()) {
-                    Thread _ = Thread.ofVirtual().start(() -> handleConnection(socket));
-                } else {
-                    socket.close();
-                }
+                unauthenticated
+                        .admit(socket, socket.getInetAddress().getHostAddress())
+                        .ifPresent(EnrolServer::closeQuietly);
+                Thread _ = Thread.ofVirtual().start(() -> handleConnection(socket));
             } catch (SocketException closed) {
                 LOG.debug("no longer accepting connections: {}", closed.getMessage());
             } catch (IOException failed) {
@@ -142,9 +141,16 @@ public final class EnrolServer implements Closeable {
             secured.setSSLParameters(ClusterTls.parameters(secured.getSSLParameters()));
             secured.startHandshake();
             EnrolChannel channel = new EnrolChannel(secured);
-            if (authenticate(channel)) {
+            EnrolHello hello = EnrolHello.decoded(channel.receive(EnrolChannel.PROOF_BYTES));
+            if (authenticate(channel, hello)) {
                 deadline.cancel(false);
-                channel.serve(handler, IDLE);
+                String fingerprint = EnrolTls.fingerprint(secured);
+                unauthenticated.remove(socket);
+                authenticated.admit(socket, fingerprint).ifPresent(EnrolServer::closeQuietly);
+                channel.serve(
+                        new AuthorizingHandler(
+                                handler, hosts, fingerprint, hello.token().isPresent()),
+                        IDLE);
             }
         } catch (IOException | GeneralSecurityException | RuntimeException failure) {
             LOG.info(
@@ -155,13 +161,13 @@ public final class EnrolServer implements Closeable {
             deadline.cancel(false);
             closeQuietly(socket);
             open.remove(socket);
-            permits.release();
+            unauthenticated.remove(socket);
+            authenticated.remove(socket);
         }
     }
 
-    private boolean authenticate(EnrolChannel channel)
+    private boolean authenticate(EnrolChannel channel, EnrolHello hello)
             throws IOException, GeneralSecurityException {
-        EnrolHello hello = EnrolHello.decoded(channel.receive(EnrolChannel.PROOF_BYTES));
         if (!NodeSubject.isName(hello.host())) {
             throw new EnrolException(Reason.PROTOCOL, "the peer sent an invalid host name");
         }
@@ -175,7 +181,7 @@ public final class EnrolServer implements Closeable {
     }
 
     private Optional<Reason> authenticateByCertificate(EnrolChannel channel) throws IOException {
-        boolean known = hosts.trusts(EnrolTls.fingerprint(channel.socket()));
+        boolean known = !hosts.names(EnrolTls.fingerprint(channel.socket())).isEmpty();
         return sendVerdict(channel, known ? Optional.empty() : Optional.of(Reason.UNKNOWN));
     }
 

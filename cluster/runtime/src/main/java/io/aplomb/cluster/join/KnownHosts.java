@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The machines that this one trusts, stored in {@code STATE/known-hosts} as one name and
@@ -49,9 +50,11 @@ public final class KnownHosts {
         return Optional.ofNullable(all().get(name));
     }
 
-    /** Returns whether a host with this fingerprint is trusted under any name. */
-    public boolean trusts(String fingerprint) throws IOException {
-        return all().containsValue(fingerprint);
+    /** Returns the names under which a fingerprint is trusted. */
+    Set<String> names(String fingerprint) throws IOException {
+        Map<String, String> hosts = new LinkedHashMap<>(all());
+        hosts.values().retainAll(Set.of(fingerprint));
+        return hosts.keySet();
     }
 
     /** Trusts a host, replacing any previous fingerprint for its name. */

@@ -71,7 +71,8 @@ final class LocalStore {
                         identity.key(),
                         renewal::certificate,
                         identity.authority(),
-                        ClusterTls.trustManager(identity, trusted, InstantSource.system())),
+                        ClusterTls.trustManager(identity, trusted, InstantSource.system()),
+                        trusted),
                 settings.store(),
                 Map.of());
     }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 
@@ -73,6 +74,16 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
                 .node(this, node, addresses);
     }
 
+    /** Returns the serial number of the certificate, in hexadecimal. */
+    String id() {
+        return certificate.getSerialNumber().toString(16);
+    }
+
+    /** Returns the time that was passed to {@link #create}, in whole seconds. */
+    Instant created() {
+        return certificate.getNotAfter().toInstant().minus(AUTHORITY_LIFE);
+    }
+
     /** Generates a key and a certificate for a node locally. */
     public ClusterIdentity identity(NodeSubject node, List<InetAddress> addresses, Instant now)
             throws CertificateException {
@@ -81,7 +92,8 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
                 node,
                 pair.getPrivate(),
                 issue(node, pair.getPublic(), addresses, now),
-                certificate);
+                certificate,
+                Set.of(certificate));
     }
 
     /**
@@ -90,7 +102,10 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
      * @throws IOException if the file is unreadable or damaged
      */
     public static Optional<ClusterAuthority> load(Path state) throws IOException {
-        Path file = state.resolve(FILE);
+        return read(state.resolve(FILE));
+    }
+
+    static Optional<ClusterAuthority> read(Path file) throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }

@@ -12,7 +12,9 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A node's identity within its cluster. Immutable.
@@ -20,18 +22,25 @@ import java.util.Optional;
  * @param subject the subject of the certificate
  * @param key the node's private key
  * @param certificate the certificate for that key
- * @param authority the CA certificate, which is the node's only trust anchor
+ * @param authority the certificate of the CA that issued it
+ * @param trusted the trust anchors: that CA, and during a rotation the others
  */
 public record ClusterIdentity(
         NodeSubject subject,
         PrivateKey key,
         X509Certificate certificate,
-        X509Certificate authority) {
+        X509Certificate authority,
+        Set<X509Certificate> trusted) {
 
     /** The key and its certificate share one file, so that they are replaced atomically. */
     private static final String FILE = "pki/node.pem";
 
     private static final String AUTHORITY_FILE = "pki/ca.pem";
+
+    /** Copies the set. */
+    public ClusterIdentity {
+        trusted = Set.copyOf(trusted);
+    }
 
     /** Returns the node name. */
     public String name() {
@@ -51,7 +60,24 @@ public record ClusterIdentity(
         if (!Keys.arePair(key, certificate.getPublicKey())) {
             throw new CertificateException("the certificate is for another key");
         }
-        return new ClusterIdentity(NodeSubject.of(certificate), key, certificate, authority);
+        return new ClusterIdentity(
+                NodeSubject.of(certificate), key, certificate, authority, Set.of(authority));
+    }
+
+    /** Creates an identity whose certificate one of the trusted CAs has issued. */
+    private static ClusterIdentity of(
+            PrivateKey key, X509Certificate certificate, Set<X509Certificate> trusted)
+            throws GeneralSecurityException {
+        GeneralSecurityException failure = new CertificateException("no CA is trusted");
+        for (X509Certificate authority : trusted) {
+            try {
+                NodeSubject subject = of(key, certificate, authority).subject();
+                return new ClusterIdentity(subject, key, certificate, authority, trusted);
+            } catch (GeneralSecurityException other) {
+                failure = other;
+            }
+        }
+        throw failure;
     }
 
     /** Creates an identity from a key and DER-encoded certificates. */
@@ -72,13 +98,14 @@ public record ClusterIdentity(
         }
         try {
             String own = Files.readString(file, StandardCharsets.US_ASCII);
-            String trusted =
+            String authority =
                     Files.readString(state.resolve(AUTHORITY_FILE), StandardCharsets.US_ASCII);
+            Set<X509Certificate> trusted = new HashSet<>(Set.of(Pem.certificate(authority)));
+            new AuthorityRotation(state)
+                    .involved()
+                    .forEach(each -> trusted.add(each.certificate()));
             return Optional.of(
-                    of(
-                            Pem.privateKey(own, Keys.ALGORITHM),
-                            Pem.certificate(own),
-                            Pem.certificate(trusted)));
+                    of(Pem.privateKey(own, Keys.ALGORITHM), Pem.certificate(own), trusted));
         } catch (GeneralSecurityException damaged) {
             throw new IOException(file + ": " + damaged.getMessage(), damaged);
         }
@@ -103,6 +130,7 @@ public record ClusterIdentity(
         AtomicFile.delete(state.resolve(FILE));
         AtomicFile.delete(state.resolve(AUTHORITY_FILE));
         AtomicFile.delete(state.resolve("pki/ca-key.pem"));
+        new AuthorityRotation(state).delete();
     }
 
     /**
@@ -115,7 +143,7 @@ public record ClusterIdentity(
 
     /** Returns this identity with a newer certificate for the same key. */
     public ClusterIdentity renewed(X509Certificate newer) throws GeneralSecurityException {
-        ClusterIdentity next = of(key, newer, authority);
+        ClusterIdentity next = of(key, newer, trusted);
         if (!next.subject.equals(subject)) {
             throw new CertificateException(
                     "the certificate is for another subject: " + next.subject);

@@ -95,6 +95,6 @@ public final class ClusterTls {
      */
     public static X509ExtendedTrustManager trustManager(
             ClusterIdentity identity, Predicate<NodeSubject> members, InstantSource clock) {
-        return new MembershipTrustManager(identity.authority(), members, clock);
+        return new MembershipTrustManager(identity.trusted(), members, clock);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -27,13 +28,13 @@ final class MembershipTrustManager extends X509ExtendedTrustManager {
     private static final String SERVER_USE = "1.3.6.1.5.5.7.3.1";
     private static final String CLIENT_USE = "1.3.6.1.5.5.7.3.2";
 
-    private final X509Certificate authority;
+    private final Set<X509Certificate> authorities;
     private final Predicate<NodeSubject> members;
     private final InstantSource clock;
 
     MembershipTrustManager(
-            X509Certificate authority, Predicate<NodeSubject> members, InstantSource clock) {
-        this.authority = authority;
+            Set<X509Certificate> authorities, Predicate<NodeSubject> members, InstantSource clock) {
+        this.authorities = authorities;
         this.members = members;
         this.clock = clock;
     }
@@ -45,7 +46,10 @@ final class MembershipTrustManager extends X509ExtendedTrustManager {
         X509Certificate leaf = chain[0];
         try {
             PKIXParameters parameters =
-                    new PKIXParameters(Set.of(new TrustAnchor(authority, null)));
+                    new PKIXParameters(
+                            authorities.stream()
+                                    .map(each -> new TrustAnchor(each, null))
+                                    .collect(Collectors.toSet()));
             parameters.setRevocationEnabled(false);
             parameters.setDate(Date.from(clock.instant()));
             var _ =
@@ -108,6 +112,6 @@ final class MembershipTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return new X509Certificate[] {authority};
+        return authorities.toArray(X509Certificate[]::new);
     }
 }

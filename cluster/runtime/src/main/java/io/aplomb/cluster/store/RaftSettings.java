@@ -1,10 +1,15 @@
 package io.aplomb.cluster.store;
 
+import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.cluster.store.ratis.GatedGrpc;
+import io.aplomb.cluster.store.ratis.RequestAuthorization;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.Parameters;
@@ -127,8 +132,18 @@ final class RaftSettings {
                             .setProtocols("TLSv1.3")
                             .build();
             GrpcConfigKeys.TLS.setConf(parameters, config);
+            RequestAuthorization.install(parameters, peer -> permission(tls, peer));
         }
         return parameters;
+    }
+
+    private static BooleanSupplier permission(StoreTls tls, X509Certificate peer) {
+        try {
+            NodeSubject subject = NodeSubject.of(peer);
+            return () -> tls.authorized().test(subject);
+        } catch (CertificateException notANode) {
+            return () -> false;
+        }
     }
 
     private static TimeDuration millis(long millis) {

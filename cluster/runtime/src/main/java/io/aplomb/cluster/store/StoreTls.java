@@ -1,7 +1,9 @@
 package io.aplomb.cluster.store;
 
+import io.aplomb.cluster.pki.NodeSubject;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -13,9 +15,11 @@ import javax.net.ssl.X509ExtendedTrustManager;
  *     from the next connection on
  * @param trusted consulted at each handshake; it must accept members that this node does not know
  *     yet, because they are its source for the new membership
+ * @param authorized consulted for each request, with the subject of the peer's certificate
  */
 public record StoreTls(
         PrivateKey key,
         Supplier<X509Certificate> current,
         X509Certificate authority,
-        X509ExtendedTrustManager trusted) {}
+        X509ExtendedTrustManager trusted,
+        Predicate<NodeSubject> authorized) {}

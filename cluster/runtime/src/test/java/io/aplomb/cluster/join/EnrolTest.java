@@ -28,8 +28,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -267,7 +269,7 @@ class EnrolTest {
         EnrolServer two = serve("two", tokens, EnrolTest::status);
         List<Socket> attackers = new ArrayList<>();
         try {
-            for (int i = 0; i < 40; i++) {
+            for (int i = 0; i < 200; i++) {
                 Socket socket = new Socket(two.address().getAddress(), two.address().getPort());
                 attackers.add(socket);
                 if (i % 2 == 0) {
@@ -283,6 +285,52 @@ class EnrolTest {
             for (Socket socket : attackers) {
                 socket.close();
             }
+        }
+    }
+
+    @Test
+    void removedMember_isRefused_alsoOnAnOpenConnection_andUnderAnotherName() throws Exception {
+        Set<String> members = ConcurrentHashMap.newKeySet();
+        members.addAll(Set.of("one", "two"));
+        EnrolHandler handler =
+                new EnrolHandler() {
+                    @Override
+                    public EnrolReply handle(EnrolRequest request, String host) {
+                        return new EnrolReply.Done();
+                    }
+
+                    @Override
+                    public Optional<Set<String>> members() {
+                        return Optional.of(members);
+                    }
+                };
+        EnrolServer two = serve("two", tokens("two", Map.of("APLOMB_TOKEN", "a word")), handler);
+        client("one").authenticate("two", two.address(), "a word").close();
+        EnrolRequest command = new EnrolRequest.Forward(List.of("cluster", "token"));
+        EnrolRequest join = new EnrolRequest.Join("one", List.of("::1"), 1, 2);
+        try (EnrolChannel open = client("one").connect("two", two.address());
+                EnrolChannel renamed =
+                        new EnrolClient("two", directory.resolve("one"))
+                                .connect("two", two.address())) {
+            assertThat(open.call(command, LIMIT)).isEqualTo(new EnrolReply.Done());
+
+            members.remove("one");
+
+            for (EnrolRequest request : List.of(command, join, new EnrolRequest.Destroy())) {
+                assertThat(open.call(request, LIMIT)).isInstanceOf(EnrolReply.Refused.class);
+                assertThat(renamed.call(request, LIMIT)).isInstanceOf(EnrolReply.Refused.class);
+            }
+        }
+    }
+
+    @Test
+    void connectionLimit_evictsOnlyFromTheSourceWithTheMostConnections() {
+        ConnectionLimit<Integer> limit = new ConnectionLimit<>(3);
+        assertThat(limit.admit(0, "member")).isEmpty();
+        assertThat(limit.admit(1, "stranger")).isEmpty();
+        assertThat(limit.admit(2, "stranger")).isEmpty();
+        for (int i = 3; i < 10; i++) {
+            assertThat(limit.admit(i, "stranger")).contains(i - 2);
         }
     }
 

@@ -7,6 +7,7 @@ import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.NodeSubject;
+import io.aplomb.testkit.Polling;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -14,6 +15,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -33,7 +37,8 @@ class StoreTlsTest {
                 identity.key(),
                 current,
                 identity.authority(),
-                ClusterTls.trustManager(identity, _ -> true, InstantSource.system()));
+                ClusterTls.trustManager(identity, _ -> true, InstantSource.system()),
+                _ -> true);
     }
 
     private static StoreCluster cluster(Path root, ClusterAuthority authority) throws Exception {
@@ -53,6 +58,35 @@ class StoreTlsTest {
                 get(node.submit(node.name() + "=1"));
             }
             cluster.settle();
+        }
+    }
+
+    @Test
+    void formerMember_cannotCommit_onConnectionsThatAreStillOpen(@TempDir Path root)
+            throws Exception {
+        StoreTls valid = tls(ClusterAuthority.create("test", Instant.now()));
+        AtomicBoolean member = new AtomicBoolean(true);
+        AtomicInteger refusals = new AtomicInteger();
+        StoreTls tls =
+                new StoreTls(
+                        valid.key(),
+                        valid.current(),
+                        valid.authority(),
+                        valid.trusted(),
+                        _ -> member.get() || refusals.incrementAndGet() < 0);
+        try (StoreCluster cluster = new StoreCluster(root, tls, StoreCluster.QUICK)) {
+            List<StoreNode> nodes =
+                    List.of(
+                            cluster.add("n1", "a", Member.ORDINARY),
+                            cluster.add("n2", "a", Member.ORDINARY));
+            cluster.bootstrap(nodes);
+            get(nodes.getFirst().submit("before=1"));
+
+            member.set(false);
+
+            var after = nodes.getFirst().submit("after=1");
+            Polling.await("the nodes retry", () -> refusals.get() > 20, refusals::toString);
+            assertThat(after.state()).isNotEqualTo(Future.State.SUCCESS);
         }
     }
 
