@@ -7,7 +7,6 @@ import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.join.EnrolHandler;
 import io.aplomb.cluster.join.EnrolServer;
 import io.aplomb.cluster.join.EnrolTokens;
-import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNodeFactory;
 import io.aplomb.cluster.node.SavedConfiguration;
 import io.aplomb.cluster.pcs.AgentCatalog;
@@ -173,14 +172,9 @@ final class ClusterDaemon implements AutoCloseable {
                         new LiveCluster(
                                 lifecycle::node,
                                 saved,
-                                author(request),
+                                LiveCluster.author(request, lifecycle.node()),
                                 clock,
                                 warning -> caller.err().println(warning))));
-    }
-
-    private String author(AdminRequest request) {
-        String user = request.environment("SUDO_USER", request.environment("USER", "root"));
-        return lifecycle.node().map(ClusterNode::self).map(node -> user + '@' + node).orElse(user);
     }
 
     /** Leaves the cluster gracefully and shuts down. */

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * An alert recipient and its delivery settings. Immutable.
@@ -46,5 +47,20 @@ public record Recipient(
     /** Returns whether this recipient's filter selects an event. */
     public boolean selects(AlertEvent event) {
         return selection.matches(event);
+    }
+
+    /** Returns a copy with the destination and the values of the options changed. */
+    public Recipient withValues(UnaryOperator<String> change) {
+        Map<String, String> changed = new LinkedHashMap<>(options);
+        changed.replaceAll((_, each) -> change.apply(each));
+        return new Recipient(
+                key,
+                path,
+                change.apply(value),
+                changed,
+                selection,
+                timeoutMs,
+                timestampFormat,
+                byCause);
     }
 }

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The syntax {@code {secret:NAME}}, by which a configured value refers to a secret. Pure. */
-final class SecretReferences {
+public final class SecretReferences {
     private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}";
     private static final String PREFIX = "{secret:";
     private static final Pattern REFERENCE =

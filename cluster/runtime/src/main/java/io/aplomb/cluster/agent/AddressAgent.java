@@ -7,9 +7,9 @@ import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.netlink.InterfaceAddress;
 import io.aplomb.linux.netlink.Link;
 import io.aplomb.linux.netlink.Network;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * parameters of {@code ocf:heartbeat:IPaddr2} and rejects those that it does not support. It uses
  * netlink instead of running a program, so an operation takes about a millisecond.
  */
-final class AddressAgent implements Agent {
+final class AddressAgent implements ResourceAgent {
 
     /**
      * IFA_PROTO value that marks an address as owned by the cluster. The kernel assigns it no
@@ -32,42 +32,49 @@ final class AddressAgent implements Agent {
     }
 
     @Override
-    public AgentResult perform(AgentCall call, Interruption interruption) {
+    public String type() {
+        return "IPaddr2";
+    }
+
+    @Override
+    public ActionResult start(AgentContext context) throws IOException {
         try (Network network = Network.open()) {
-            return switch (call.operation()) {
-                case "start" -> start(network, AddressParameters.of(call));
-                case "stop" -> stop(network, IpAddress.parse(call.parameter("ip", "")));
-                case "monitor", "status" -> monitor(network, AddressParameters.of(call));
-                case "validate-all" -> {
-                    var _ = AddressParameters.of(call);
-                    yield AgentResult.of(Ocf.SUCCESS);
-                }
-                default -> AgentResult.of(Ocf.UNIMPLEMENTED);
-            };
-        } catch (AddressParameters.InvalidParameterException refused) {
-            return AgentResult.of(Ocf.NOT_CONFIGURED, String.valueOf(refused.getMessage()));
-        } catch (SystemCallException refused) {
-            int rc =
-                    refused.errno() == SystemCallException.EPERM
-                            ? Ocf.INSUFFICIENT_PRIVILEGES
-                            : Ocf.GENERIC_ERROR;
-            return AgentResult.of(rc, String.valueOf(refused.getMessage()));
+            return start(network, AddressParameters.of(context.call()));
         }
     }
 
-    private AgentResult start(Network network, AddressParameters wanted)
-            throws SystemCallException, AddressParameters.InvalidParameterException {
+    @Override
+    public ActionResult stop(AgentContext context) throws IOException {
+        try (Network network = Network.open()) {
+            return stop(network, IpAddress.parse(context.call().parameter("ip", "")));
+        }
+    }
+
+    @Override
+    public MonitorResult monitor(AgentContext context) throws IOException {
+        try (Network network = Network.open()) {
+            return monitor(network, AddressParameters.of(context.call()));
+        }
+    }
+
+    @Override
+    public ActionResult validate(AgentContext context) throws IOException {
+        var _ = AddressParameters.of(context.call());
+        return ActionResult.DONE;
+    }
+
+    private ActionResult start(Network network, AddressParameters wanted)
+            throws SystemCallException, InvalidParameterException {
         List<InterfaceAddress> all = network.addresses();
         List<Link> links = network.links();
         Link link = wanted.link(links, all);
         if (!link.up()) {
-            return AgentResult.of(Ocf.GENERIC_ERROR, "interface " + link.name() + " is down");
+            return Failure.error("interface " + link.name() + " is down");
         }
         for (InterfaceAddress existing : all) {
             if (existing.address().ip().equals(wanted.ip())
                     && existing.linkIndex() != link.index()) {
-                return AgentResult.of(
-                        Ocf.GENERIC_ERROR,
+                return Failure.error(
                         wanted.ip() + " is already on " + name(links, existing.linkIndex()));
             }
         }
@@ -84,7 +91,7 @@ final class AddressAgent implements Agent {
                 wanted.announcements(),
                 wanted.announceIntervalMs(),
                 wanted.announceForever());
-        return AgentResult.of(Ocf.SUCCESS);
+        return ActionResult.DONE;
     }
 
     private static boolean isOn(InterfaceAddress existing, AddressParameters wanted, Link link) {
@@ -103,9 +110,9 @@ final class AddressAgent implements Agent {
      * Removes the address. A resource without a valid address was never started, so its stop
      * succeeds.
      */
-    private AgentResult stop(Network network, @Nullable IpAddress ip) throws SystemCallException {
+    private ActionResult stop(Network network, @Nullable IpAddress ip) throws SystemCallException {
         if (ip == null) {
-            return AgentResult.of(Ocf.SUCCESS);
+            return ActionResult.DONE;
         }
         arpSender.cancelAnnouncements(ip);
         for (InterfaceAddress existing : network.addresses()) {
@@ -113,25 +120,25 @@ final class AddressAgent implements Agent {
                 network.removeAddress(existing);
             }
         }
-        return AgentResult.of(Ocf.SUCCESS);
+        return ActionResult.DONE;
     }
 
-    private static AgentResult monitor(Network network, AddressParameters wanted)
+    private static MonitorResult monitor(Network network, AddressParameters wanted)
             throws SystemCallException {
         Optional<InterfaceAddress> existing =
                 network.addresses().stream()
                         .filter(address -> address.address().ip().equals(wanted.ip()))
                         .findFirst();
         if (existing.isEmpty()) {
-            return AgentResult.of(Ocf.NOT_RUNNING);
+            return new MonitorResult.Stopped("");
         }
         List<Link> links = network.links();
         Optional<Link> link =
                 links.stream().filter(one -> one.index() == existing.get().linkIndex()).findFirst();
         if (link.isPresent() && !link.get().up()) {
-            return AgentResult.of(Ocf.GENERIC_ERROR, "interface " + link.get().name() + " is down");
+            return Failure.error("interface " + link.get().name() + " is down");
         }
-        return AgentResult.of(Ocf.SUCCESS);
+        return MonitorResult.RUNNING;
     }
 
     @Override
@@ -142,11 +149,6 @@ final class AddressAgent implements Agent {
                 : Optional.of(
                         new EmergencyStopPlan(
                                 List.of(new LeasedResource.Address(ip, "")), List.of(), List.of()));
-    }
-
-    @Override
-    public Set<Integer> mainProcesses(AgentCall call) {
-        return Set.of();
     }
 
     @Override

@@ -43,15 +43,6 @@ record AddressParameters(
 
     private static final List<String> UNSUPPORTED_PARAMETERS = List.of("mac", "network_namespace");
 
-    /** Thrown when the configuration is invalid or requires an unsupported feature. */
-    static final class InvalidParameterException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        InvalidParameterException(String message) {
-            super(message);
-        }
-    }
-
     static AddressParameters of(AgentCall call) throws InvalidParameterException {
         String text = call.parameter("ip", "");
         IpAddress ip = IpAddress.parse(text);

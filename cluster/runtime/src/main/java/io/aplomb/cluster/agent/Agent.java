@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Resource agent: implements the operations for one kind of resource. Implementations are
- * thread-safe.
+ * The executor's view of an agent: operations by name, with OCF exit codes. Agents that run inside
+ * the daemon implement {@link ResourceAgent} instead. Implementations are thread-safe.
  */
 interface Agent {
 

@@ -17,7 +17,7 @@ import java.util.Optional;
  *     budget their steps
  * @param parameters the agent's parameters, including the {@code CRM_meta_} ones
  */
-record AgentCall(
+public record AgentCall(
         String resource,
         AgentName agent,
         String operation,
@@ -52,12 +52,12 @@ record AgentCall(
     }
 
     /** Returns a parameter. An empty value counts as unset, as it does for shell agents. */
-    Optional<String> parameter(String name) {
+    public Optional<String> parameter(String name) {
         return Optional.ofNullable(parameters.get(name)).filter(value -> !value.isEmpty());
     }
 
     /** Returns a parameter, or {@code defaultValue} if it is unset. */
-    String parameter(String name, String defaultValue) {
+    public String parameter(String name, String defaultValue) {
         return parameter(name).orElse(defaultValue);
     }
 }

@@ -89,7 +89,7 @@ public final class AgentLibrary {
         Set<String> services = new TreeSet<>(units);
         services.addAll(scripts);
         services.forEach(type -> names.add("service:" + type));
-        BuiltInAgents.NAMES.forEach(type -> names.add("aplomb:" + type));
+        BuiltInAgents.names().forEach(type -> names.add("aplomb:" + type));
         files(paths.fenceAgents(), "fence_").stream()
                 .filter(type -> !NON_AGENT_PROGRAMS.contains(type))
                 .forEach(type -> names.add("stonith:" + type));

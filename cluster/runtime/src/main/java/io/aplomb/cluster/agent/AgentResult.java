@@ -1,6 +1,7 @@
 package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.controller.OperationResult.Status;
+import java.util.function.UnaryOperator;
 
 /**
  * Immutable result of an agent operation.
@@ -42,5 +43,14 @@ public record AgentResult(int rc, Status status, String exitReason, Output outpu
     /** Returns the result for an agent that could not be run or was killed. */
     public static AgentResult failed(String reason) {
         return new AgentResult(Ocf.GENERIC_ERROR, Status.ERROR, reason, Output.NONE);
+    }
+
+    /** Returns a copy with the reason and the output changed. */
+    AgentResult withTexts(UnaryOperator<String> change) {
+        return new AgentResult(
+                rc,
+                status,
+                change.apply(exitReason),
+                new Output(change.apply(output.text()), change.apply(output.error())));
     }
 }

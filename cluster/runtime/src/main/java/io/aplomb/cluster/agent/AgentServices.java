@@ -1,5 +1,6 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.api.route.Route;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -91,4 +92,7 @@ public interface AgentServices {
 
     /** Returns the configured value of a resource parameter. */
     Optional<String> parameter(String resource, String name) throws RequestFailedException;
+
+    /** Returns the routes of all resources, as last applied on this node. */
+    List<Route> routes();
 }

@@ -22,11 +22,17 @@ final class AgentWarmup {
     private AgentWarmup() {}
 
     /** Runs the warm-up synchronously. Steps that lack the necessary privileges fail harmlessly. */
-    static void run(AgentPaths paths, GratuitousArpSender arpSender) {
-        AddressAgent agent = new AddressAgent(arpSender);
+    static void run(Agents agents) {
+        AgentPaths paths = agents.paths();
+        Agent agent = agents.of(ADDRESS);
         for (String operation : new String[] {"start", "monitor", "stop"}) {
             AgentCall call = new AgentCall("", ADDRESS, operation, TIMEOUT_MS, PARAMETERS);
-            AgentResult _ = agent.perform(call, new Interruption());
+            try {
+                AgentResult _ = agent.perform(call, new Interruption());
+            } catch (InterruptedException ended) {
+                Thread.currentThread().interrupt();
+                return;
+            }
             var _ = agent.emergencyStopPlan(call);
         }
         AgentResult _ =

@@ -1,11 +1,15 @@
 package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.controller.AgentName;
+import io.aplomb.cluster.secret.SecretSource;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Registry of a node's resource agents, indexed by name. Thread-safe. */
@@ -15,11 +19,13 @@ public final class Agents implements Closeable {
     private final ProcessExitWatcher exitWatcher;
     private final GratuitousArpSender arpSender;
     private final Map<String, Agent> classes;
-    private final Map<String, Agent> builtIn;
+    private final Map<String, Agent> builtIn = new TreeMap<>();
 
     private Agents(
             AgentPaths paths,
             FenceRegistry devices,
+            AgentServices cluster,
+            SecretSource secrets,
             ProcessExitWatcher exitWatcher,
             GratuitousArpSender arpSender) {
         this.paths = paths;
@@ -29,17 +35,19 @@ public final class Agents implements Closeable {
         InitScriptAgent scripts = new InitScriptAgent(paths);
         this.classes =
                 Map.of(
-                        "ocf", new OcfAgent(paths),
+                        "ocf", new SecretExpandingAgent(new OcfAgent(paths), secrets),
                         "lsb", scripts,
                         "systemd", units,
                         "service", new ServiceAgent(units, scripts),
                         "stonith", new StonithAgent(devices));
-        this.builtIn =
-                Map.of(
-                        "IPaddr2", new AddressAgent(arpSender),
-                        "Process", new ProcessAgent(paths, exitWatcher, new CommandProgram(paths)),
-                        "Tomcat", new ProcessAgent(paths, exitWatcher, new TomcatProgram(paths)),
-                        "Filesystem", new FilesystemAgent(paths));
+        List<ResourceAgent> all = new ArrayList<>(BuiltInAgents.provided());
+        all.add(new AddressAgent(arpSender));
+        all.add(new ProcessAgent(paths, exitWatcher, new CommandProgram(paths)));
+        all.add(new ProcessAgent(paths, exitWatcher, new TomcatProgram(paths)));
+        all.add(new FilesystemAgent(paths));
+        for (ResourceAgent agent : all) {
+            builtIn.put(agent.type(), new ResourceAgentAdapter(agent, paths, cluster, secrets));
+        }
     }
 
     /**
@@ -48,16 +56,16 @@ public final class Agents implements Closeable {
      *
      * @throws IOException if the state directory is not writable
      */
-    public static Agents open(AgentPaths paths, FenceRegistry devices) throws IOException {
+    public static Agents open(
+            AgentPaths paths, FenceRegistry devices, AgentServices cluster, SecretSource secrets)
+            throws IOException {
         AgentRunDirectory.prepare(paths);
         ProcessExitWatcher exitWatcher = ProcessExitWatcher.start();
         try {
             GratuitousArpSender arpSender = new GratuitousArpSender();
-            Thread.ofPlatform()
-                    .name("agent-warmup")
-                    .daemon()
-                    .start(() -> AgentWarmup.run(paths, arpSender));
-            return new Agents(paths, devices, exitWatcher, arpSender);
+            Agents agents = new Agents(paths, devices, cluster, secrets, exitWatcher, arpSender);
+            Thread.ofPlatform().name("agent-warmup").daemon().start(() -> AgentWarmup.run(agents));
+            return agents;
         } catch (RuntimeException defect) {
             exitWatcher.close();
             throw defect;
@@ -80,7 +88,7 @@ public final class Agents implements Closeable {
                             "there is no agent "
                                     + name
                                     + "; available agents: "
-                                    + BuiltInAgents.NAMES);
+                                    + builtIn.keySet());
         }
         Agent agent = classes.get(name.standard());
         return agent != null ? agent : new MissingAgent("there are no agents of class " + name);

@@ -3,45 +3,51 @@ package io.aplomb.cluster.agent;
 import io.aplomb.linux.ChildProcess.Command;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Foreground program given as an arbitrary command, with an optional second command as its health
  * check.
  */
 record CommandProgram(AgentPaths paths) implements ForegroundProgram {
+    @Override
+    public String type() {
+        return "Process";
+    }
 
     @Override
-    public ProcessParameters parameters(AgentCall call)
-            throws ProcessParameters.InvalidParameterException {
+    public ProcessParameters parameters(AgentCall call) throws InvalidParameterException {
         return ProcessParameters.of(call);
     }
 
     @Override
-    public AgentResult health(AgentCall call, ProcessParameters wanted, Interruption interruption) {
+    public Optional<Failure> health(AgentContext context, ProcessParameters wanted)
+            throws InvalidParameterException {
+        AgentCall call = context.call();
         if (wanted.health().isEmpty()) {
-            return AgentResult.of(Ocf.SUCCESS);
+            return Optional.empty();
         }
         Map<String, String> environment = OcfEnvironment.common(paths, call.resource());
         // not part of the resource, so a stop must not kill it
         environment.remove(OcfEnvironment.RESOURCE);
-        environment.putAll(wanted.environment());
+        environment.putAll(wanted.revealedEnvironment(context));
         String program =
                 paths.executable(wanted.health().getFirst())
                         .map(Path::toString)
                         .orElse(wanted.health().getFirst());
         AgentResult result =
-                ProgramRun.runAsAgent(
+                context.run(
                         new Command(
-                                program, wanted.health(), environment, wanted.directory(), null),
-                        interruption);
+                                program, wanted.health(), environment, wanted.directory(), null));
         if (result.rc() == Ocf.SUCCESS) {
-            return result;
+            return Optional.empty();
         }
         String output = result.output().error() + result.output().text();
-        return new AgentResult(
-                Ocf.GENERIC_ERROR,
-                result.status(),
-                "not healthy: " + output.lines().findFirst().orElse("exit status " + result.rc()),
-                result.output());
+        return Optional.of(
+                new Failure(
+                        Failure.Kind.ERROR,
+                        "not healthy: "
+                                + output.lines().findFirst().orElse("exit status " + result.rc()),
+                        result.output()));
     }
 }

@@ -14,13 +14,14 @@ import java.util.Map;
  * @param processes the resource's processes, which are killed if there is no time for an orderly
  *     stop
  */
-record EmergencyStopPlan(
+public record EmergencyStopPlan(
         List<Removal> removals,
         List<StopStep> stop,
         List<StopStep> demote,
         List<StopStep.Target> processes) {
 
-    EmergencyStopPlan {
+    /** Copies the lists. */
+    public EmergencyStopPlan {
         removals = List.copyOf(removals);
         stop = List.copyOf(stop);
         demote = List.copyOf(demote);
@@ -28,12 +29,12 @@ record EmergencyStopPlan(
     }
 
     /** Creates a plan for a resource that has no processes. */
-    EmergencyStopPlan(List<Removal> removals, List<StopStep> stop, List<StopStep> demote) {
+    public EmergencyStopPlan(List<Removal> removals, List<StopStep> stop, List<StopStep> demote) {
         this(removals, stop, demote, List.of());
     }
 
     /** Creates a plan that stops the resource with a single command. */
-    static EmergencyStopPlan command(
+    public static EmergencyStopPlan command(
             List<String> arguments,
             Map<String, String> environment,
             long timeoutMs,

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * know the file system types. Processes that block an unmount are found through /proc and
  * terminated.
  */
-final class FilesystemAgent implements Agent {
+final class FilesystemAgent implements ResourceAgent {
 
     /** Time between SIGTERM and SIGKILL for processes that use the file system. */
     private static final long TERM_GRACE_MS = 2_000;
@@ -37,75 +37,77 @@ final class FilesystemAgent implements Agent {
     }
 
     @Override
-    public AgentResult perform(AgentCall call, Interruption interruption)
-            throws InterruptedException {
-        String directory = call.parameter("directory", "");
-        String device = call.parameter("device", "");
-        if (!directory.startsWith("/") || device.isEmpty()) {
-            // A start with these parameters cannot have succeeded.
-            return call.operation().equals("stop")
-                    ? AgentResult.of(Ocf.SUCCESS)
-                    : AgentResult.of(
-                            Ocf.NOT_CONFIGURED, "parameters device and directory are required");
-        }
-        try {
-            Path mountPoint = Path.of(directory);
-            return switch (call.operation()) {
-                case "start" -> start(call, device, mountPoint, interruption);
-                case "stop" -> stop(call, mountPoint, interruption);
-                case "monitor", "status" -> monitor(call, mountPoint);
-                case "validate-all" -> AgentResult.of(Ocf.SUCCESS);
-                default -> AgentResult.of(Ocf.UNIMPLEMENTED);
-            };
-        } catch (IOException failure) {
-            return AgentResult.of(Ocf.GENERIC_ERROR, String.valueOf(failure.getMessage()));
-        }
+    public String type() {
+        return "Filesystem";
     }
 
-    private AgentResult start(
-            AgentCall call, String device, Path directory, Interruption interruption)
-            throws IOException {
+    @Override
+    public ActionResult validate(AgentContext context) throws InvalidParameterException {
+        Path _ = mountPoint(context.call());
+        return ActionResult.DONE;
+    }
+
+    private static boolean isComplete(AgentCall call) {
+        return call.parameter("directory", "").startsWith("/")
+                && call.parameter("device").isPresent();
+    }
+
+    private static Path mountPoint(AgentCall call) throws InvalidParameterException {
+        if (!isComplete(call)) {
+            throw new InvalidParameterException("parameters device and directory are required");
+        }
+        return Path.of(call.parameter("directory", ""));
+    }
+
+    @Override
+    public ActionResult start(AgentContext context) throws IOException {
+        AgentCall call = context.call();
+        Path directory = mountPoint(call);
+        String device = call.parameter("device", "");
         Optional<Mounts.Mount> existing = Mounts.read().at(directory);
         if (existing.isPresent()) {
             return existing.get().source().equals(device) || !device.startsWith("/dev/")
-                    ? AgentResult.of(Ocf.SUCCESS)
-                    : AgentResult.of(
-                            Ocf.GENERIC_ERROR,
+                    ? ActionResult.DONE
+                    : Failure.error(
                             existing.get().source() + " is already mounted on " + directory);
         }
         if (device.startsWith("/") && !Files.exists(Path.of(device))) {
-            return AgentResult.of(Ocf.NOT_INSTALLED, device + " does not exist");
+            return Failure.of(Failure.Kind.NOT_INSTALLED, device + " does not exist");
         }
         Files.createDirectories(directory);
         List<String> arguments = new ArrayList<>(List.of("mount"));
         call.parameter("fstype").ifPresent(type -> arguments.addAll(List.of("-t", type)));
         call.parameter("options").ifPresent(options -> arguments.addAll(List.of("-o", options)));
         arguments.addAll(List.of(device, directory.toString()));
-        return run(call, arguments, interruption);
+        return run(context, arguments);
     }
 
-    private AgentResult stop(AgentCall call, Path directory, Interruption interruption)
-            throws IOException, InterruptedException {
+    @Override
+    public ActionResult stop(AgentContext context) throws IOException, InterruptedException {
+        AgentCall call = context.call();
+        if (!isComplete(call)) {
+            return ActionResult.DONE; // a start with these parameters cannot have succeeded
+        }
+        Path directory = mountPoint(call);
         boolean kill = isKillingAllowed(call);
         long startNs = System.nanoTime();
         boolean signalled = false;
         while (true) {
             List<Mounts.Mount> below = Mounts.read().under(directory);
             if (below.isEmpty()) {
-                return AgentResult.of(Ocf.SUCCESS);
+                return ActionResult.DONE;
             }
             Path innermost = below.getLast().directory();
-            AgentResult result = run(call, List.of("umount", innermost.toString()), interruption);
-            if (result.rc() == Ocf.SUCCESS) {
+            if (!(run(context, List.of("umount", innermost.toString()))
+                    instanceof Failure failure)) {
                 continue;
             }
             Set<Integer> users = Mounts.users(below.getLast());
-            if (!kill || interruption.isAbortRequested()) {
-                return new AgentResult(
-                        result.rc(),
-                        Status.DONE,
-                        result.exitReason() + "; in use by " + users,
-                        result.output());
+            if (!kill || context.isAbortRequested()) {
+                return new Failure(
+                        failure.kind(),
+                        failure.reason() + "; in use by " + users,
+                        failure.output());
             }
             boolean inGracePeriod =
                     System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(TERM_GRACE_MS);
@@ -131,31 +133,31 @@ final class FilesystemAgent implements Agent {
         return !Set.of("no", "false", "0", "off").contains(force);
     }
 
-    private AgentResult run(AgentCall call, List<String> arguments, Interruption interruption) {
+    private ActionResult run(AgentContext context, List<String> arguments) {
         Optional<Path> program = paths.program(arguments.getFirst());
         if (program.isEmpty()) {
-            return AgentResult.notInstalled("program not found: " + arguments.getFirst());
+            return Failure.of(
+                    Failure.Kind.NOT_INSTALLED, "program not found: " + arguments.getFirst());
         }
         AgentResult result =
-                ProgramRun.runAsAgent(
+                context.run(
                         ProgramAgent.command(
                                 program.get(),
-                                OcfEnvironment.common(paths, call.resource()),
-                                arguments.subList(1, arguments.size()).toArray(String[]::new)),
-                        interruption);
-        if (result.status() != Status.DONE || result.rc() == 0) {
-            return result;
+                                OcfEnvironment.common(paths, context.call().resource()),
+                                arguments.subList(1, arguments.size()).toArray(String[]::new)));
+        if (result.status() == Status.DONE && result.rc() == 0) {
+            return ActionResult.DONE;
         }
-        return new AgentResult(
-                Ocf.GENERIC_ERROR,
-                Status.DONE,
-                result.output().error().lines().findFirst().orElse("").strip(),
-                result.output());
+        String reason = result.output().error().lines().findFirst().orElse(result.exitReason());
+        return new Failure(Failure.Kind.ERROR, reason.strip(), result.output());
     }
 
-    private static AgentResult monitor(AgentCall call, Path directory) throws IOException {
+    @Override
+    public MonitorResult monitor(AgentContext context) throws IOException {
+        AgentCall call = context.call();
+        Path directory = mountPoint(call);
         if (Mounts.read().at(directory).isEmpty()) {
-            return AgentResult.of(Ocf.NOT_RUNNING);
+            return new MonitorResult.Stopped("");
         }
         int level = Integer.parseInt("0" + call.parameter("OCF_CHECK_LEVEL", "0").strip());
         if (level >= LEVEL_READ) {
@@ -174,7 +176,7 @@ final class FilesystemAgent implements Agent {
                             StandardOpenOption.WRITE,
                             StandardOpenOption.SYNC);
         }
-        return AgentResult.of(Ocf.SUCCESS);
+        return MonitorResult.RUNNING;
     }
 
     @Override
@@ -197,11 +199,6 @@ final class FilesystemAgent implements Agent {
                                         OcfEnvironment.common(paths, call.resource()),
                                         call.timeoutMs())),
                         List.of()));
-    }
-
-    @Override
-    public Set<Integer> mainProcesses(AgentCall call) {
-        return Set.of();
     }
 
     @Override

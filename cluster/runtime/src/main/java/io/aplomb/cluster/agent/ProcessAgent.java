@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * program runs in its own session, survives the daemon and is found again after a daemon restart. A
  * stop also kills its descendants, even those in other sessions ({@link MarkedProcesses}).
  */
-final class ProcessAgent implements Agent {
+final class ProcessAgent implements ResourceAgent {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessAgent.class);
 
@@ -62,46 +62,44 @@ final class ProcessAgent implements Agent {
     }
 
     @Override
-    public AgentResult perform(AgentCall call, Interruption interruption)
-            throws InterruptedException {
-        try {
-            return switch (call.operation()) {
-                case "start" -> start(call, interruption);
-                case "stop" -> stop(call);
-                case "monitor", "status" -> monitor(call, interruption);
-                case "validate-all" -> {
-                    var _ = program.parameters(call);
-                    yield AgentResult.of(Ocf.SUCCESS);
-                }
-                default -> AgentResult.of(Ocf.UNIMPLEMENTED);
-            };
-        } catch (ProcessParameters.InvalidParameterException refused) {
-            return AgentResult.of(Ocf.NOT_CONFIGURED, String.valueOf(refused.getMessage()));
-        } catch (IOException failure) {
-            return AgentResult.of(Ocf.GENERIC_ERROR, String.valueOf(failure.getMessage()));
-        }
+    public String type() {
+        return program.type();
     }
 
-    private AgentResult start(AgentCall call, Interruption interruption)
-            throws ProcessParameters.InvalidParameterException, IOException, InterruptedException {
+    @Override
+    public Set<String> secretParameters() {
+        return Set.of("environment");
+    }
+
+    @Override
+    public ActionResult validate(AgentContext context) throws InvalidParameterException {
+        var _ = program.parameters(context.call());
+        return ActionResult.DONE;
+    }
+
+    @Override
+    public ActionResult start(AgentContext context) throws IOException, InterruptedException {
+        AgentCall call = context.call();
         ProcessParameters wanted = program.parameters(call);
         ProcessRecord record = new ProcessRecord(paths, call.resource());
         Optional<ProcessStatus> existing = record.running();
         if (existing.isEmpty()) {
             if (paths.executable(wanted.command().getFirst()).isEmpty()) {
-                return AgentResult.of(
-                        Ocf.NOT_INSTALLED, wanted.command().getFirst() + " does not exist");
+                return Failure.of(
+                        Failure.Kind.NOT_INSTALLED,
+                        wanted.command().getFirst() + " does not exist");
             }
             program.prepare(call, wanted);
-            launch(call, wanted, record);
+            launch(context, wanted, record);
         }
-        return awaitHealth(call, wanted, interruption);
+        return awaitHealth(context, wanted);
     }
 
-    private void launch(AgentCall call, ProcessParameters wanted, ProcessRecord record)
+    private void launch(AgentContext context, ProcessParameters wanted, ProcessRecord record)
             throws IOException {
+        AgentCall call = context.call();
         Map<String, String> environment = OcfEnvironment.common(paths, call.resource());
-        environment.putAll(wanted.environment());
+        environment.putAll(wanted.revealedEnvironment(context));
         List<String> arguments = new ArrayList<>(switchUserCommand(wanted));
         arguments.addAll(wanted.command());
         String executable = paths.executable(arguments.getFirst()).orElseThrow().toString();
@@ -199,23 +197,23 @@ final class ProcessAgent implements Agent {
      * Waits until the program is healthy. Without a health check, it only has to survive a short
      * settling time.
      */
-    private AgentResult awaitHealth(
-            AgentCall call, ProcessParameters wanted, Interruption interruption)
-            throws IOException, ProcessParameters.InvalidParameterException, InterruptedException {
+    private ActionResult awaitHealth(AgentContext context, ProcessParameters wanted)
+            throws IOException, InterruptedException {
+        AgentCall call = context.call();
         Optional<ProcessStatus> process = new ProcessRecord(paths, call.resource()).running();
         if (process.isPresent() && !awaitExit(process.get(), SETTLE_MS)) {
-            AgentResult health = program.health(call, wanted, interruption);
-            while (health.rc() != Ocf.SUCCESS && !awaitExit(process.get(), HEALTH_POLL_MS)) {
-                if (interruption.isAbortRequested()) {
-                    return health;
+            Optional<Failure> failure = program.health(context, wanted);
+            while (failure.isPresent() && !awaitExit(process.get(), HEALTH_POLL_MS)) {
+                if (context.isAbortRequested()) {
+                    return failure.get();
                 }
-                health = program.health(call, wanted, interruption);
+                failure = program.health(context, wanted);
             }
-            if (health.rc() == Ocf.SUCCESS) {
-                return health;
+            if (failure.isEmpty()) {
+                return ActionResult.DONE;
             }
         }
-        return AgentResult.of(Ocf.GENERIC_ERROR, exitReason(call));
+        return Failure.error(exitReason(call));
     }
 
     private String exitReason(AgentCall call) {
@@ -248,21 +246,23 @@ final class ProcessAgent implements Agent {
         return ProcessTable.running(process.pid()).filter(process::isSame).isEmpty();
     }
 
-    private AgentResult monitor(AgentCall call, Interruption interruption)
-            throws ProcessParameters.InvalidParameterException {
+    @Override
+    public MonitorResult monitor(AgentContext context) throws InvalidParameterException {
+        AgentCall call = context.call();
         if (new ProcessRecord(paths, call.resource()).running().isPresent()) {
-            return program.health(call, program.parameters(call), interruption);
+            Optional<Failure> failure = program.health(context, program.parameters(call));
+            return failure.isPresent() ? failure.get() : MonitorResult.RUNNING;
         }
         if (!MarkedProcesses.of(paths, call.resource()).isEmpty()) {
-            return AgentResult.of(
-                    Ocf.GENERIC_ERROR, exitReason(call) + " and left processes behind");
+            return Failure.error(exitReason(call) + " and left processes behind");
         }
         recordExit(call.resource());
-        return AgentResult.of(Ocf.NOT_RUNNING, exitReasons.getOrDefault(call.resource(), ""));
+        return new MonitorResult.Stopped(exitReasons.getOrDefault(call.resource(), ""));
     }
 
-    private AgentResult stop(AgentCall call)
-            throws ProcessParameters.InvalidParameterException, IOException, InterruptedException {
+    @Override
+    public ActionResult stop(AgentContext context) throws IOException, InterruptedException {
+        AgentCall call = context.call();
         ProcessRecord record = new ProcessRecord(paths, call.resource());
         Optional<ProcessStatus> main = record.running();
         if (main.isPresent()) {
@@ -277,10 +277,10 @@ final class ProcessAgent implements Agent {
             }
         }
         if (!killRemaining(call)) {
-            return AgentResult.of(Ocf.GENERIC_ERROR, "some processes could not be killed");
+            return Failure.error("some processes could not be killed");
         }
         record.delete();
-        return AgentResult.of(Ocf.SUCCESS);
+        return ActionResult.DONE;
     }
 
     /** Kills the remaining processes of the resource, and returns whether all are gone. */

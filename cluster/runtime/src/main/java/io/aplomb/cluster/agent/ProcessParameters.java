@@ -36,15 +36,6 @@ record ProcessParameters(
         environment = Map.copyOf(environment);
     }
 
-    /** Thrown when the configuration is invalid. */
-    static final class InvalidParameterException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        InvalidParameterException(String message) {
-            super(message);
-        }
-    }
-
     static ProcessParameters of(AgentCall call) throws InvalidParameterException {
         List<String> command = CommandLineSplitter.of(call.parameter("command", ""));
         if (command.isEmpty()) {
@@ -61,6 +52,15 @@ record ProcessParameters(
                 environment(call.parameter("environment", "")),
                 call.parameter("log", ""),
                 call.parameter("pidfile", ""));
+    }
+
+    /** Returns the environment with the values of the secrets that it refers to. */
+    Map<String, String> revealedEnvironment(AgentContext context) throws InvalidParameterException {
+        Map<String, String> revealed = new LinkedHashMap<>();
+        for (Map.Entry<String, String> each : environment.entrySet()) {
+            revealed.put(each.getKey(), context.reveal(each.getValue()));
+        }
+        return revealed;
     }
 
     /** Returns the user to run as, or an empty string for the daemon's user. */

@@ -1,6 +1,5 @@
 package io.aplomb.cluster.agent;
 
-import io.aplomb.cluster.agent.ProcessParameters.InvalidParameterException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Optional;
 
 /**
  * Foreground program of {@code aplomb:Tomcat}: one Tomcat instance, with an HTTP request as its
@@ -18,36 +19,41 @@ record TomcatProgram(AgentPaths paths) implements ForegroundProgram {
     private static final int BAD_REQUEST = 400;
 
     @Override
-    public ProcessParameters parameters(AgentCall call)
-            throws ProcessParameters.InvalidParameterException {
+    public String type() {
+        return "Tomcat";
+    }
+
+    @Override
+    public ProcessParameters parameters(AgentCall call) throws InvalidParameterException {
         return TomcatParameters.of(paths, call).process(call);
     }
 
     @Override
-    public void prepare(AgentCall call, ProcessParameters wanted)
-            throws IOException, ProcessParameters.InvalidParameterException {
+    public void prepare(AgentCall call, ProcessParameters wanted) throws IOException {
         TomcatBase.prepare(TomcatParameters.of(paths, call), wanted.user());
     }
 
     @Override
-    public AgentResult health(AgentCall call, ProcessParameters wanted, Interruption interruption) {
+    public Optional<Failure> health(AgentContext context, ProcessParameters wanted)
+            throws InvalidParameterException {
+        AgentCall call = context.call();
+        TomcatParameters tomcat = TomcatParameters.of(paths, call);
         try {
-            TomcatParameters tomcat = TomcatParameters.of(paths, call);
             int status =
                     requestHealthStatus(
                             tomcat, (int) Math.min(HEALTH_TIMEOUT_MS, call.timeoutMs() / 2));
             return status < BAD_REQUEST
-                    ? AgentResult.of(Ocf.SUCCESS)
+                    ? Optional.empty()
                     : unhealthy(tomcat.health() + " returned status " + status);
         } catch (IOException unreachable) {
             return unhealthy(String.valueOf(unreachable.getMessage()));
-        } catch (ProcessParameters.InvalidParameterException | URISyntaxException refused) {
-            return AgentResult.of(Ocf.NOT_CONFIGURED, String.valueOf(refused.getMessage()));
+        } catch (URISyntaxException refused) {
+            throw new InvalidParameterException(String.valueOf(refused.getMessage()));
         }
     }
 
-    private static AgentResult unhealthy(String reason) {
-        return AgentResult.of(Ocf.GENERIC_ERROR, "not healthy: " + reason);
+    private static Optional<Failure> unhealthy(String reason) {
+        return Optional.of(Failure.error("not healthy: " + reason));
     }
 
     private static int requestHealthStatus(TomcatParameters tomcat, int timeoutMs)

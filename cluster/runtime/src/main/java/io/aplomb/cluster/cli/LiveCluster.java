@@ -7,6 +7,7 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNode.UnavailableException;
 import io.aplomb.cluster.node.SavedConfiguration;
+import io.aplomb.host.rpc.AdminRequest;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -121,6 +122,12 @@ public final class LiveCluster implements ClusterAccess {
                 throw CommandFailure.because(refused.reason());
             }
         };
+    }
+
+    /** Returns the user who issued a request, with the name of the node if it is running. */
+    public static String author(AdminRequest request, Optional<ClusterNode> node) {
+        String user = request.environment("SUDO_USER", request.environment("USER", "root"));
+        return node.map(running -> user + '@' + running.self()).orElse(user);
     }
 
     /** Commits a command and converts a refusal into a failure. */

@@ -1,6 +1,8 @@
 package io.aplomb.cluster.fenceagent;
 
 import io.aplomb.cluster.fence.FenceAgentResult;
+import io.aplomb.cluster.secret.SecretExpansion;
+import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.host.process.ProcessRunner;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,6 +49,7 @@ public final class FenceAgents {
     private static final long DRAIN_TIMEOUT_MS = 1_000;
 
     private final List<Path> directories;
+    private final SecretSource source;
 
     /**
      * Creates an instance.
@@ -54,7 +57,17 @@ public final class FenceAgents {
      * @param directories the directories to search for agents, in order
      */
     public FenceAgents(List<Path> directories) {
+        this(directories, SecretSource.NONE);
+    }
+
+    private FenceAgents(List<Path> directories, SecretSource source) {
         this.directories = List.copyOf(directories);
+        this.source = source;
+    }
+
+    /** Returns a copy that gives the agents the values of the secrets that parameters refer to. */
+    public FenceAgents withSecrets(SecretSource secrets) {
+        return new FenceAgents(directories, secrets);
     }
 
     /** Returns an instance that searches the distribution's directories. */
@@ -91,13 +104,18 @@ public final class FenceAgents {
         if (program.isEmpty()) {
             return failure(agent + " is not installed");
         }
+        SecretExpansion secrets = new SecretExpansion(source);
         StringBuilder lines = new StringBuilder();
         for (Map.Entry<String, String> argument : arguments.entrySet()) {
-            String line = argument.getKey() + '=' + argument.getValue();
+            String line = argument.getKey() + '=' + secrets.expand(argument.getValue());
             if (line.indexOf('\n') >= 0) {
                 return failure("parameter " + argument.getKey() + " has more than one line");
             }
             lines.append(line).append('\n');
+        }
+        Optional<String> missing = secrets.failure();
+        if (missing.isPresent()) {
+            return failure(missing.get());
         }
         try {
             ProcessRunner.Result result =
@@ -111,8 +129,8 @@ public final class FenceAgents {
             return new FenceAgentResult(
                     status,
                     result.timedOut(),
-                    result.output(),
-                    status == 0 ? "" : reason(result.errors()));
+                    secrets.redact(result.output()),
+                    status == 0 ? "" : reason(secrets.redact(result.errors())));
         } catch (IOException refused) {
             return failure(String.valueOf(refused.getMessage()));
         }

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.node;
 
+import io.aplomb.api.route.Route;
 import io.aplomb.base.time.Intervals;
 import io.aplomb.cluster.agent.AgentServices;
 import io.aplomb.cluster.controller.ClusterState;
@@ -69,6 +70,11 @@ final class AgentRequestHandler implements AgentServices {
                 .filter(Member::runsResources)
                 .map(member -> new Node(member.name(), member.number(), state.isUp(member.name())))
                 .toList();
+    }
+
+    @Override
+    public List<Route> routes() {
+        return node.state().routes().routes();
     }
 
     @Override

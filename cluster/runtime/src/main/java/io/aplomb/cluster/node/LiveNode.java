@@ -24,6 +24,7 @@ import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.notify.AlertService;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.NodeSubject;
+import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.cluster.store.StoreStatus;
 import io.aplomb.cluster.watchdog.LeaseWatchdog;
 import java.io.IOException;
@@ -125,15 +126,17 @@ final class LiveNode implements ClusterNode {
         this.stateMachine =
                 new ReplicatedClusterState(membership, settings.versions(), this::changed);
         this.versions = new VersionAnnouncer(this, settings.versions());
+        SecretSource secrets = SecretSource.of(stateMachine::state, state);
+        AgentRequestHandler requests = new AgentRequestHandler(this);
         LocalStore localStore = createLocalStore(membership);
         try (StartupComponents parts = new StartupComponents()) {
             this.watchdog = new NodeWatchdog(state, settings, self, loop::submit, emitter);
             AutoCloseable _ = parts.add(watchdog::abandon);
             LeaseWatchdog handle = watchdog.handle();
             StartTracker starts = new StartTracker(handle);
-            this.fencing = parts.add(settings.fencing().apply(self));
+            this.fencing = parts.add(settings.fencing().apply(self, secrets));
             AgentPaths paths = AgentPaths.of(self, state);
-            this.agents = parts.add(Agents.open(paths, fencing));
+            this.agents = parts.add(Agents.open(paths, fencing, requests, secrets));
             this.executor =
                     parts.add(
                             Executor.start(
@@ -168,8 +171,8 @@ final class LiveNode implements ClusterNode {
                     parts.add(
                             new StoreSupervisor(
                                     localStore, membership, stateMachine, new StoreOwner()));
-            this.alerts = parts.add(new AlertService(self, this::submit));
-            this.spool = AgentSpool.open(paths, new AgentRequestHandler(this), settings.program());
+            this.alerts = parts.add(new AlertService(self, this::submit, secrets));
+            this.spool = AgentSpool.open(paths, requests, settings.program());
             parts.complete();
         }
         var _ = links.ended().whenComplete((_, error) -> linksEnded(error));

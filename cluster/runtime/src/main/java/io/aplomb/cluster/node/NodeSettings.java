@@ -4,10 +4,11 @@ import io.aplomb.api.event.EventSink;
 import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.fenceagent.FenceAgents;
 import io.aplomb.cluster.link.LinkSettings;
+import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.cluster.store.StoreTimings;
 import io.aplomb.cluster.watchdog.WatchdogProgram;
 import java.nio.file.Path;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Immutable node settings.
@@ -20,7 +21,7 @@ import java.util.function.Function;
 public record NodeSettings(
         LinkSettings links,
         StoreTimings store,
-        Function<String, NodeFencing> fencing,
+        BiFunction<String, SecretSource, NodeFencing> fencing,
         Path program,
         EventSink eventSink,
         VersionRange versions,
@@ -31,7 +32,8 @@ public record NodeSettings(
         return new NodeSettings(
                 LinkSettings.defaults(),
                 StoreTimings.STANDARD,
-                self -> new DeviceFencing(self, FenceAgents.ofThisMachine()),
+                (self, secrets) ->
+                        new DeviceFencing(self, FenceAgents.ofThisMachine().withSecrets(secrets)),
                 program,
                 EventSink.NONE,
                 VersionRange.SUPPORTED,

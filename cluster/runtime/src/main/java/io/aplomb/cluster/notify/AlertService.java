@@ -13,6 +13,8 @@ import io.aplomb.cluster.alert.Recipients;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.rules.RuleInput;
+import io.aplomb.cluster.secret.SecretExpansion;
+import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.host.notify.Destination;
 import io.aplomb.host.notify.NotificationService;
 import io.aplomb.host.notify.RetryPolicy;
@@ -55,6 +57,7 @@ public final class AlertService implements AutoCloseable {
 
     private final String self;
     private final Function<Command, CompletableFuture<?>> submit;
+    private final SecretSource source;
     private final List<Duration> retryDelays;
     private final NotificationService notifications = new NotificationService();
     private final ScriptAlertChannel scripts;
@@ -91,18 +94,21 @@ public final class AlertService implements AutoCloseable {
      *
      * @param submit commits a command to the replicated log
      */
-    public AlertService(String self, Function<Command, CompletableFuture<?>> submit) {
-        this(self, submit, new ScriptAlertChannel(), RetryPolicy.DEFAULT.delays());
+    public AlertService(
+            String self, Function<Command, CompletableFuture<?>> submit, SecretSource source) {
+        this(self, submit, source, new ScriptAlertChannel(), RetryPolicy.DEFAULT.delays());
     }
 
     /** Creates an instance with a custom script channel and retry delays, for tests. */
     AlertService(
             String self,
             Function<Command, CompletableFuture<?>> submit,
+            SecretSource source,
             ScriptAlertChannel scripts,
             List<Duration> retryDelays) {
         this.self = self;
         this.submit = submit;
+        this.source = source;
         this.scripts = scripts;
         this.retryDelays = List.copyOf(retryDelays);
         this.thread = Thread.ofVirtual().name("alerts-" + self).start(this::run);
@@ -274,8 +280,15 @@ public final class AlertService implements AutoCloseable {
     }
 
     /** Delivers a message, with retries. Returns false if the delivery is left to another node. */
-    private boolean deliver(Recipient recipient, AlertMessage message, AlertSender sender)
+    private boolean deliver(Recipient configured, AlertMessage message, AlertSender sender)
             throws InterruptedException {
+        SecretExpansion secrets = new SecretExpansion(source);
+        Recipient recipient = configured.withValues(secrets::expand);
+        Optional<String> missing = secrets.failure();
+        if (missing.isPresent()) {
+            LOG.warn("alert {}: {}", recipient.key(), missing.get());
+            return true;
+        }
         Optional<String> transport = recipient.transport();
         if (transport.isPresent() && !AlertTransports.names().contains(transport.get())) {
             LOG.warn("alert {}: unknown transport {}", recipient.key(), recipient.path());
@@ -285,13 +298,16 @@ public final class AlertService implements AutoCloseable {
         boolean local = message.mainRecord().event() instanceof AlertEvent.QuorumChanged;
         try {
             if (transport.isEmpty()) {
-                scripts.deliver(recipient, message, sender);
-            } else if (!send(transport.get(), recipient, notification, local)) {
+                String output = scripts.deliver(recipient, message, sender);
+                if (!output.isEmpty()) {
+                    LOG.info("alert {}: {}", recipient.key(), secrets.redact(output));
+                }
+            } else if (!send(transport.get(), recipient, notification, local, secrets)) {
                 return false;
             }
             LOG.debug("alert {}: delivered {}", recipient.key(), message);
         } catch (UndeliveredException failure) {
-            logFailure(recipient, notification, failure, "giving up");
+            logFailure(recipient, notification, failure, secrets, "giving up");
         }
         return true;
     }
@@ -301,7 +317,11 @@ public final class AlertService implements AutoCloseable {
      * alert needs.
      */
     private boolean send(
-            String transport, Recipient recipient, Notification notification, boolean local)
+            String transport,
+            Recipient recipient,
+            Notification notification,
+            boolean local,
+            SecretExpansion secrets)
             throws UndeliveredException, InterruptedException {
         Destination destination =
                 new Destination(
@@ -310,7 +330,7 @@ public final class AlertService implements AutoCloseable {
         return policy.run(
                 () -> notifications.send(destination, notification),
                 (failure, delay) -> {
-                    logFailure(recipient, notification, failure, "trying again");
+                    logFailure(recipient, notification, failure, secrets, "trying again");
                     return !ended.await(delay.toMillis(), TimeUnit.MILLISECONDS)
                             && (local || isLeader);
                 });
@@ -320,13 +340,14 @@ public final class AlertService implements AutoCloseable {
             Recipient recipient,
             Notification notification,
             UndeliveredException failure,
+            SecretExpansion secrets,
             String consequence) {
         LOG.warn(
                 "alert {}: {} could not deliver \"{}\": {}; {}",
                 recipient.key(),
                 recipient.path(),
                 notification.subject(),
-                failure.getMessage(),
+                secrets.redact(String.valueOf(failure.getMessage())),
                 consequence);
     }
 

@@ -14,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Alert channel that runs scripts as Pacemaker does: all data is in the environment, with no
@@ -23,7 +21,6 @@ import org.slf4j.LoggerFactory;
  * descendants.
  */
 final class ScriptAlertChannel {
-    private static final Logger LOG = LoggerFactory.getLogger(ScriptAlertChannel.class);
 
     /** The user as which Pacemaker runs alert scripts. */
     private static final String PACEMAKER_USER = "hacluster";
@@ -65,8 +62,8 @@ final class ScriptAlertChannel {
                         : List.of();
     }
 
-    /** Runs the script once. Every failure is permanent. */
-    void deliver(Recipient recipient, AlertMessage message, AlertSender sender)
+    /** Runs the script once, and returns its output. Every failure is permanent. */
+    String deliver(Recipient recipient, AlertMessage message, AlertSender sender)
             throws UndeliveredException, InterruptedException {
         List<String> arguments = new ArrayList<>(switchUserCommand);
         arguments.add(recipient.path());
@@ -101,8 +98,6 @@ final class ScriptAlertChannel {
                     "exit status " + result.status() + (output.isEmpty() ? "" : ": " + output),
                     true);
         }
-        if (!output.isEmpty()) {
-            LOG.info("alert {}: {}", recipient.key(), output);
-        }
+        return output;
     }
 }

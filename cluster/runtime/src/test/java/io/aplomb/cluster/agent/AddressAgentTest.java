@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.controller.AgentName;
+import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.cluster.watchdog.LeasedResource;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.Datagram;
@@ -13,6 +14,7 @@ import io.aplomb.linux.SocketAddresses;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -54,7 +56,7 @@ class AddressAgentTest {
         return machine.run(
                 () -> {
                     try (GratuitousArpSender arpSender = new GratuitousArpSender()) {
-                        return new AddressAgent(arpSender)
+                        return agent(arpSender)
                                 .perform(
                                         new AgentCall("vip", NAME, operation, 20_000, parameters),
                                         new Interruption());
@@ -168,7 +170,7 @@ class AddressAgentTest {
                                                         ETHERTYPE_ARP << 8 & 0xff00
                                                                 | ETHERTYPE_ARP >> 8)) {
                                     var _ =
-                                            new AddressAgent(arpSender)
+                                            agent(arpSender)
                                                     .perform(
                                                             new AgentCall(
                                                                     "vip",
@@ -207,7 +209,7 @@ class AddressAgentTest {
     void emergencyStopPlan_removesTheAddressFirst() {
         try (GratuitousArpSender arpSender = new GratuitousArpSender()) {
             EmergencyStopPlan plan =
-                    new AddressAgent(arpSender)
+                    agent(arpSender)
                             .emergencyStopPlan(
                                     new AgentCall(
                                             "vip", NAME, "start", 1, Map.of("ip", "192.0.2.80")))
@@ -215,5 +217,13 @@ class AddressAgentTest {
             assertThat(plan.removals())
                     .containsExactly(new LeasedResource.Address(IpAddress.v4(0xc0000250), ""));
         }
+    }
+
+    private static Agent agent(GratuitousArpSender arpSender) {
+        return new ResourceAgentAdapter(
+                new AddressAgent(arpSender),
+                AgentPaths.of("node", Path.of("/nonexistent")),
+                new FakeServices(),
+                SecretSource.NONE);
     }
 }

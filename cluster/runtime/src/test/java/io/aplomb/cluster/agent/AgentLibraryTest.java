@@ -104,7 +104,7 @@ class AgentLibraryTest {
     @Test
     void builtInAgents_describeEachOfTheirParameters() throws Exception {
         AgentLibrary library = new AgentLibrary(paths());
-        for (String type : BuiltInAgents.NAMES) {
+        for (String type : BuiltInAgents.names()) {
             String xml = library.metadata(new AgentName("aplomb", null, type)).xml().orElseThrow();
             Document document = parsed(xml);
             assertThat(document.getDocumentElement().getAttribute("name")).isEqualTo(type);

@@ -7,6 +7,7 @@ import io.aplomb.base.Clock;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.controller.OperationResult;
+import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.cluster.watchdog.LeasedResource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /** Test fixture: an executor with its own directories, which records the events that it reports. */
 final class ExecutorFixture implements AutoCloseable {
+    /** The value of the secret {@code db}. */
+    static final String SECRET = "two $words";
+
     static final int TIMEOUT_S = 60;
 
     private final BlockingQueue<OperationResult> results = new LinkedBlockingQueue<>();
@@ -55,7 +59,12 @@ final class ExecutorFixture implements AutoCloseable {
                         home.resolve("sbin"),
                         home.resolve("units"),
                         home.resolve("bin") + ":" + defaults.searchPath());
-        agents = Agents.open(paths, devices);
+        agents =
+                Agents.open(
+                        paths,
+                        devices,
+                        new FakeServices(),
+                        name -> name.equals("db") ? SECRET : SecretSource.NONE.value(name));
         executor =
                 Executor.start(
                         new Clock() {

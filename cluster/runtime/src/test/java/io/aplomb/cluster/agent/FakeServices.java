@@ -1,5 +1,6 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.api.route.Route;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,5 +81,10 @@ final class FakeServices implements AgentServices {
         return resource.equals("vip") && name.equals("ip")
                 ? Optional.of("192.0.2.1")
                 : Optional.empty();
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(new Route("db", Route.Role.PROMOTED, "192.0.2.1", 7));
     }
 }

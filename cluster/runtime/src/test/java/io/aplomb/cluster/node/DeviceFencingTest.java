@@ -42,7 +42,9 @@ class DeviceFencingTest {
         Path agent = directory.resolve("fence_test");
         Files.writeString(agent, AGENT.replace("FOLDER", directory.toString()));
         Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwx------"));
-        try (DeviceFencing fencing = new DeviceFencing("n9", new FenceAgents(List.of(directory)))) {
+        try (DeviceFencing fencing =
+                new DeviceFencing(
+                        "n9", new FenceAgents(List.of(directory)).withSecrets(_ -> "a"))) {
             fencing.configuration(state());
             FencingRecord record =
                     fencing.fence("n1", "reboot", LIMIT_MS, 0).get(LIMIT_S, TimeUnit.SECONDS);
@@ -73,7 +75,9 @@ class DeviceFencingTest {
                                 new Element(
                                         "instance_attributes",
                                         Map.of("id", "power-attributes"),
-                                        List.of(pair("ip", "a"), pair("pcmk_host_map", "n1:7")),
+                                        List.of(
+                                                pair("ip", "{secret:address}"),
+                                                pair("pcmk_host_map", "n1:7")),
                                         0)),
                         0);
         Element resources = new Element("resources", Map.of(), List.of(device), 0);

@@ -64,7 +64,11 @@ final class AlertClusterFixture implements AutoCloseable {
      */
     private AlertService createAlertService() {
         return new AlertService(
-                "n1", this::submit, new ScriptAlertChannel(Optional.empty()), List.of(PAUSE));
+                "n1",
+                this::submit,
+                name -> "value-of-" + name,
+                new ScriptAlertChannel(Optional.empty()),
+                List.of(PAUSE));
     }
 
     static Element alert(String path, Element... inside) {

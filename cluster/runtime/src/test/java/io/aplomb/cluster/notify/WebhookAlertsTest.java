@@ -202,6 +202,25 @@ class WebhookAlertsTest {
     }
 
     @Test
+    void secrets_inTheAddressAndInAHeader_areExpanded() throws Exception {
+        try (Receiver receiver = new Receiver(0, 0);
+                AlertClusterFixture cluster =
+                        new AlertClusterFixture(
+                                alert(
+                                        "aplomb:webhook",
+                                        pairs(
+                                                "instance_attributes",
+                                                "header.X-Key",
+                                                "{secret:key}"),
+                                        recipient("r", receiver.url() + "&t={secret:token}")))) {
+            cluster.up("n3");
+            Post post = receiver.next();
+            assertThat(post.path()).endsWith("&t=value-of-token");
+            assertThat(post.headers()).containsEntry("X-Key", "value-of-key");
+        }
+    }
+
+    @Test
     void serverError_isRetried_withTheSameDeliveryId() throws Exception {
         try (Receiver receiver = new Receiver(2, 503);
                 AlertClusterFixture cluster =

@@ -1,10 +1,13 @@
 package io.aplomb.cluster.cli.command;
 
+import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Tool;
+import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.cli.status.MonitorTool;
 import io.aplomb.cluster.cli.status.TopTool;
 import io.aplomb.cluster.pcs.AgentCatalog;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,15 @@ public final class ClusterPrograms {
                     "crm_resource",
                     "crm_failcount",
                     "cibadmin");
+
+    private static final String SECRET_USAGE =
+            """
+            Usage: aplomb secret set NAME      store a value, from a prompt or standard input
+                   aplomb secret list          list the names, and what refers to them
+                   aplomb secret remove NAME   remove a secret that nothing refers to
+
+            Write {secret:NAME} in a parameter of a resource, a fence device or an alert.
+            """;
 
     private final Map<String, Tool> tools;
 
@@ -45,6 +57,7 @@ public final class ClusterPrograms {
         TopTool top = new TopTool(clock);
         PcsTool pcs = new PcsTool(machines, agents, clock);
         tools.put("pcs", pcs);
+        tools.put("secret", call -> secret(pcs, call));
         tools.put("crm_mon", new MonitorTool(clock, top));
         tools.put(
                 "top",
@@ -69,6 +82,21 @@ public final class ClusterPrograms {
         tools.put("corosync-cfgtool", CorosyncTools::cfgtool);
         tools.put("corosync-cmapctl", CorosyncTools::cmapctl);
         return new ClusterPrograms(tools);
+    }
+
+    private static int secret(PcsTool pcs, ToolCall call)
+            throws CommandFailure, InterruptedException {
+        List<String> arguments = new ArrayList<>(call.arguments());
+        if (arguments.contains("--help")) {
+            call.print(SECRET_USAGE);
+            return 0;
+        }
+        if (arguments.isEmpty()
+                || !Set.of("set", "list", "remove").contains(arguments.getFirst())) {
+            throw new CommandFailure(1, SECRET_USAGE.lines().toList());
+        }
+        arguments.addFirst("secret");
+        return pcs.run(new ToolCall(call.caller(), arguments, call.cluster()));
     }
 
     /** Returns the names of all programs. */

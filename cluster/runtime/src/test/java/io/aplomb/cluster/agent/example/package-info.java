@@ -1,0 +1,4 @@
+@NullMarked
+package io.aplomb.cluster.agent.example;
+
+import org.jspecify.annotations.NullMarked;
