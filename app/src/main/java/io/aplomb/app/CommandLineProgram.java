@@ -157,6 +157,9 @@ final class CommandLineProgram {
             out.println(ProxyUsage.text());
             return OK;
         }
+        if (command.equals(ConfigurationCommand.NAME) && ConfigurationCommand.handles(arguments)) {
+            return configuration(arguments);
+        }
         return Objects.requireNonNull(foreign.get(command)).applyAsInt(arguments);
     }
 
@@ -175,7 +178,6 @@ final class CommandLineProgram {
                 AvailabilityCommand.NAME, withExitCodeOne(withHelp(AvailabilityCommand.spec())));
         root.addSubcommand(ConsoleCommand.NAME, withExitCodeOne(withHelp(ConsoleCommand.spec())));
         root.addSubcommand(LogsCommand.NAME, withExitCodeOne(withHelp(LogsCommand.spec())));
-        root.addSubcommand(ConfigurationCommand.NAME, withHelp(ConfigurationCommand.spec()));
         root.addSubcommand(ReportCommand.NAME, withExitCodeOne(withHelp(ReportCommand.spec())));
         root.addSubcommand(DoctorCommand.NAME, withExitCodeOne(withHelp(DoctorCommand.spec())));
         root.addSubcommand(SystemCommand.NAME, withExitCodeOne(withHelp(SystemCommand.spec())));
@@ -223,7 +225,6 @@ final class CommandLineProgram {
                         new ConsoleCommand(System.getenv(), ProcessSignals::install, out, err)
                                 ::run),
                 entry(LogsCommand.NAME, new LogsCommand(System.getenv(), out, err)::run),
-                entry(ConfigurationCommand.NAME, this::configuration),
                 entry(ReportCommand.NAME, this::report),
                 entry(DoctorCommand.NAME, command -> doctor().run(command)),
                 entry(SystemCommand.NAME, command -> operatingSystem().run(command)),
@@ -245,7 +246,7 @@ final class CommandLineProgram {
                 entry(DemoCommand.PLATFORM, demo::runInLab));
     }
 
-    private int configuration(ParseResult command) {
+    private int configuration(List<String> arguments) {
         Map<String, String> environment = System.getenv();
         String user =
                 environment.getOrDefault(
@@ -253,7 +254,7 @@ final class CommandLineProgram {
                         environment.getOrDefault("USER", System.getProperty("user.name", "")));
         return new ConfigurationCommand(
                         new AplombPlatform(environment).configurations(), user, System.in, out, err)
-                .run(command);
+                .run(arguments);
     }
 
     private int report(ParseResult command) {

@@ -10,6 +10,8 @@ import io.aplomb.cluster.join.EnrolTokens;
 import io.aplomb.cluster.node.ClusterNodeFactory;
 import io.aplomb.cluster.node.SavedConfiguration;
 import io.aplomb.cluster.pcs.AgentCatalog;
+import io.aplomb.daemon.config.ClusterDocuments;
+import io.aplomb.daemon.config.ConfigRpc;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.process.StateDirectory;
@@ -41,6 +43,7 @@ final class ClusterDaemon implements AutoCloseable {
     private final ClusterPrograms programs;
     private final NodeRpcRouter platform;
     private final Map<String, String> environment;
+    private final ClusterDocuments documents;
     private final EnrolServer enrolment;
     private final AdminServer server;
 
@@ -76,8 +79,17 @@ final class ClusterDaemon implements AutoCloseable {
         ClusterMachines machines =
                 new ClusterMachines(machine, others, state, lifecycle, commands, clock);
         this.programs = ClusterPrograms.of(machines, agents, clock);
+        this.documents =
+                new ClusterDocuments(
+                        settings.name(), state, settings.environment(), lifecycle::node);
         this.platform =
-                new NodeRpcRouter(settings, lifecycle, others, services, this::execute, clock);
+                new NodeRpcRouter(
+                        settings,
+                        lifecycle,
+                        others,
+                        services.with(ConfigRpc.NAME, documents::handle),
+                        this::execute,
+                        clock);
         this.environment = settings.environment();
         // Started first, so that other machines can reach this one by the time the admin socket
         // exists.
@@ -128,6 +140,7 @@ final class ClusterDaemon implements AutoCloseable {
                             PosixFilePermissions.fromString("rwx------")));
         }
         ClusterDaemon daemon = new ClusterDaemon(settings, nodes, agents, services, clock);
+        daemon.documents.start();
         try {
             if (daemon.lifecycle.isEnabled() || nodes.isDetached(state.path())) {
                 daemon.lifecycle.startOrRetry();
@@ -183,6 +196,7 @@ final class ClusterDaemon implements AutoCloseable {
         try {
             leave();
         } finally {
+            documents.close();
             server.close();
             enrolment.close();
             platform.close();

@@ -101,6 +101,7 @@ final class RotateCommand implements Tool {
                 throw CommandFailure.because(refused.reason());
             }
             call.print(member.name() + ": " + done + "\n");
+            call.caller().out().flush();
         }
     }
 

@@ -4,19 +4,29 @@ import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.console.backend.Platform.Document;
 import io.aplomb.console.backend.Platform.DocumentName;
 import io.aplomb.console.backend.Platform.Version;
+import io.aplomb.daemon.config.MachineDocuments.FileStatus;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Access to the configuration documents of all machines. Thread-safe; methods block while they
  * contact the machines.
  */
 public final class ConfigDocuments {
+
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.documents");
+
+    /** Each poll waits up to 5 s. A rollout takes longer than this only without quorum. */
+    private static final int MAX_POLLS = 500;
+
+    private static final String CONTINUES =
+            "The change continues without this command; see: aplomb config list";
 
     /** Supplies the machines. */
     @FunctionalInterface
@@ -27,22 +37,32 @@ public final class ConfigDocuments {
 
     private final MachineSource machines;
     private final Consumer<String> warnings;
-    private final LongSupplier clockMs;
+
+    /**
+     * A document, the machine that serves the requests about it, and the machines that a change
+     * concerns.
+     */
+    record Selection(MachineDocuments machine, String document, ChangeRequest.Targets targets) {}
 
     /**
      * @param warnings receives a message for each unreachable machine that is skipped
-     * @param clockMs a monotonic clock
      */
-    public ConfigDocuments(
-            MachineSource machines, Consumer<String> warnings, LongSupplier clockMs) {
+    public ConfigDocuments(MachineSource machines, Consumer<String> warnings) {
         this.machines = machines;
         this.warnings = warnings;
-        this.clockMs = clockMs;
     }
 
     /** Returns the documents of all machines that respond. */
     public List<Document> documents() throws IOException {
-        List<Document> documents = new ArrayList<>();
+        return files().stream()
+                .map(FileStatus::document)
+                .filter(each -> each.current().number() > 0)
+                .toList();
+    }
+
+    /** Returns the files of all machines that respond. */
+    List<FileStatus> files() throws IOException {
+        List<FileStatus> documents = new ArrayList<>();
         for (MachineDocuments machine : machines.get()) {
             try {
                 documents.addAll(machine.documents());
@@ -55,9 +75,66 @@ public final class ConfigDocuments {
         return documents;
     }
 
-    /** Returns the documents of the named machine, or of this one by default. */
-    List<Document> documents(Optional<String> name) throws IOException {
-        return (name.isEmpty() ? machines.get().getFirst() : machine(name.get())).documents();
+    /**
+     * Finds a document on all machines. Asking them also makes each import its new files.
+     *
+     * @param file a file whose name is the default for the document's; empty for none
+     * @param on the machines that the user has named
+     */
+    Selection select(Optional<String> name, String file, List<String> on) throws IOException {
+        for (String named : on) {
+            MachineDocuments _ = machine(named);
+        }
+        List<DocumentName> found = new ArrayList<>();
+        List<String> responding = new ArrayList<>();
+        for (MachineDocuments machine : machines.get()) {
+            try {
+                machine.documents().forEach(each -> found.add(each.document().name()));
+                responding.add(machine.name());
+            } catch (IOException unreachable) {
+                LOG.debug("{}: {}", machine.name(), unreachable.getMessage());
+            }
+        }
+        String document = choose(found, name, file);
+        List<String> users =
+                found.stream()
+                        .filter(each -> each.name().equals(document))
+                        .map(DocumentName::machine)
+                        .toList();
+        responding.removeAll(users);
+        String asked = on.stream().filter(users::contains).findFirst().orElse(users.getFirst());
+        return new Selection(machine(asked), document, new ChangeRequest.Targets(on, responding));
+    }
+
+    /** Like {@link #select}, for this machine only. */
+    Selection selectHere(Optional<String> name, String file) throws IOException {
+        MachineDocuments here = machines.get().getFirst();
+        List<DocumentName> found =
+                here.documents().stream().map(each -> each.document().name()).toList();
+        return new Selection(
+                here,
+                choose(found, name, file),
+                new ChangeRequest.Targets(List.of(here.name()), List.of()));
+    }
+
+    private static String choose(List<DocumentName> found, Optional<String> name, String file)
+            throws IOException {
+        List<String> names = found.stream().map(DocumentName::name).distinct().toList();
+        String wanted = name.orElse(String.valueOf(Path.of(file).getFileName()));
+        if (names.contains(wanted)) {
+            return wanted;
+        }
+        if (names.isEmpty()) {
+            throw new IOException("no running process has a configuration file");
+        }
+        if (name.isEmpty() && names.size() == 1) {
+            return names.getFirst();
+        }
+        String all = String.join(", ", names);
+        throw new IOException(
+                name.isEmpty()
+                        ? "name one of " + all
+                        : "there is no '%s'; there are: %s".formatted(wanted, all));
     }
 
     /** See {@link io.aplomb.console.backend.Platform#text}. */
@@ -79,7 +156,7 @@ public final class ConfigDocuments {
         return machine(document.machine());
     }
 
-    private MachineDocuments machine(String name) throws IOException {
+    MachineDocuments machine(String name) throws IOException {
         List<MachineDocuments> all = machines.get();
         for (MachineDocuments machine : all) {
             if (machine.name().equals(name)) {
@@ -103,18 +180,51 @@ public final class ConfigDocuments {
     public ActionOutcome apply(
             List<DocumentName> documents, int baseVersion, String text, String author, String why)
             throws IOException {
-        List<Rollout.Target> targets = new ArrayList<>();
-        for (DocumentName document : documents.stream().distinct().toList()) {
-            targets.add(new Rollout.Target(machine(document), document.name()));
-        }
-        ConfigChange change =
-                new ConfigChange(
-                        UUID.randomUUID().toString(),
-                        baseVersion,
+        DocumentName first = documents.getFirst();
+        List<String> on = documents.stream().map(DocumentName::machine).toList();
+        ChangeRequest request =
+                new ChangeRequest(
                         text,
+                        0,
+                        new ChangeRequest.Targets(on, List.of()),
+                        new ChangeRequest.Options(
+                                baseVersion, false, ChangeRequest.Options.DEFAULT_WATCH_MS),
                         author,
-                        why,
-                        documents.stream().map(DocumentName::machine).distinct().toList());
-        return new Rollout(targets, change, clockMs).run();
+                        why);
+        return change(machine(first), first.name(), request, _ -> {});
+    }
+
+    /**
+     * Begins a rollout and waits for its result.
+     *
+     * @param steps receives a line for each step that takes long
+     */
+    static ActionOutcome change(
+            MachineDocuments machine,
+            String document,
+            ChangeRequest request,
+            Consumer<String> steps) {
+        String change;
+        try {
+            change = machine.begin(document, request);
+        } catch (IOException refused) {
+            return new ActionOutcome(false, String.valueOf(refused.getMessage()));
+        }
+        try {
+            String step = "";
+            for (int i = 0; i < MAX_POLLS; i++) {
+                MachineDocuments.Progress progress = machine.progress(document, change);
+                if (progress.finished()) {
+                    return progress.outcome();
+                }
+                if (!step.equals(progress.outcome().text())) {
+                    step = progress.outcome().text();
+                    steps.accept(document + ": " + step);
+                }
+            }
+            return new ActionOutcome(false, CONTINUES);
+        } catch (IOException lost) {
+            return new ActionOutcome(false, lost.getMessage() + "\n" + CONTINUES);
+        }
     }
 }

@@ -3,7 +3,6 @@ package io.aplomb.daemon.config;
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import io.aplomb.api.platform.ActionOutcome;
-import io.aplomb.console.backend.Platform.Document;
 import io.aplomb.console.backend.Platform.Version;
 import java.io.IOException;
 import java.util.Arrays;
@@ -17,15 +16,16 @@ import java.util.Optional;
 public final class ConfigRpc {
 
     /** The name of the RPC service. */
-    public static final String NAME = "documents";
+    public static final String NAME = "files";
 
     private static final String LIST = "list";
     private static final String VERSIONS = "versions";
     private static final String TEXT = "text";
     private static final String CHECK = "check";
     private static final String BEGIN = "begin";
-    private static final String KEEP = "keep";
-    private static final String ROLL_BACK = "take-back";
+    private static final String PROGRESS = "progress";
+    private static final String OVERRIDE = "override";
+    private static final String REVERT = "revert";
 
     private static final String ACTIVE_VERSION = "";
     private static final Gson GSON = new Gson();
@@ -69,9 +69,10 @@ public final class ConfigRpc {
                                             : Optional.of(Integer.valueOf(argument)));
                     case CHECK -> machine.check(document, argument);
                     case BEGIN ->
-                            machine.begin(document, GSON.fromJson(argument, ConfigChange.class));
-                    case KEEP -> machine.end(document, argument, true);
-                    case ROLL_BACK -> machine.end(document, argument, false);
+                            machine.begin(document, GSON.fromJson(argument, ChangeRequest.class));
+                    case PROGRESS -> machine.progress(document, argument);
+                    case OVERRIDE -> machine.override(document, argument);
+                    case REVERT -> machine.revert(document);
                     default -> throw unknown(machine);
                 });
     }
@@ -100,8 +101,8 @@ public final class ConfigRpc {
         }
 
         @Override
-        public List<Document> documents() throws IOException {
-            return Arrays.asList(ask(Document[].class, LIST));
+        public List<FileStatus> documents() throws IOException {
+            return Arrays.asList(ask(FileStatus[].class, LIST));
         }
 
         @Override
@@ -124,13 +125,23 @@ public final class ConfigRpc {
         }
 
         @Override
-        public PrepareResult begin(String document, ConfigChange change) throws IOException {
-            return ask(PrepareResult.class, BEGIN, document, GSON.toJson(change));
+        public String begin(String document, ChangeRequest change) throws IOException {
+            return ask(String.class, BEGIN, document, GSON.toJson(change));
         }
 
         @Override
-        public ActionOutcome end(String document, String change, boolean keep) throws IOException {
-            return ask(ActionOutcome.class, keep ? KEEP : ROLL_BACK, document, change);
+        public Progress progress(String document, String change) throws IOException {
+            return ask(Progress.class, PROGRESS, document, change);
+        }
+
+        @Override
+        public ActionOutcome override(String document, String text) throws IOException {
+            return ask(ActionOutcome.class, OVERRIDE, document, text);
+        }
+
+        @Override
+        public ActionOutcome revert(String document) throws IOException {
+            return ask(ActionOutcome.class, REVERT, document);
         }
     }
 }

@@ -1,34 +1,35 @@
 package io.aplomb.daemon.config;
 
 import io.aplomb.api.platform.ActionOutcome;
-import io.aplomb.console.backend.Platform.Document;
-import io.aplomb.console.backend.Platform.DocumentName;
 import io.aplomb.console.backend.Platform.Version;
+import io.aplomb.daemon.config.MachineDocuments.FileStatus;
 import io.aplomb.host.text.TextDifference;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
+import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The {@code aplomb configuration} command, which shows and changes the configuration files of all
- * machines.
+ * The part of {@code aplomb config} that shows and changes the configuration files of all machines.
+ * The cluster's commands handle its own configuration.
  */
 public final class ConfigurationCommand {
-
     /** The command name. */
-    public static final String NAME = "configuration";
+    public static final String NAME = "config";
 
     private static final int OK = 0;
     private static final int FAILED = 1;
+
+    /** A machine cannot do anything else with its files while it watches their health. */
+    private static final int MAX_WATCH_S = 60;
 
     private final ConfigDocuments documents;
     private final String user;
@@ -37,6 +38,8 @@ public final class ConfigurationCommand {
     private final PrintStream err;
 
     /**
+     * Creates the command.
+     *
      * @param user the calling user, for the history
      */
     public ConfigurationCommand(
@@ -52,61 +55,76 @@ public final class ConfigurationCommand {
         this.err = err;
     }
 
-    /** Returns the command-line syntax. */
-    public static CommandSpec spec() {
-        return ConfigurationSpec.all();
+    /** Returns whether the arguments after {@code config} are for this class. */
+    public static boolean handles(List<String> arguments) {
+        return ConfigurationSpec.concernsFiles(arguments);
     }
 
     /** Runs a subcommand. Returns 1 if it is refused or fails. */
-    public int run(ParseResult arguments) {
-        if (!arguments.hasSubcommand()) {
-            throw new ParameterException(
-                    arguments.commandSpec().commandLine(), "Name a command, one of those below.");
+    public int run(List<String> arguments) {
+        return new CommandLine(ConfigurationSpec.all())
+                .setExpandAtFiles(false)
+                .setOut(new PrintWriter(out, true, out.charset()))
+                .setErr(new PrintWriter(err, true, err.charset()))
+                .setExecutionStrategy(this::execute)
+                .execute(arguments.toArray(String[]::new));
+    }
+
+    private int execute(ParseResult parsed) {
+        if (CommandLine.printHelpIfRequested(parsed)) {
+            return OK;
         }
-        ParseResult command = arguments.subcommand();
+        ParseResult command = parsed.subcommand();
         try {
             return execute(command, new ArrayList<>(command.matchedPositionalValue(0, List.of())));
         } catch (IOException refused) {
-            err.println("aplomb configuration: " + refused.getMessage());
+            err.println("aplomb config: " + refused.getMessage());
             return FAILED;
         } finally {
             out.flush();
         }
     }
 
-    private int execute(ParseResult command, List<String> arguments) throws IOException {
-        List<String> machines = command.matchedOptionValue(ConfigurationSpec.ON, List.of());
-        String why = command.matchedOptionValue(ConfigurationSpec.WHY, "");
+    private int execute(ParseResult command, List<String> operands) throws IOException {
+        List<String> on = command.matchedOptionValue(ConfigurationSpec.ON, List.of());
         return switch (command.commandSpec().name()) {
             case ConfigurationSpec.LIST -> list();
             case ConfigurationSpec.SHOW -> {
-                Optional<Integer> version = version(arguments);
-                out.print(documents.text(singleTarget(machines, arguments, ""), version));
+                Optional<Integer> version = version(operands);
+                ConfigDocuments.Selection selection = documents.select(name(operands), "", on);
+                out.print(selection.machine().text(selection.document(), version));
                 yield OK;
             }
             case ConfigurationSpec.HISTORY -> {
+                ConfigDocuments.Selection selection = documents.select(name(operands), "", on);
                 out.print(
-                        DocumentTable.versions(
-                                documents.versions(singleTarget(machines, arguments, ""))));
+                        DocumentTable.versions(selection.machine().versions(selection.document())));
                 yield OK;
             }
-            case ConfigurationSpec.DIFF -> diff(machines, arguments);
-            case ConfigurationSpec.CHECK -> check(machines, arguments);
+            case ConfigurationSpec.DIFF -> diff(on, operands);
+            case ConfigurationSpec.CHECK -> check(on, operands);
             case ConfigurationSpec.APPLY -> {
-                String file = arguments.removeFirst();
-                int baseVersion =
-                        command.matchedOptionValue(
-                                ConfigurationSpec.SEEN, ConfigChange.ANY_VERSION);
-                List<DocumentName> targets = resolveTargets(machines, arguments, file);
-                yield report(documents.apply(targets, baseVersion, read(file), user, why));
+                String file = operands.removeFirst();
+                String why = command.matchedOptionValue(ConfigurationSpec.WHY, "");
+                yield change(
+                        command, documents.select(name(operands), file, on), read(file), 0, why);
             }
-            case ConfigurationSpec.ROLL_BACK -> rollBack(machines, arguments, why);
+            case ConfigurationSpec.ROLLBACK -> rollBack(command, on, operands);
+            case ConfigurationSpec.OVERRIDE -> {
+                String file = operands.removeFirst();
+                ConfigDocuments.Selection selection = documents.selectHere(name(operands), file);
+                yield report(selection.machine().override(selection.document(), read(file)));
+            }
+            case ConfigurationSpec.REVERT -> {
+                ConfigDocuments.Selection selection = documents.selectHere(name(operands), "");
+                yield report(selection.machine().revert(selection.document()));
+            }
             default -> throw new IllegalStateException("unhandled subcommand");
         };
     }
 
     private int list() throws IOException {
-        List<Document> all = documents.documents();
+        List<FileStatus> all = documents.files();
         if (all.isEmpty()) {
             err.println("No running process of this user has a configuration file.");
         } else {
@@ -115,11 +133,13 @@ public final class ConfigurationCommand {
         return OK;
     }
 
-    private int diff(List<String> machines, List<String> arguments) throws IOException {
-        Optional<Integer> last = version(arguments);
-        Optional<Integer> first = version(arguments);
-        DocumentName document = singleTarget(machines, arguments, "");
-        List<Version> versions = documents.versions(document);
+    private int diff(List<String> on, List<String> operands) throws IOException {
+        Optional<Integer> last = version(operands);
+        Optional<Integer> first = version(operands);
+        ConfigDocuments.Selection selection = documents.select(name(operands), "", on);
+        MachineDocuments machine = selection.machine();
+        String document = selection.document();
+        List<Version> versions = machine.versions(document);
         int current = versions.getFirst().number();
         int after = first.isPresent() ? last.orElse(current) : current;
         int before = first.or(() -> last).orElse(current - 1);
@@ -127,46 +147,84 @@ public final class ConfigurationCommand {
             out.println("There is only one version.");
             return OK;
         }
-        out.print(
+        String difference =
                 TextDifference.of(
-                        documents.text(document, Optional.of(before)),
-                        documents.text(document, Optional.of(after)),
+                        machine.text(document, Optional.of(before)),
+                        machine.text(document, Optional.of(after)),
                         DocumentTable.title(document, before, versions),
-                        DocumentTable.title(document, after, versions)));
+                        DocumentTable.title(document, after, versions));
+        out.print(
+                difference.isEmpty()
+                        ? "No difference on %s.%n".formatted(machine.name())
+                        : difference);
         return OK;
     }
 
-    private int check(List<String> machines, List<String> arguments) throws IOException {
-        String file = arguments.removeFirst();
+    private int check(List<String> on, List<String> operands) throws IOException {
+        String file = operands.removeFirst();
         String text = read(file);
+        ConfigDocuments.Selection selection = documents.select(name(operands), file, on);
+        String document = selection.document();
         int code = OK;
-        for (DocumentName document : resolveTargets(machines, arguments, file)) {
-            ActionOutcome outcome = documents.check(document, text);
-            out.println(document.machine() + (outcome.done() ? " would take it." : " refuses it:"));
+        for (String name : on.isEmpty() ? List.of(selection.machine().name()) : on) {
+            MachineDocuments machine = documents.machine(name);
+            ActionOutcome outcome = machine.check(document, text);
+            out.println(name + (outcome.done() ? " accepts it." : " refuses it:"));
             if (!outcome.text().isEmpty()) {
                 out.println(outcome.text());
             }
-            if (!outcome.done()) {
-                code = FAILED;
+            if (outcome.done()) {
+                String current = machine.text(document, Optional.empty());
+                out.print(TextDifference.of(current, text, document + " on " + name, file));
             } else {
-                String title = document.name() + " in force on " + document.machine();
-                out.print(
-                        TextDifference.of(
-                                documents.text(document, Optional.empty()), text, title, file));
+                code = FAILED;
             }
         }
         return code;
     }
 
-    private int rollBack(List<String> machines, List<String> arguments, String why)
+    private int rollBack(ParseResult command, List<String> on, List<String> operands)
             throws IOException {
+        Optional<Integer> named = version(operands);
+        ConfigDocuments.Selection selection = documents.select(name(operands), "", on);
         int version =
-                version(arguments)
-                        .orElseThrow(() -> new IOException("name a version: see history"));
-        List<DocumentName> targets = resolveTargets(machines, arguments, "");
-        String text = documents.text(targets.getFirst(), Optional.of(version));
+                named.isPresent()
+                        ? named.get()
+                        : selection.machine().versions(selection.document()).getFirst().number()
+                                - 1;
+        if (version == 0) {
+            throw new IOException("there is no such version");
+        }
+        String why = command.matchedOptionValue(ConfigurationSpec.WHY, "");
         String reason = "back to version " + version + (why.isEmpty() ? "" : ": " + why);
-        return report(documents.apply(targets, ConfigChange.ANY_VERSION, text, user, reason));
+        return change(command, selection, "", version, reason);
+    }
+
+    private int change(
+            ParseResult command,
+            ConfigDocuments.Selection selection,
+            String text,
+            int version,
+            String why)
+            throws IOException {
+        int watchS =
+                command.matchedOptionValue(
+                        ConfigurationSpec.WATCH,
+                        (int) (ChangeRequest.Options.DEFAULT_WATCH_MS / 1000));
+        if (watchS < 0 || watchS > MAX_WATCH_S) {
+            throw new IOException(
+                    "%s takes 0 to %d seconds".formatted(ConfigurationSpec.WATCH, MAX_WATCH_S));
+        }
+        ChangeRequest.Options options =
+                new ChangeRequest.Options(
+                        command.matchedOptionValue(ConfigurationSpec.SEEN, 0),
+                        command.hasMatchedOption(ConfigurationSpec.FORCE),
+                        watchS * 1000L);
+        ChangeRequest request =
+                new ChangeRequest(text, version, selection.targets(), options, user, why);
+        return report(
+                ConfigDocuments.change(
+                        selection.machine(), selection.document(), request, err::println));
     }
 
     private int report(ActionOutcome outcome) {
@@ -174,70 +232,19 @@ public final class ConfigurationCommand {
         return outcome.done() ? OK : FAILED;
     }
 
-    /** Removes and returns the last argument if it is a number. */
-    private static Optional<Integer> version(List<String> arguments) {
-        if (arguments.isEmpty() || !arguments.getLast().matches("[0-9]{1,9}")) {
+    /** Removes and returns the last operand if it is a number. */
+    private static Optional<Integer> version(List<String> operands) {
+        if (operands.isEmpty() || !operands.getLast().matches("[0-9]{1,9}")) {
             return Optional.empty();
         }
-        return Optional.of(Integer.valueOf(arguments.removeLast()));
+        return Optional.of(Integer.valueOf(operands.removeLast()));
     }
 
-    private DocumentName singleTarget(List<String> machines, List<String> arguments, String file)
-            throws IOException {
-        List<DocumentName> targets = resolveTargets(machines, arguments, file);
-        if (targets.size() > 1) {
-            throw new IOException("one machine at a time");
+    private static Optional<String> name(List<String> operands) throws IOException {
+        if (operands.size() > 1) {
+            throw new IOException("'%s' is not a version".formatted(operands.getLast()));
         }
-        return targets.getFirst();
-    }
-
-    /**
-     * Resolves the target document on each machine.
-     *
-     * @param arguments the document name, if the user gave one
-     * @param file the file to apply, whose name is the default document name
-     */
-    private List<DocumentName> resolveTargets(
-            List<String> machines, List<String> arguments, String file) throws IOException {
-        if (arguments.size() > 1) {
-            throw new IOException("'%s' is not a version".formatted(arguments.getLast()));
-        }
-        List<Optional<String>> requested = new ArrayList<>();
-        machines.forEach(machine -> requested.add(Optional.of(machine)));
-        if (requested.isEmpty()) {
-            requested.add(Optional.empty());
-        }
-        List<DocumentName> targets = new ArrayList<>();
-        for (Optional<String> machine : requested) {
-            targets.add(resolveTarget(documents.documents(machine), arguments, file));
-        }
-        return targets;
-    }
-
-    private static DocumentName resolveTarget(
-            List<Document> available, List<String> arguments, String file) throws IOException {
-        List<DocumentName> all = available.stream().map(Document::name).toList();
-        String wanted =
-                arguments.isEmpty()
-                        ? String.valueOf(Path.of(file).getFileName())
-                        : arguments.getFirst();
-        for (DocumentName each : all) {
-            if (each.name().equals(wanted)) {
-                return each;
-            }
-        }
-        if (all.isEmpty()) {
-            throw new IOException("no process runs there that has a configuration");
-        }
-        if (arguments.isEmpty() && all.size() == 1) {
-            return all.getFirst();
-        }
-        String names = String.join(", ", all.stream().map(DocumentName::name).toList());
-        throw new IOException(
-                arguments.isEmpty()
-                        ? "name one of " + names
-                        : "%s has no '%s'; there are: %s"
-                                .formatted(all.getFirst().machine(), wanted, names));
+        return operands.stream().findFirst();
     }
 
     private String read(String file) throws IOException {

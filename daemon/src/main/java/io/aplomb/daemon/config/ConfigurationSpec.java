@@ -1,12 +1,16 @@
 package io.aplomb.daemon.config;
 
 import io.aplomb.host.text.CliOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** The command-line syntax of {@code aplomb configuration}. */
+/** The command-line syntax of {@code aplomb config} for files. */
 final class ConfigurationSpec {
     static final String LIST = "list";
     static final String SHOW = "show";
@@ -14,84 +18,126 @@ final class ConfigurationSpec {
     static final String DIFF = "diff";
     static final String CHECK = "check";
     static final String APPLY = "apply";
-    static final String ROLL_BACK = "roll-back";
+    static final String ROLLBACK = "rollback";
+    static final String OVERRIDE = "override";
+    static final String REVERT = "revert";
 
     static final String ON = "--on";
     static final String WHY = "--message";
     static final String SEEN = "--seen";
+    static final String FORCE = "--force";
+    static final String WATCH = "--watch";
 
     private static final int FAILED = 1;
 
+    /** The options of both parts of the command whose value is the next argument. */
+    private static final List<String> VALUED =
+            List.of("-m", WHY, SEEN, WATCH, "--output-format", "--state", "-f");
+
     private ConfigurationSpec() {}
 
+    /** Returns whether a command line is about files, and not about the cluster's configuration. */
+    static boolean concernsFiles(List<String> arguments) {
+        List<String> operands = new ArrayList<>();
+        for (int i = 1; i < arguments.size(); i++) {
+            String argument = arguments.get(i);
+            if (argument.startsWith(ON) || argument.equals("--help") || argument.equals("-h")) {
+                return List.of(LIST, SHOW, HISTORY, DIFF, CHECK, APPLY, ROLLBACK, OVERRIDE, REVERT)
+                        .contains(arguments.getFirst());
+            } else if (VALUED.contains(argument)) {
+                i++;
+            } else if (argument.equals("-") || !argument.startsWith("-")) {
+                operands.add(argument);
+            }
+        }
+        return switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
+            case LIST, CHECK, OVERRIDE, REVERT, "--help", "-h" -> true;
+            case SHOW, HISTORY, DIFF, ROLLBACK ->
+                    operands.stream().anyMatch(each -> !each.matches("[0-9.]+|live"));
+            case APPLY -> operands.size() > 1 || operands.stream().anyMatch(each -> !isXml(each));
+            default -> false;
+        };
+    }
+
+    /** A pipe can be read only once, so it counts as XML unless a NAME follows. */
+    private static boolean isXml(String file) {
+        if (file.endsWith(".xml") || !Files.isRegularFile(Path.of(file))) {
+            return true;
+        }
+        try {
+            return DocumentEncoding.decode(Files.readAllBytes(Path.of(file)))
+                    .strip()
+                    .startsWith("<");
+        } catch (IOException unreadable) {
+            return true;
+        }
+    }
+
     static CommandSpec all() {
-        CommandSpec all = failing(CommandSpec.create().name(ConfigurationCommand.NAME));
+        CommandSpec all = failing(CommandSpec.create().name("aplomb " + ConfigurationCommand.NAME));
+        all.addOption(CliOptions.help());
         all.usageMessage()
                 .description(
-                        "Show, compare and change the configuration files of all machines. A"
-                                + " change applies to all named machines or to none. NAME is a file"
-                                + " name such as haproxy.cfg; it may be omitted if there is only one.")
+                        "Show, compare and change configuration files. A change reaches all its machines or none. NAME is a file name such as haproxy.cfg.")
+                .footer(
+                        "%nWithout NAME, show, history, diff and rollback concern the cluster's resources and properties, and so does apply with an XML file (--dry-run shows its effects). See also: aplomb pcs config --help")
                 .synopsisSubcommandLabel("COMMAND");
-        add(
-                all,
-                command(
-                        LIST,
-                        "List the configurations of all machines and their last changes.",
-                        "0",
-                        ""));
+        add(all, command(LIST, "List the files of all machines, with their state.", "0", ""));
         add(
                 all,
                 on(
                         command(
                                 SHOW,
-                                "Print the active text, or that of a version.",
+                                "Print the current text, or that of a version.",
                                 "0..2",
-                                "[NAME] VERSION")));
+                                "NAME [VERSION]")));
         add(all, on(command(HISTORY, "List the versions, newest first.", "0..1", "NAME")));
         add(
                 all,
                 on(
                         command(
                                 DIFF,
-                                "Show the last change, the changes since a version, or those between"
-                                        + " two versions.",
+                                "Show the last change, the changes since a version, or those between two versions.",
                                 "0..3",
-                                "[NAME] VERSION")));
+                                "NAME [VERSION]")));
         add(
                 all,
                 on(
                         command(
                                 CHECK,
-                                "Validate a file and show what it would change, without applying it."
-                                        + " - is standard input.",
+                                "Validate a file and show what it would change. - is standard input.",
                                 "1..2",
                                 "FILE [NAME]")));
         add(
                 all,
-                why(on(
-                                command(
-                                        APPLY,
-                                        "Apply a file to all named machines, or to none. - is standard input.",
-                                        "1..2",
-                                        "FILE [NAME]")))
-                        .addOption(
-                                OptionSpec.builder(SEEN)
-                                        .type(int.class)
-                                        .arity("1")
-                                        .paramLabel("VERSION")
-                                        .description(
-                                                "Apply only if this version is still active and the other machines"
-                                                        + " have the same text.")
-                                        .build()));
+                changing(
+                        command(
+                                APPLY,
+                                "Roll a file out to the machines that have the same text as this one.",
+                                "1..2",
+                                "FILE [NAME]")));
         add(
                 all,
-                why(
-                        on(
-                                command(
-                                        ROLL_BACK,
-                                        "Roll back to an older version.",
-                                        "1..2",
-                                        "[NAME] VERSION"))));
+                changing(
+                        command(
+                                ROLLBACK,
+                                "Roll out the texts of the previous version, or of another.",
+                                "0..2",
+                                "NAME [VERSION]")));
+        add(
+                all,
+                command(
+                        OVERRIDE,
+                        "Activate a file on this machine only, even without quorum.",
+                        "1..2",
+                        "FILE [NAME]"));
+        add(
+                all,
+                command(
+                        REVERT,
+                        "Replace an edited or overridden file by the current version.",
+                        "0..1",
+                        "NAME"));
         return all;
     }
 
@@ -124,13 +170,37 @@ final class ConfigurationSpec {
                         .arity("1")
                         .splitRegex(",")
                         .paramLabel("MACHINE")
-                        .description("The target machines, such as lb1,lb2 (default: this one).")
+                        .description("The machines, such as lb1,lb2.")
                         .build());
     }
 
-    private static CommandSpec why(CommandSpec command) {
-        return command.addOption(
-                CliOptions.text("-m", WHY, "WHY", "The reason to record in the history."));
+    private static CommandSpec changing(CommandSpec command) {
+        return on(command)
+                .addOption(
+                        CliOptions.text("-m", WHY, "WHY", "The reason to record in the history."))
+                .addOption(
+                        number(
+                                SEEN,
+                                "VERSION",
+                                "Change nothing unless this is the current version."))
+                .addOption(
+                        number(
+                                WATCH,
+                                "SECONDS",
+                                "How long each machine must stay healthy (default: 8; 0 checks only the reload)."))
+                .addOption(
+                        OptionSpec.builder(FORCE)
+                                .description("Replace locally modified files, and keep copies.")
+                                .build());
+    }
+
+    private static OptionSpec number(String name, String label, String about) {
+        return OptionSpec.builder(name)
+                .type(int.class)
+                .arity("1")
+                .paramLabel(label)
+                .description(about)
+                .build();
     }
 
     private static CommandSpec failing(CommandSpec command) {

@@ -1,10 +1,12 @@
 package io.aplomb.daemon.config;
 
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.host.control.ControlSocketDirectory;
 import io.aplomb.host.control.ManagedService;
 import io.aplomb.host.control.ProcessRegistry;
 import io.aplomb.host.control.ProcessStatusReport;
+import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.process.StateLocation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,8 +14,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Finds this user's local processes that were started with configuration files, through their
@@ -28,7 +30,7 @@ public final class ConfiguredProcesses {
     private ConfiguredProcesses() {}
 
     /**
-     * Returns the configuration documents of this machine.
+     * Returns the configuration documents of this machine, for use while no daemon is running.
      *
      * @param name the machine's name
      * @param environment locates its processes and the history directory
@@ -36,6 +38,15 @@ public final class ConfiguredProcesses {
      */
     public static MachineDocuments machine(String name, Map<String, String> environment)
             throws IOException {
+        LocalFiles files = files(environment);
+        return new LocalDocuments(
+                name,
+                files,
+                () -> ClusterDocuments.withoutNode(name, StateDirectory.of(environment), files),
+                InstantSource.system());
+    }
+
+    static LocalFiles files(Map<String, String> environment) throws IOException {
         Path state =
                 StateLocation.of(environment)
                         .orElseThrow(
@@ -45,13 +56,11 @@ public final class ConfiguredProcesses {
         // Another user's process could name a file that its user may not read, and obtain it
         // through this process.
         ControlSocketDirectory sockets = new ControlSocketDirectory(environment);
-        return new LocalDocuments(
-                name,
+        return new LocalFiles(
                 state.resolve("documents"),
                 () -> find(sockets, ProcessRegistry.entries(environment)),
-                CompletableFuture.delayedExecutor(
-                        FileDocument.TIME_TO_CONFIRM.toMillis(), TimeUnit.MILLISECONDS),
-                InstantSource.system());
+                AtomicWriter.DISK,
+                Ticker.SYSTEM);
     }
 
     /** A process that has dropped privileges may be compromised: only registered files count. */
@@ -83,6 +92,19 @@ public final class ConfiguredProcesses {
         return found;
     }
 
+    private static Set<String> problemsOf(ProcessStatusReport status) {
+        Set<String> problems = new TreeSet<>();
+        for (ProxyStatus proxy : status.proxies()) {
+            proxy.backends().stream()
+                    .filter(backend -> backend.status().equals("DOWN"))
+                    .forEach(backend -> problems.add("backend " + backend.name() + " is down"));
+        }
+        status.virtualIps().stream()
+                .filter(router -> router.state().equals("FAULT"))
+                .forEach(router -> problems.add(router.name() + " is in the FAULT state"));
+        return problems;
+    }
+
     private record ControlSocketProcess(ManagedService service, String component, long processId)
             implements ReloadableProcess {
 
@@ -99,6 +121,11 @@ public final class ConfiguredProcesses {
         @Override
         public ActionOutcome reload() throws IOException {
             return service.reload();
+        }
+
+        @Override
+        public Set<String> problems() throws IOException {
+            return problemsOf(service.status());
         }
     }
 }

@@ -1,8 +1,9 @@
 package io.aplomb.daemon.config;
 
+import io.aplomb.base.TextTable;
 import io.aplomb.console.backend.Platform.Document;
-import io.aplomb.console.backend.Platform.DocumentName;
 import io.aplomb.console.backend.Platform.Version;
+import io.aplomb.daemon.config.MachineDocuments.FileStatus;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -21,23 +22,27 @@ final class DocumentTable {
 
     private DocumentTable() {}
 
-    static String documents(List<Document> documents) {
+    static String documents(List<FileStatus> files) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("MACHINE", "NAME", "VERSION", "SINCE", "BY", "WHY"));
-        for (Document document : documents) {
-            List<String> row =
-                    new ArrayList<>(List.of(document.name().machine(), document.name().name()));
-            row.addAll(row(document.current()));
-            rows.add(row);
+        rows.add(List.of("MACHINE", "NAME", "VERSION", "STATE"));
+        for (FileStatus file : files) {
+            Document document = file.document();
+            int version = document.current().number();
+            rows.add(
+                    List.of(
+                            document.name().machine(),
+                            document.name().name(),
+                            version == 0 ? "-" : String.valueOf(version),
+                            file.state().lines().findFirst().orElse("up to date")));
         }
-        return text(rows);
+        return TextTable.of(rows);
     }
 
     static String versions(List<Version> versions) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("VERSION", "SINCE", "BY", "WHY"));
         versions.forEach(version -> rows.add(row(version)));
-        return text(rows);
+        return TextTable.of(rows);
     }
 
     private static List<String> row(Version version) {
@@ -49,30 +54,12 @@ final class DocumentTable {
     }
 
     /** Returns the header line of a diff. */
-    static String title(DocumentName document, int number, List<Version> versions) {
-        String name = document.name() + " version " + number;
+    static String title(String document, int number, List<Version> versions) {
+        String name = document + " version " + number;
         return versions.stream()
                 .filter(version -> version.number() == number)
                 .map(version -> name + "\t" + TIME.format(Instant.ofEpochMilli(version.atMs())))
                 .findFirst()
                 .orElse(name);
-    }
-
-    private static String text(List<List<String>> rows) {
-        int[] widths = new int[rows.getFirst().size()];
-        for (List<String> row : rows) {
-            for (int i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
-            }
-        }
-        StringBuilder text = new StringBuilder();
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < widths.length; i++) {
-                line.append(row.get(i)).repeat(' ', widths[i] - row.get(i).length() + 2);
-            }
-            text.append(line.toString().stripTrailing()).append('\n');
-        }
-        return text.toString();
     }
 }

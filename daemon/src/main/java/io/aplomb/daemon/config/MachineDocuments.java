@@ -8,35 +8,48 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The configuration documents of one machine, local or remote. A change has two phases, so that
- * several machines apply it or none does: it is activated, then confirmed once all the others have
- * activated it too. An {@link IOException} means that the machine does not respond or has no such
- * document; its message is suitable for the operator. Thread-safe.
+ * The configuration documents as one machine, local or remote, sees them. The message of an {@link
+ * IOException} is suitable for the operator. Thread-safe.
  */
 public interface MachineDocuments {
+    /**
+     * A file of the machine.
+     *
+     * @param state empty if the file is as the document requires, and no change is in progress
+     */
+    record FileStatus(Document document, String state) {}
+
+    /**
+     * The state of a change.
+     *
+     * @param outcome its result if it is finished, and otherwise its current step
+     */
+    record Progress(boolean finished, ActionOutcome outcome) {}
 
     /** Returns the machine's name. */
     String name();
 
-    /** Returns the documents of its running processes. */
-    List<Document> documents() throws IOException;
+    /** Returns the files of its running processes. */
+    List<FileStatus> documents() throws IOException;
 
     /** Returns the versions of a document, newest first. */
     List<Version> versions(String document) throws IOException;
 
-    /** Returns the text of a version, or of the active one. */
+    /** Returns the machine's text in a version, or in the current one. */
     String text(String document, Optional<Integer> version) throws IOException;
 
     /** Validates a text without applying it. */
     ActionOutcome check(String document, String text) throws IOException;
 
-    /** Activates a text, or leaves everything unchanged. */
-    PrepareResult begin(String document, ConfigChange change) throws IOException;
+    /** Begins a rollout, which continues without the caller, and returns its id. */
+    String begin(String document, ChangeRequest request) throws IOException;
 
-    /**
-     * Finishes a pending change.
-     *
-     * @param keep true to commit it, false to roll it back
-     */
-    ActionOutcome end(String document, String change, boolean keep) throws IOException;
+    /** Waits a few seconds at most for a rollout to finish, and returns its state. */
+    Progress progress(String document, String change) throws IOException;
+
+    /** Validates a text and puts it into this machine's file, without the store. */
+    ActionOutcome override(String document, String text) throws IOException;
+
+    /** Replaces a modified file by the text that the document requires, and keeps a copy. */
+    ActionOutcome revert(String document) throws IOException;
 }

@@ -3,6 +3,7 @@ package io.aplomb.daemon.config;
 import io.aplomb.api.platform.ActionOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
 
 /** A running process that uses a configuration document. */
 interface ReloadableProcess {
@@ -23,4 +24,12 @@ interface ReloadableProcess {
      * @throws IOException if the process does not respond
      */
     ActionOutcome reload() throws IOException;
+
+    /**
+     * Returns what is unhealthy now, such as {@code backend app is down}. A problem keeps its text
+     * while it lasts.
+     *
+     * @throws IOException if the process does not respond
+     */
+    Set<String> problems() throws IOException;
 }

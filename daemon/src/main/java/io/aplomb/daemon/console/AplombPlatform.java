@@ -84,11 +84,7 @@ public final class AplombPlatform implements Platform {
         this.cluster = new ClusterActions(nodeClient);
         this.services = ConsoleRpcServices.of(environment);
         this.machine = new LocalStatusCache(self, environment);
-        this.documents =
-                new ConfigDocuments(
-                        this::machines,
-                        warning -> LOG.warn("{}", warning),
-                        () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        this.documents = new ConfigDocuments(this::machines, warning -> LOG.warn("{}", warning));
         this.diagnosis =
                 new FindingsCache(environment, self, machines(_ -> true, this::askIfReachable));
     }
@@ -336,11 +332,17 @@ public final class AplombPlatform implements Platform {
     /** Returns configuration access for every machine. Calls to unreachable ones fail at once. */
     private List<MachineDocuments> machines() throws IOException {
         List<MachineDocuments> machines = new ArrayList<>();
-        for (MachineStatus status : snapshot().machines()) {
+        PlatformSnapshot now = snapshot();
+        for (MachineStatus status : now.machines()) {
             String name = status.name();
+            // Only the daemon can reach the cluster's store.
+            Transport transport =
+                    name.equals(self) && now.cluster() != null
+                            ? this::askDaemon
+                            : this::askIfReachable;
             machines.add(
                     ConfigRpc.remote(
-                            name, arguments -> askIfReachable(name, configRequest(arguments))));
+                            name, arguments -> transport.ask(name, configRequest(arguments))));
         }
         return machines;
     }

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests {@code aplomb configuration} against a running load balancer, following its documentation
- * page.
+ * Tests {@code aplomb config} against a running load balancer, following its documentation page.
  */
 @Timeout(240)
 @SystemTest

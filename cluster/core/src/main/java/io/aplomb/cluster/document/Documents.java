@@ -1,10 +1,12 @@
 package io.aplomb.cluster.document;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The state machine of all documents. Pure and immutable.
@@ -35,6 +37,28 @@ public record Documents(Map<String, VersionedDocument> byName) {
     /** Returns the document with the given name. */
     public Optional<VersionedDocument> find(String name) {
         return Optional.ofNullable(byName.get(name));
+    }
+
+    /** Returns one line for each file of a member that is not as its document requires. */
+    public List<String> deviations(Predicate<String> isMember) {
+        List<String> lines = new ArrayList<>();
+        byName.forEach(
+                (name, document) ->
+                        document.deviations()
+                                .forEach(
+                                        (machine, reason) -> {
+                                            if (isMember.test(machine)) {
+                                                lines.add(
+                                                        "%s on %s: %s"
+                                                                .formatted(
+                                                                        name,
+                                                                        machine,
+                                                                        reason.lines()
+                                                                                .findFirst()
+                                                                                .orElse("")));
+                                            }
+                                        }));
+        return lines;
     }
 
     /** Applies a command to the named document. */

@@ -110,9 +110,7 @@ final class LiveNode implements ClusterNode {
             Consumer<Long> superseded)
             throws IOException, GeneralSecurityException {
         this.self = known.name();
-        this.renewal = new NodeCertificateRenewal(state, known, InstantSource.system());
-        boolean _ = membership.find(self).map(renewal::renewIfDue).orElse(false);
-        ClusterIdentity identity = renewal.identity();
+        this.renewal = renewedIfDue(state, known, membership);
         this.savedMembership = membership;
         this.superseded = superseded;
         this.settings = settings;
@@ -157,7 +155,7 @@ final class LiveNode implements ClusterNode {
             confirmOthersIfRecovered(membership);
             this.messages =
                     new LinkEventHandler(
-                            identity,
+                            renewal.identity(),
                             settings.links(),
                             loop,
                             events,
@@ -179,6 +177,13 @@ final class LiveNode implements ClusterNode {
         loop.start();
         store.start();
         Thread _ = Thread.ofPlatform().name("warmup").daemon().start(LiveNode::warmUp);
+    }
+
+    private static NodeCertificateRenewal renewedIfDue(
+            Path state, ClusterIdentity identity, Membership membership) {
+        var renewal = new NodeCertificateRenewal(state, identity, InstantSource.system());
+        boolean _ = membership.find(identity.name()).map(renewal::renewIfDue).orElse(false);
+        return renewal;
     }
 
     /** The operator who started a generation has confirmed that the other nodes are down. */

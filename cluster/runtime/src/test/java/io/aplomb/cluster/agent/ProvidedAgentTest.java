@@ -40,6 +40,7 @@ class ProvidedAgentTest {
         Map<String, String> valid = Map.of("file", file.toString());
         assertThat(fixture.run("f", FLAG, "monitor", Map.of()).rc()).isEqualTo(Ocf.NOT_CONFIGURED);
         assertThat(fixture.run("f", FLAG, "monitor", valid).rc()).isEqualTo(Ocf.NOT_RUNNING);
+        assertThat(fixture.run("f", FLAG, "promote", valid).rc()).isEqualTo(Ocf.GENERIC_ERROR);
         assertThat(fixture.run("f", FLAG, "start", valid).rc()).isZero();
         assertThat(fixture.hold("f").stop().toString()).contains("/bin/rm");
         assertThat(fixture.run("f", FLAG, "promote", valid).rc()).isZero();

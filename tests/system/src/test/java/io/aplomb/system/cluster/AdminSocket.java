@@ -54,7 +54,7 @@ public final class AdminSocket {
     }
 
     /** Returns the same socket with another timeout for each command. */
-    AdminSocket within(Duration limit) {
+    public AdminSocket within(Duration limit) {
         return new AdminSocket(machine, limit);
     }
 

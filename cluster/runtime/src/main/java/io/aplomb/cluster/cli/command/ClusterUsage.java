@@ -17,7 +17,7 @@ public final class ClusterUsage {
                     Map.entry("cluster", "Sets up, starts, stops and joins the cluster."),
                     Map.entry(
                             "config",
-                            "The cluster's configuration as a whole, its history and its changes."),
+                            "Configuration files and the cluster's configuration: history and changes."),
                     Map.entry("constraint", "Location, ordering and colocation constraints."),
                     Map.entry("host", "Authenticates other machines before they join the cluster."),
                     Map.entry("node", "Nodes: standby, maintenance, attributes."),

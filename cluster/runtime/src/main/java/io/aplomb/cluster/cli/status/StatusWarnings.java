@@ -41,6 +41,10 @@ final class StatusWarnings {
             UnguardedResources unguarded = UnguardedResources.of(node.state());
             unguarded.byNode().keySet().forEach(name -> warnings.add(unguarded.explain(name)));
             warnings.addAll(twoNodeWarnings(snapshot, membership));
+            warnings.addAll(
+                    node.state()
+                            .documents()
+                            .deviations(machine -> membership.find(machine).isPresent()));
         }
         return warnings;
     }

@@ -4,6 +4,7 @@ import io.aplomb.cluster.agent.ActionResult;
 import io.aplomb.cluster.agent.AgentCall;
 import io.aplomb.cluster.agent.AgentContext;
 import io.aplomb.cluster.agent.EmergencyStopPlan;
+import io.aplomb.cluster.agent.Failure;
 import io.aplomb.cluster.agent.InvalidParameterException;
 import io.aplomb.cluster.agent.MonitorResult;
 import io.aplomb.cluster.agent.ResourceAgent;
@@ -30,6 +31,9 @@ public final class FlagAgent implements ResourceAgent {
 
     @Override
     public ActionResult promote(AgentContext context) throws IOException {
+        if (!Files.exists(file(context))) {
+            return Failure.error("it is not running");
+        }
         Files.writeString(
                 file(context), "primary " + context.cluster().routes().getFirst().epoch());
         return ActionResult.DONE;
