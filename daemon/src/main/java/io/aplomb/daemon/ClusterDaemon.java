@@ -152,6 +152,10 @@ final class ClusterDaemon implements AutoCloseable {
         }
     }
 
+    ClusterDocuments documents() {
+        return documents;
+    }
+
     /** Returns the lifecycle of this machine's node. */
     public NodeLifecycle lifecycle() {
         return lifecycle;

@@ -72,6 +72,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                                                                 .toArray(ComponentStatus[]::new))),
                         InstantSource.system());
         cluster.lifecycle().followRoutes(components::routes);
+        cluster.documents().host(components);
         this.socket = ControlSocket.openHosted(environment, "cluster", new ClusterDaemonService());
         LOG.info("the daemon is listening on {}", settings.state().socket());
     }

@@ -88,6 +88,11 @@ public final class ClusterDocuments implements AutoCloseable {
                                 .unstarted(() -> repeat(this::supervise)));
     }
 
+    /** Lets rollouts start and stop the components of the configuration directory. */
+    public void host(ConfigDirectory directory) {
+        files.host(directory);
+    }
+
     /** Starts the threads, which are idle while no node is running. */
     public void start() {
         threads.forEach(Thread::start);

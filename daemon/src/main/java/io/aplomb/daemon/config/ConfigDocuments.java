@@ -106,6 +106,24 @@ public final class ConfigDocuments {
         return new Selection(machine(asked), document, new ChangeRequest.Targets(on, responding));
     }
 
+    /**
+     * Like {@link #select}, but first adds the document to those of the named machines that do not
+     * have it yet.
+     */
+    Selection selectOrAdd(Optional<String> name, String file, List<String> on) throws IOException {
+        String wanted = name.orElse(String.valueOf(Path.of(file).getFileName()));
+        for (String named : on) {
+            MachineDocuments machine = machine(named);
+            try {
+                boolean _ = machine.add(wanted);
+            } catch (IOException unavailable) {
+                // A machine that has the file already may be offline, and catches up later.
+                warnings.accept("%s: %s".formatted(named, unavailable.getMessage()));
+            }
+        }
+        return select(name, file, on);
+    }
+
     /** Like {@link #select}, for this machine only. */
     Selection selectHere(Optional<String> name, String file) throws IOException {
         MachineDocuments here = machines.get().getFirst();
@@ -125,7 +143,8 @@ public final class ConfigDocuments {
             return wanted;
         }
         if (names.isEmpty()) {
-            throw new IOException("no running process has a configuration file");
+            throw new IOException(
+                    "no running process has a configuration file; put the first one into /etc/aplomb and reload the service or, in a cluster, apply it with --on MACHINE,...");
         }
         if (name.isEmpty() && names.size() == 1) {
             return names.getFirst();

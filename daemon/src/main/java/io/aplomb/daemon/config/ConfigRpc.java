@@ -21,6 +21,7 @@ public final class ConfigRpc {
     private static final String LIST = "list";
     private static final String VERSIONS = "versions";
     private static final String TEXT = "text";
+    private static final String ADD = "add";
     private static final String CHECK = "check";
     private static final String BEGIN = "begin";
     private static final String PROGRESS = "progress";
@@ -67,6 +68,7 @@ public final class ConfigRpc {
                                     argument.equals(ACTIVE_VERSION)
                                             ? Optional.empty()
                                             : Optional.of(Integer.valueOf(argument)));
+                    case ADD -> machine.add(document);
                     case CHECK -> machine.check(document, argument);
                     case BEGIN ->
                             machine.begin(document, GSON.fromJson(argument, ChangeRequest.class));
@@ -117,6 +119,11 @@ public final class ConfigRpc {
                     TEXT,
                     document,
                     version.map(String::valueOf).orElse(ACTIVE_VERSION));
+        }
+
+        @Override
+        public boolean add(String document) throws IOException {
+            return ask(Boolean.class, ADD, document);
         }
 
         @Override

@@ -106,8 +106,9 @@ public final class ConfigurationCommand {
             case ConfigurationSpec.APPLY -> {
                 String file = operands.removeFirst();
                 String why = command.matchedOptionValue(ConfigurationSpec.WHY, "");
+                String text = read(file);
                 yield change(
-                        command, documents.select(name(operands), file, on), read(file), 0, why);
+                        command, documents.selectOrAdd(name(operands), file, on), text, 0, why);
             }
             case ConfigurationSpec.ROLLBACK -> rollBack(command, on, operands);
             case ConfigurationSpec.OVERRIDE -> {

@@ -60,7 +60,9 @@ record LocalDocuments(
         return status(
                 file,
                 document,
-                state.isEmpty() && file.processes().isEmpty() ? "not in use" : state);
+                state.isEmpty() && (file.processes().isEmpty() || file.language().isEmpty())
+                        ? "not in use"
+                        : state);
     }
 
     private FileStatus status(
@@ -111,6 +113,11 @@ record LocalDocuments(
             throw new IOException("no process on %s runs with '%s'".formatted(name, document));
         }
         return file;
+    }
+
+    @Override
+    public boolean add(String document) throws IOException {
+        return files.add(stores.run(), document, clock.millis());
     }
 
     @Override

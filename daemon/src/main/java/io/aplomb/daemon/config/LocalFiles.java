@@ -7,6 +7,7 @@ import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +41,8 @@ final class LocalFiles {
     /** Why the last attempt to reconcile a file failed, by name. */
     private final Map<String, String> failures = new ConcurrentHashMap<>();
 
+    private volatile @Nullable ConfigDirectory hosted;
+
     private record Key(DocumentStore store, String document) {}
 
     /**
@@ -54,6 +58,11 @@ final class LocalFiles {
         this.processes = processes;
         this.disk = disk;
         this.ticker = ticker;
+    }
+
+    /** Lets changes start and stop the components of the daemon's configuration directory. */
+    void host(ConfigDirectory configuration) {
+        hosted = configuration;
     }
 
     /** Returns the store that this machine uses outside a cluster. */
@@ -112,7 +121,67 @@ final class LocalFiles {
                                                 name, new ManagedFile(name, path, "", List.of())));
             }
         }
+        ConfigDirectory configuration = hosted;
+        if (configuration != null && store.isShared()) {
+            addComponents(configuration, store, files);
+        }
         return files;
+    }
+
+    /** Replaces the processes of the directory's files by their components. */
+    private void addComponents(
+            ConfigDirectory configuration, DocumentStore store, Map<String, ManagedFile> files)
+            throws IOException {
+        for (Map.Entry<String, Path> each : configuration.files().entrySet()) {
+            String name = each.getKey();
+            Path path = each.getValue();
+            ManagedFile known = files.get(name);
+            if (known == null
+                    ? isAwaitingFirstText(store, name, path)
+                    : known.path().equals(path)) {
+                String language = known == null ? "" : known.language();
+                ReloadableProcess component =
+                        new HostedComponent(name, configuration, () -> usersOf(path));
+                files.put(name, new ManagedFile(name, path, language, List.of(component)));
+            }
+        }
+    }
+
+    private static boolean isAwaitingFirstText(DocumentStore store, String name, Path path)
+            throws IOException {
+        return Files.notExists(path, LinkOption.NOFOLLOW_LINKS)
+                && store.known()
+                        .find(name)
+                        .map(document -> document.current().texts().get(store.self()))
+                        .filter(String::isEmpty)
+                        .isPresent();
+    }
+
+    private List<ReloadableProcess> usersOf(Path path) {
+        return inUse().values().stream()
+                .filter(file -> file.path().equals(path))
+                .flatMap(file -> file.processes().stream())
+                .toList();
+    }
+
+    /**
+     * Enters a file that the configuration directory does not have yet into its document, with the
+     * empty text. A rollout can then create the file, and a failed one removes it again.
+     *
+     * @return false if the daemon has no component for the name, or the file exists
+     */
+    boolean add(DocumentStore store, String name, long nowMs) throws IOException {
+        ConfigDirectory configuration = hosted;
+        Path path = configuration == null ? null : configuration.files().get(name);
+        if (path == null
+                || !store.isShared()
+                || !Files.notExists(path, LinkOption.NOFOLLOW_LINKS)
+                || inUse().containsKey(name)) {
+            return false;
+        }
+        Files.createDirectories(path.resolveSibling(""));
+        store.submit(name, new DocumentCommand.Import(store.self(), "", nowMs));
+        return store.latest().find(name).isPresent();
     }
 
     /** Returns why a file was last found not to be as its document requires; empty if it was. */

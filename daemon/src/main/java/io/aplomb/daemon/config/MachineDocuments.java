@@ -38,6 +38,13 @@ public interface MachineDocuments {
     /** Returns the machine's text in a version, or in the current one. */
     String text(String document, Optional<Integer> version) throws IOException;
 
+    /**
+     * Prepares the machine for the first text of a file in its daemon's configuration directory.
+     *
+     * @return false if the machine has the file, cannot run it, or is not in a cluster
+     */
+    boolean add(String document) throws IOException;
+
     /** Validates a text without applying it. */
     ActionOutcome check(String document, String text) throws IOException;
 

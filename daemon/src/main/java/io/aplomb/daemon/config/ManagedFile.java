@@ -1,6 +1,7 @@
 package io.aplomb.daemon.config;
 
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.NamedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,8 +31,13 @@ record ManagedFile(String name, Path path, String language, List<ReloadableProce
         return DocumentEncoding.decode(bytes());
     }
 
+    /** For a component of the daemon, the empty text stands for a file that does not exist. */
     void write(String text, AtomicWriter disk) throws IOException {
-        disk.write(path, encode(text));
+        if (text.isEmpty() && processes.stream().anyMatch(HostedComponent.class::isInstance)) {
+            AtomicFile.delete(path);
+        } else {
+            disk.write(path, encode(text));
+        }
     }
 
     private byte[] encode(String text) throws IOException {

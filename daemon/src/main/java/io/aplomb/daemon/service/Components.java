@@ -1,26 +1,35 @@
 package io.aplomb.daemon.service;
 
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.route.Route;
 import io.aplomb.balancer.service.DataPlane;
+import io.aplomb.base.Check;
+import io.aplomb.daemon.config.ConfigDirectory;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.watchdog.VrrpSupervisor;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The components of a machine, one for each file that the configuration directory can hold. The
  * failure of one does not affect the others. Thread-safe.
  */
-public final class Components {
+public final class Components implements ConfigDirectory {
     /** The default configuration directory. */
     public static final Path DEFAULT_DIRECTORY = Path.of("/etc/aplomb");
+
+    private static final String CONSOLE_FILE = "console.conf";
 
     private final Path directory;
 
@@ -30,6 +39,7 @@ public final class Components {
     private final List<ComponentSupervisor> all = new ArrayList<>();
 
     private final List<BalancerComponent> balancers = new ArrayList<>();
+    private final Map<String, ComponentSupervisor> byFile = new HashMap<>();
     private final ComponentSupervisor virtualIps;
 
     /** The daemon, as its components see it. The methods are not called before {@link #apply}. */
@@ -69,7 +79,7 @@ public final class Components {
                         "keepalived.conf",
                         new VirtualIpComponent(vrrp, host::hasNode, environment));
         add("monitoring", "mon.cf", new MonitorComponent(environment));
-        add("console", "console.conf", new ConsoleComponent(environment, host::platform));
+        add("console", CONSOLE_FILE, new ConsoleComponent(environment, host::platform));
     }
 
     private ComponentSupervisor add(String name, String file, Component component) {
@@ -77,6 +87,7 @@ public final class Components {
                 new ComponentSupervisor(
                         name, directory.resolve(file), component, Components::after);
         all.add(supervisor);
+        byFile.put(file, supervisor);
         return supervisor;
     }
 
@@ -88,6 +99,29 @@ public final class Components {
     /** Reads the configuration directory, and starts, reloads and stops components accordingly. */
     public void apply() {
         all.forEach(ComponentSupervisor::apply);
+    }
+
+    /** Omits the console's file, for which an empty text does not mean "not configured". */
+    @Override
+    public Map<String, Path> files() throws IOException {
+        Path real = Files.exists(directory) ? directory.toRealPath() : directory.toAbsolutePath();
+        return byFile.keySet().stream()
+                .filter(file -> !file.equals(CONSOLE_FILE))
+                .collect(Collectors.toMap(file -> file, real::resolve));
+    }
+
+    @Override
+    public ActionOutcome apply(String name) {
+        ComponentSupervisor supervisor = Check.present(byFile.get(name), name);
+        supervisor.apply();
+        return supervisor
+                .status()
+                .map(
+                        status ->
+                                new ActionOutcome(
+                                        status.state() == ComponentStatus.State.RUNNING,
+                                        status.detail()))
+                .orElse(new ActionOutcome(true, ""));
     }
 
     /**

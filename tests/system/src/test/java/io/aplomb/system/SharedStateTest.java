@@ -21,6 +21,15 @@ class SharedStateTest {
     private static final String PASSWORD = "correct-horse-4711";
     private static final String MON_CF = "hostgroup %s 127.0.0.1\n";
 
+    private static final String HAPROXY_CFG =
+            """
+            frontend web
+                mode http
+                timeout client 5s
+                bind %s:80
+                http-request return content-type text/plain string served
+            """;
+
     /** Nine restarts of a node, on a machine that may be busy. */
     private static final Duration ROTATION_LIMIT = Duration.ofMinutes(4);
 
@@ -38,6 +47,7 @@ class SharedStateTest {
             form(lab);
             useSecret(lab);
             rotateKeys(lab);
+            startBalancers(lab);
             rollOut(lab);
             removeMember(lab);
             try (Stream<Path> files = Files.walk(directory)) {
@@ -125,6 +135,27 @@ class SharedStateTest {
                 .toList();
     }
 
+    /** The first file starts a component, and one that fails leaves nothing behind. */
+    private void startBalancers(ClusterLab lab) throws Exception {
+        LabMachine n1 = lab.machine("n1");
+        LabMachine n2 = lab.machine("n2");
+        Path file =
+                Files.writeString(
+                        directory.resolve("haproxy.cfg"), HAPROXY_CFG.formatted(n1.address()));
+        String[] apply = {"config", "apply", file.toString(), "--on", "n1,n2", "--watch", "0"};
+        assertThat(lab.run(n1, apply).output())
+                .as("only n1 has the address")
+                .contains("The change was not made.", "n2: ");
+        for (LabMachine machine : List.of(n1, n2)) {
+            assertThat(machine.run("test", "-e", "/etc/aplomb/haproxy.cfg").exitCode()).isOne();
+            assertThat(machine.run("curl", "-s", "http://" + n1.address()).output()).isEmpty();
+        }
+
+        Files.writeString(file, HAPROXY_CFG.formatted(""));
+        assertThat(lab.runOrFail(n1, apply)).contains("is active on n1, n2.");
+        assertThat(n1.runChecked("curl", "-s", "http://" + n2.address())).isEqualTo("served");
+    }
+
     private void rollOut(ClusterLab lab) throws Exception {
         LabMachine n1 = lab.machine("n1");
         LabMachine n3 = lab.machine("n3");
@@ -149,7 +180,13 @@ class SharedStateTest {
                 "three files are up to date",
                 () -> {
                     String list = lab.runOrFail(machine, "config", "list");
-                    return list.lines().filter(line -> line.endsWith("up to date")).count() == 3;
+                    return list.lines()
+                                    .filter(
+                                            line ->
+                                                    line.contains("mon.cf")
+                                                            && line.endsWith("up to date"))
+                                    .count()
+                            == 3;
                 });
     }
 
