@@ -2,6 +2,7 @@ package io.aplomb.balancer.transport;
 
 import io.aplomb.balancer.model.SocketAccess;
 import io.aplomb.balancer.netty.NativeSocket;
+import io.aplomb.host.file.PinnedFile;
 import io.netty.channel.unix.DomainSocketAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,31 +97,46 @@ final class UnixSocketFile {
         }
     }
 
-    /** Sets the owner and permissions of the bound file. */
+    /**
+     * Sets the owner and permissions of the bound file. Its directory often belongs to the data
+     * plane's user, so links are not followed.
+     */
     void setAccess(SocketAccess access) throws IOException {
-        identity = attributes(bound).fileKey();
-        if (access.uid() >= 0) {
-            Files.setAttribute(bound, "unix:uid", access.uid());
-        }
-        if (access.gid() >= 0) {
-            Files.setAttribute(bound, "unix:gid", access.gid());
-        }
-        setOwners(access.user(), access.group());
-        if (access.mode() >= 0) {
-            Files.setPosixFilePermissions(bound, permissions(access.mode()));
+        try (PinnedFile pinned = PinnedFile.of(bound)) {
+            BasicFileAttributes found =
+                    Files.readAttributes(pinned.path(), BasicFileAttributes.class);
+            if (!found.isOther()) {
+                throw new IOException(bound + " was replaced by another file");
+            }
+            identity = found.fileKey();
+            setAccess(pinned.path(), access);
         }
     }
 
-    private void setOwners(@Nullable String user, @Nullable String group) throws IOException {
-        UserPrincipalLookupService names = bound.getFileSystem().getUserPrincipalLookupService();
+    private static void setAccess(Path file, SocketAccess access) throws IOException {
+        if (access.uid() >= 0) {
+            Files.setAttribute(file, "unix:uid", access.uid());
+        }
+        if (access.gid() >= 0) {
+            Files.setAttribute(file, "unix:gid", access.gid());
+        }
+        setOwners(file, access.user(), access.group());
+        if (access.mode() >= 0) {
+            Files.setPosixFilePermissions(file, permissions(access.mode()));
+        }
+    }
+
+    private static void setOwners(Path file, @Nullable String user, @Nullable String group)
+            throws IOException {
+        UserPrincipalLookupService names = file.getFileSystem().getUserPrincipalLookupService();
         String principal = "user " + user;
         try {
             if (user != null) {
-                Files.setOwner(bound, names.lookupPrincipalByName(user));
+                Files.setOwner(file, names.lookupPrincipalByName(user));
             }
             principal = "group " + group;
             if (group != null) {
-                Files.getFileAttributeView(bound, PosixFileAttributeView.class)
+                Files.getFileAttributeView(file, PosixFileAttributeView.class)
                         .setGroup(names.lookupPrincipalByGroupName(group));
             }
         } catch (UserPrincipalNotFoundException unknown) {

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.observability.log;
 
+import io.aplomb.host.file.PinnedFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -29,7 +30,10 @@ final class RingFile {
     private RingFile(Path path, int sizeBytes) throws IOException {
         this.path = path;
         this.sizeBytes = sizeBytes;
-        this.file = new RandomAccessFile(path.toFile(), "rw");
+        // Root opens it, in a directory that may belong to the data plane's user.
+        try (PinnedFile pinned = PinnedFile.of(path)) {
+            this.file = new RandomAccessFile(pinned.path().toFile(), "rw");
+        }
     }
 
     /**

@@ -1,0 +1,56 @@
+package io.aplomb.host.file;
+
+import io.aplomb.linux.Descriptors;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * A reference to a file that this process has just created, in a directory that another user may be
+ * able to modify. That user could replace the file by a link, and so direct a later {@code chown},
+ * {@code chmod} or {@code open} to any other file. Operations on {@link #path} cannot be
+ * redirected.
+ */
+public final class PinnedFile implements Closeable {
+    private static final String IDENTITY = "unix:dev,ino,nlink";
+
+    private final int descriptor;
+
+    private PinnedFile(int descriptor) {
+        this.descriptor = descriptor;
+    }
+
+    /**
+     * Pins a file without opening it for reading or writing.
+     *
+     * @throws IOException if it does not exist, or is a symbolic link or one of several hard links
+     */
+    public static PinnedFile of(Path file) throws IOException {
+        PinnedFile pinned = new PinnedFile(Descriptors.openPath(file.toString()));
+        try {
+            Map<String, Object> found = Files.readAttributes(pinned.path(), IDENTITY);
+            if (!found.equals(Files.readAttributes(file, IDENTITY, LinkOption.NOFOLLOW_LINKS))
+                    || !Integer.valueOf(1).equals(found.get("nlink"))) {
+                throw new FileSystemException(file.toString(), null, "was replaced by a link");
+            }
+            return pinned;
+        } catch (IOException refused) {
+            pinned.close();
+            throw refused;
+        }
+    }
+
+    /** Returns a path that leads to the file until {@link #close}, even if it is renamed. */
+    public Path path() {
+        return Path.of("/proc/self/fd/" + descriptor);
+    }
+
+    @Override
+    public void close() throws IOException {
+        Descriptors.close(descriptor);
+    }
+}
