@@ -2,6 +2,7 @@ package io.aplomb.host.events;
 
 import io.aplomb.api.event.Event;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -13,6 +14,9 @@ import java.util.Optional;
 
 /** Reads recorded events. */
 public final class EventHistory {
+
+    /** A compromised data plane can make its files any size, since it has them open. */
+    private static final int MAX_JOURNAL_BYTES = 16 << 20;
 
     private EventHistory() {}
 
@@ -29,19 +33,21 @@ public final class EventHistory {
                 try (DirectoryStream<Path> files =
                         Files.newDirectoryStream(path, "*" + EventFile.SUFFIX)) {
                     for (Path file : files) {
-                        read(file, events);
+                        read(file, MAX_JOURNAL_BYTES, events);
                     }
                 }
             } else {
-                read(path, events);
+                read(path, Integer.MAX_VALUE, events);
             }
         }
         return events;
     }
 
-    private static void read(Path file, List<Event> events) throws IOException {
-        // Decode leniently: a line may be truncated within a character.
-        events.addAll(parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+    private static void read(Path file, int maxBytes, List<Event> events) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            // Decode leniently: a line may be truncated within a character.
+            events.addAll(parse(new String(in.readNBytes(maxBytes), StandardCharsets.UTF_8)));
+        }
     }
 
     /** Parses events, one per line. */

@@ -6,6 +6,7 @@ import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
 import io.aplomb.api.event.Measurement;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -52,6 +53,17 @@ class EventJournalTest {
                             assertThat(event.at().boot()).isNotEmpty();
                             assertThat(event.at().monotonicNs()).isLessThan(System.nanoTime());
                         });
+    }
+
+    @Test
+    void file_enlargedByItsProcess_isReadOnlyInPart() throws IOException {
+        try (EventJournal journal = open("proxy")) {
+            journal.emit(EventKind.PROCESS_STOPPED, "proxy", "");
+        }
+        try (var file = new RandomAccessFile(directory + "/proxy.2" + EventFile.SUFFIX, "rw")) {
+            file.setLength(3L << 30);
+        }
+        assertThat(read()).hasSize(1);
     }
 
     @Test
