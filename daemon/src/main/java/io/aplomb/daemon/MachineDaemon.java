@@ -11,6 +11,7 @@ import io.aplomb.daemon.watchdog.VrrpSupervisor;
 import io.aplomb.host.control.ControlSocket;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.control.RuntimeDirectory;
+import io.aplomb.host.process.ChildEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -38,7 +39,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
      */
     MachineDaemon(DaemonSettings settings, Path configuration, EventSink events)
             throws IOException {
-        Map<String, String> environment = settings.environment();
+        Map<String, String> environment = ChildEnvironment.of(settings.environment());
         Path state = settings.state().path();
         VrrpSupervisor vrrp = new VrrpSupervisor(state, environment);
         try {

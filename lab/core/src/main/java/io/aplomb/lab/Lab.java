@@ -15,6 +15,7 @@ import io.aplomb.lab.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,6 +40,9 @@ import java.util.function.Consumer;
  * when the lab is closed or this process exits. Thread-safe.
  */
 public final class Lab implements AutoCloseable {
+    /** A daemon accepts this file only if other users cannot read it. */
+    private static final String JOIN_TOKEN = "/etc/aplomb/token";
+
     private static final Path APLOMB_LINKS = Path.of("root/usr/local/bin");
 
     /** Environment variable that names a directory shared by all machines, like a SAN disk. */
@@ -129,7 +133,11 @@ public final class Lab implements AutoCloseable {
         Path disk = settings.directory().resolve(plan.name());
         new FileSource.Text(topology.hostsFile()).copyTo(disk.resolve("root/etc/hosts"));
         for (PlacedFile file : plan.files()) {
-            file.source().copyTo(disk.resolve("root" + file.path()));
+            Path target = disk.resolve("root" + file.path());
+            file.source().copyTo(target);
+            if (file.path().equals(JOIN_TOKEN)) {
+                Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rw-------"));
+            }
         }
         Path links = Files.createDirectories(disk.resolve(APLOMB_LINKS));
         var _ = Files.createSymbolicLink(links.resolve("aplomb"), settings.aplomb());

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.service;
 
 import io.aplomb.balancer.engine.RouteTable;
+import io.aplomb.host.process.ChildEnvironment;
 import io.aplomb.host.rpc.DescriptorConnection;
 import io.aplomb.host.rpc.Message;
 import io.aplomb.host.rpc.Operation;
@@ -73,7 +74,7 @@ final class WorkerProcess implements RpcClient {
         String build = WorkerCommand.buildOnDisk();
         List<String> arguments = WorkerCommand.arguments(deployment, standAlone, temporary);
         List<Landlock.Rule> runtime = WorkerCommand.rules(deployment.setup(), temporary);
-        List<String> environment = Processes.environment();
+        List<String> environment = ChildEnvironment.entries();
         Set<Integer> inherited = standAlone ? deployment.confinement().descriptors() : Set.of();
         int listening = UnixSockets.bind(socket);
         try {

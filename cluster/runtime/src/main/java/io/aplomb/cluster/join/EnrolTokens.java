@@ -1,11 +1,13 @@
 package io.aplomb.cluster.join;
 
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.process.ChildEnvironment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -14,6 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Store of a machine's authentication tokens. Thread-safe within a process; the files are read on
@@ -31,7 +36,8 @@ public final class EnrolTokens {
     /** File in which a provisioning system places a token shared by all its machines. */
     public static final Path PROVISIONED = Path.of("/etc/aplomb/token");
 
-    private static final String VARIABLE = "APLOMB_TOKEN";
+    private static final Logger LOG = LoggerFactory.getLogger(EnrolTokens.class);
+
     private static final String ONE_TIME_FILE = "enrol.token";
     private static final String OUTGOING_FILE = "tokens";
     private static final int MAX_TOKENS = 100;
@@ -87,8 +93,26 @@ public final class EnrolTokens {
         List<String> candidates = new ArrayList<>();
         oneTime().forEach(one -> candidates.add(one.token()));
         variable().ifPresent(candidates::add);
-        first(provisioned).ifPresent(candidates::add);
+        if (isProvisionedPrivately()) {
+            first(provisioned).ifPresent(candidates::add);
+        }
         return candidates.stream().filter(token -> EnrolToken.name(token).equals(name)).findFirst();
+    }
+
+    /** A token that every user can read would make each of them root on the whole cluster. */
+    private boolean isProvisionedPrivately() throws IOException {
+        if (!Files.exists(provisioned)) {
+            return false;
+        }
+        Set<PosixFilePermission> mode = Files.getPosixFilePermissions(provisioned);
+        if (mode.contains(PosixFilePermission.OTHERS_READ)
+                || mode.contains(PosixFilePermission.OTHERS_WRITE)) {
+            LOG.warn(
+                    "{} is not accepted, because every user has access to it; write a new token with mode 600",
+                    provisioned);
+            return false;
+        }
+        return true;
     }
 
     /** Marks a token as used, which removes it if it is a one-time token. */
@@ -121,7 +145,8 @@ public final class EnrolTokens {
     }
 
     private Optional<String> variable() {
-        return Optional.ofNullable(environment.get(VARIABLE)).filter(token -> !token.isBlank());
+        return Optional.ofNullable(environment.get(ChildEnvironment.TOKEN))
+                .filter(token -> !token.isBlank());
     }
 
     private Optional<String> line(String host) throws IOException {

@@ -335,6 +335,17 @@ class EnrolTest {
     }
 
     @Test
+    void provisionedToken_thatEveryUserCanRead_isNotAccepted() throws Exception {
+        EnrolTokens tokens = tokens("one", Map.of());
+        Path file = Files.writeString(directory.resolve("provisioned"), "a word\n");
+
+        Files.setAttribute(file, "unix:mode", 0644);
+        assertThat(tokens.accepted("")).isEmpty();
+        Files.setAttribute(file, "unix:mode", 0600);
+        assertThat(tokens.accepted("")).contains("a word");
+    }
+
+    @Test
     void outgoingTokens_followTheirPrecedence() throws Exception {
         EnrolTokens plain = tokens("one", Map.of());
         EnrolTokens variable = tokens("one", Map.of("APLOMB_TOKEN", "variable"));

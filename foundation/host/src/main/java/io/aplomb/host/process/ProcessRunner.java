@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +39,7 @@ public final class ProcessRunner {
     private static final long BACKGROUND_OUTPUT_MS = TimeUnit.MINUTES.toMillis(10);
 
     private final List<String> arguments;
-    private final Map<String, String> environment = new HashMap<>(System.getenv());
+    private final Map<String, String> environment = ChildEnvironment.of(System.getenv());
     private String directory = Command.CURRENT_DIRECTORY;
     private byte[] input = new byte[0];
     private int keptBytes;
