@@ -2,12 +2,15 @@ package io.aplomb.daemon.config;
 
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.daemon.watchdog.VrrpSupervisor;
 import io.aplomb.host.control.ControlSocketDirectory;
 import io.aplomb.host.control.ManagedService;
 import io.aplomb.host.control.ProcessRegistry;
 import io.aplomb.host.control.ProcessStatusReport;
+import io.aplomb.host.file.ConfigurationCheck;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.process.StateLocation;
+import io.aplomb.vip.cli.EmbeddedVrrp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -58,14 +61,15 @@ public final class ConfiguredProcesses {
         ControlSocketDirectory sockets = new ControlSocketDirectory(environment);
         return new LocalFiles(
                 state.resolve("documents"),
-                () -> find(sockets, ProcessRegistry.entries(environment)),
+                () -> find(sockets, environment),
                 AtomicWriter.DISK,
                 Ticker.SYSTEM);
     }
 
     /** A process that has dropped privileges may be compromised: only registered files count. */
     private static List<ConfiguredProcess> find(
-            ControlSocketDirectory sockets, List<ProcessRegistry.Entry> registered) {
+            ControlSocketDirectory sockets, Map<String, String> environment) {
+        List<ProcessRegistry.Entry> registered = ProcessRegistry.entries(environment);
         List<ConfiguredProcess> found = new ArrayList<>();
         for (ControlSocketDirectory.Running running : sockets.running()) {
             ProcessStatusReport process = running.status();
@@ -74,19 +78,12 @@ public final class ConfiguredProcesses {
                 found.add(
                         new ConfiguredProcess(
                                 language,
-                                process.configuration().stream()
-                                        .map(Path::of)
-                                        .filter(
-                                                file ->
-                                                        registered.stream()
-                                                                .anyMatch(
-                                                                        entry ->
-                                                                                entry.covers(file)))
-                                        .toList(),
+                                registeredFiles(process, registered),
                                 new ControlSocketProcess(
                                         running.service(),
                                         process.component(),
-                                        process.processId())));
+                                        process.processId(),
+                                        environment)));
             }
         }
         return found;
@@ -105,7 +102,23 @@ public final class ConfiguredProcesses {
         return problems;
     }
 
-    private record ControlSocketProcess(ManagedService service, String component, long processId)
+    private static List<Path> registeredFiles(
+            ProcessStatusReport process, List<ProcessRegistry.Entry> registered) {
+        List<ProcessRegistry.Entry> own =
+                registered.stream()
+                        .filter(entry -> entry.component().equals(process.component()))
+                        .toList();
+        return process.configuration().stream()
+                .map(Path::of)
+                .filter(file -> own.stream().anyMatch(entry -> entry.covers(file)))
+                .toList();
+    }
+
+    private record ControlSocketProcess(
+            ManagedService service,
+            String component,
+            long processId,
+            Map<String, String> environment)
             implements ReloadableProcess {
 
         @Override
@@ -115,7 +128,11 @@ public final class ConfiguredProcesses {
 
         @Override
         public ActionOutcome check(Path file, byte[] content) throws IOException {
-            return service.check(file, content);
+            // The watchdog has a small heap, and holds the lease and the virtual IPs.
+            return VrrpSupervisor.isWatchdog(StateDirectory.of(environment).path(), processId)
+                    ? ConfigurationCheck.run(
+                            List.of(file), () -> EmbeddedVrrp.check(file, content, environment))
+                    : service.check(file, content);
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.aplomb.daemon.watchdog;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.cluster.watchdog.WatchdogProgram;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -57,6 +58,11 @@ public final class VrrpSupervisor {
     /** Returns the program that the node must use as its watchdog process. */
     public WatchdogProgram program() {
         return program;
+    }
+
+    /** Returns whether a PID is that of a watchdog process of the state directory. */
+    public static boolean isWatchdog(Path state, long pid) {
+        return Files.exists(VrrpConnection.socket(state, (int) pid));
     }
 
     private boolean isShared(int pid) {

@@ -7,6 +7,7 @@ import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +26,13 @@ class ConsoleRolesTest {
                 timeout client 5s
             frontend f
                 bind 127.0.0.1:8080
+            """;
+
+    private static final String VCL =
+            """
+            vcl 4.1;
+            import std;
+            backend origin { .host = "127.0.0.1"; .port = "8080"; }
             """;
 
     @TempDir Path directory;
@@ -76,6 +84,50 @@ class ConsoleRolesTest {
         assertThat(ask(operator, "/configurations"))
                 .contains("keepalived.conf")
                 .doesNotContain("own.cfg");
+    }
+
+    @Test
+    void operator_getsNoSecretFromTheDataPlane() throws Exception {
+        machine.write("haproxy.cfg", PROXY);
+        machine.write("default.vcl", VCL);
+        machine.write("console.conf", "");
+        machine.start("env", "APLOMB_TOKEN=" + SECRET, Launcher.built().toString(), "daemon");
+        String operator = token("operator");
+
+        assertThat(check(operator, "haproxy.cfg", PROXY + " \"x${APLOMB_TOKEN}y\"\n"))
+                .contains("\"done\":false", "xy")
+                .doesNotContain(SECRET);
+        assertThat(
+                        machine.run(
+                                "cat /proc/$(pgrep -x haproxy -P $(pgrep -of 'jar daemon'))/environ"))
+                .contains("PATH=")
+                .doesNotContain(SECRET);
+
+        // The verdict alone would reveal a file, one character at a time.
+        String _ =
+                machine.run(
+                        "echo %s | install -m 600 -o $(id -u aplomb || id -u nobody) /dev/stdin /run/key"
+                                .formatted(SECRET));
+        String guess =
+                VCL + "sub vcl_init { if (std.fileread(\"%s\") ~ \"^%s\") { return (fail); } }\n";
+        assertThat(check(operator, "default.vcl", guess.formatted("/etc/passwd", "root")))
+                .contains("\"done\":false");
+        assertThat(check(operator, "default.vcl", guess.formatted("/run/key", "hunt")))
+                .contains("\"done\":true");
+        assertThat(check(operator, "default.vcl", VCL + "bnid")).contains("bnid");
+    }
+
+    @Test
+    void operator_cannotExhaustTheWatchdog() throws Exception {
+        machine.write("keepalived.conf", VirtualIp.router(100, ""));
+        machine.write("console.conf", "");
+        machine.start();
+        List<String> watchdogs = machine.watchdogs();
+
+        String text = "~SEQ(a,1,1000) ~SEQ(b,1,300) x $a $b\n" + "x y\n".repeat(200_000);
+        assertThat(check(token("operator"), "keepalived.conf", text)).contains("\"done\"");
+
+        assertThat(machine.watchdogs()).hasSize(1).isEqualTo(watchdogs);
     }
 
     private String token(String role) throws IOException {

@@ -100,7 +100,7 @@ public abstract class ProcessHost implements VclHost {
     @Override
     public final byte @Nullable [] readFile(String path) {
         try {
-            byte[] bytes = NamedFiles.read(Path.of(path));
+            byte[] bytes = NamedFiles.readForProgram(Path.of(path));
             return bytes.length > MAX_FILE_BYTES ? null : bytes;
         } catch (IOException | InvalidPathException _) {
             return null;

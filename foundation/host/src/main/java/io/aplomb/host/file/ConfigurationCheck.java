@@ -97,13 +97,8 @@ public final class ConfigurationCheck {
         if (other && !readPrivateFile) {
             otherFiles.add(file);
         }
-        Duration left = Duration.ofNanos(deadlineNs - System.nanoTime());
-        if (!left.isPositive()) {
-            throw NamedFiles.refusal(file, "the check takes too long");
-        }
         try {
-            NamedFiles.Content content = NamedFiles.read(file, remainingBytes, left);
-            remainingBytes -= content.bytes().length;
+            NamedFiles.Content content = readWithinLimits(file);
             readPrivateFile |= other && !content.worldReadable();
             return content.bytes();
         } catch (AccessDeniedException denied) {
@@ -111,6 +106,24 @@ public final class ConfigurationCheck {
             readPrivateFile |= other;
             throw denied;
         }
+    }
+
+    byte[] readPublic(Path file) throws IOException {
+        NamedFiles.Content content = readWithinLimits(file);
+        if (!content.worldReadable()) {
+            throw new AccessDeniedException(file.toString());
+        }
+        return content.bytes();
+    }
+
+    private NamedFiles.Content readWithinLimits(Path file) throws IOException {
+        Duration left = Duration.ofNanos(deadlineNs - System.nanoTime());
+        if (!left.isPositive()) {
+            throw NamedFiles.refusal(file, "the check takes too long");
+        }
+        NamedFiles.Content content = NamedFiles.read(file, remainingBytes, left);
+        remainingBytes -= content.bytes().length;
+        return content;
     }
 
     private String restrict(String report) {

@@ -81,6 +81,17 @@ public final class NamedFiles {
                 : read(file, MAX_BYTES, TIMEOUT).bytes();
     }
 
+    /**
+     * Like {@link #read(Path)}, for a program that can compute with the content. During a {@link
+     * ConfigurationCheck}, a file that not every user may read is refused, because the verdicts of
+     * repeated checks would reveal it.
+     */
+    public static byte[] readForProgram(Path file) throws IOException {
+        return ConfigurationCheck.isRunning()
+                ? ConfigurationCheck.current().readPublic(file)
+                : read(file);
+    }
+
     static Content read(Path file, int maxBytes, Duration timeout) throws IOException {
         return within(timeout, file, () -> content(file, maxBytes));
     }
