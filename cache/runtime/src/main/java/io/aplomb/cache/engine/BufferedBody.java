@@ -1,7 +1,6 @@
 package io.aplomb.cache.engine;
 
 import io.aplomb.balancer.routing.cache.BodySource;
-import io.aplomb.vip.vrrp.router.State;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

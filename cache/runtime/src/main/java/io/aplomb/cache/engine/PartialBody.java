@@ -2,7 +2,6 @@ package io.aplomb.cache.engine;
 
 import io.aplomb.balancer.routing.cache.BodySource;
 import io.aplomb.cache.rules.ByteRange;
-import io.aplomb.vip.vrrp.router.State;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 

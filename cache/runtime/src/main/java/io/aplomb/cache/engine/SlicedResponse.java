@@ -9,7 +9,6 @@ import io.aplomb.cache.rules.ByteRange;
 import io.aplomb.cache.rules.Storability;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
-import io.aplomb.vip.vrrp.router.State;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Function;
 import java.util.regex.Matcher;

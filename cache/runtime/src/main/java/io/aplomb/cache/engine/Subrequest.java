@@ -5,7 +5,6 @@ import io.aplomb.balancer.routing.cache.CacheClient;
 import io.aplomb.balancer.routing.cache.Fetch;
 import io.aplomb.cache.policy.ClientRequest;
 import io.aplomb.http.HttpHead;
-import io.aplomb.vip.vrrp.router.State;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

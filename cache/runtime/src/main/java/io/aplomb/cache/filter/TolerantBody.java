@@ -1,7 +1,6 @@
 package io.aplomb.cache.filter;
 
 import io.aplomb.balancer.routing.cache.BodySource;
-import io.aplomb.vip.vrrp.router.State;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,6 @@
 package io.aplomb.cache.store;
 
 import io.aplomb.balancer.routing.cache.BodySource;
-import io.aplomb.vip.vrrp.router.State;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.aplomb.balancer.expr.value;
 
-
 /**
  * Expansion of the replacement string of a {@code replace-} action or of {@code regsub}, in which
  * {@code \0} to {@code \9} refer to groups.

@@ -29,7 +29,6 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
-import io.aplomb.vip.lvs.pool.Pool.Target;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Objects;
