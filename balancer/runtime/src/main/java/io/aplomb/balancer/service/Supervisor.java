@@ -294,7 +294,7 @@ final class Supervisor {
         }
         PrivilegedFileSet current = Preparation.watchedFiles(trusted, distrusted());
         renewed = renewed.with(current);
-        if (workers.tell(WorkerProtocol.FILES, accepted.files().with(renewed))) {
+        if (workers.send(WorkerProtocol.FILES, accepted.files().with(renewed))) {
             watched = current;
         }
     }
@@ -433,7 +433,7 @@ final class Supervisor {
     }
 
     void accept(boolean enabled) {
-        boolean _ = workers.tell(WorkerProtocol.ACCEPT, new WorkerProtocol.Accept(enabled));
+        boolean _ = workers.send(WorkerProtocol.ACCEPT, new WorkerProtocol.Accept(enabled));
     }
 
     /** Closes the listening sockets, and lets the processes finish their connections. */
@@ -441,7 +441,7 @@ final class Supervisor {
         ending = true;
         programs.drain();
         sockets.release();
-        boolean _ = workers.tell(WorkerProtocol.DRAIN, Operation.EMPTY);
+        boolean _ = workers.send(WorkerProtocol.DRAIN, Operation.EMPTY);
         workerExited();
     }
 

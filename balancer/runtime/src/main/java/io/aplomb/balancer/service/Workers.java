@@ -103,7 +103,7 @@ final class Workers {
         }
     }
 
-    /** Starts a process. If it serves, the previous one is told to finish its connections. */
+    /** Starts a process. If it serves, the previous one finishes its connections. */
     Applied start(Deployment deployment, ListeningSockets sockets) throws IOException {
         Path temporary = TemporaryDirectory.create("aplomb-libraries-");
         try {
@@ -194,7 +194,7 @@ final class Workers {
     }
 
     /** Sends a request to the process that serves, if any. Returns whether it was answered. */
-    <Q> boolean tell(Operation<Q, Operation.Empty> operation, Q request) {
+    <Q> boolean send(Operation<Q, Operation.Empty> operation, Q request) {
         WorkerProcess worker = serving.get();
         try {
             return worker != null && worker.call(operation, request).equals(EMPTY);
