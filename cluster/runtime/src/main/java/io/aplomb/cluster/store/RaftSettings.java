@@ -113,7 +113,9 @@ final class RaftSettings {
 
     private static void snapshots(RaftProperties to) {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(to, true);
-        RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(to, 1000);
+        // A restarted daemon replays up to this many entries, and must do so within daemon-timeout
+        // even on an overloaded machine.
+        RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(to, 200);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(to, 2);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(
                 to, false); // keeps shutdown fast; the log has all entries
