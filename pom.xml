@@ -33,6 +33,8 @@
         <module>virtual-ip/runtime</module>
         <module>cluster/core</module>
         <module>cluster/runtime</module>
+        <module>databases/core</module>
+        <module>databases/runtime</module>
         <module>monitoring/core</module>
         <module>monitoring/runtime</module>
         <module>doctor</module>
@@ -78,6 +80,7 @@
         <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
         <nullaway.version>0.14.3</nullaway.version>
         <picocli.version>4.7.7</picocli.version>
+        <postgresql.version>42.7.15</postgresql.version>
         <prometheus.version>1.10.0</prometheus.version>
         <protobuf.version>4.36.2</protobuf.version>
         <ratis.version>3.3.0</ratis.version>
@@ -180,6 +183,16 @@
             </dependency>
             <dependency>
                 <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-databases-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-databases-runtime</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
                 <artifactId>aplomb-monitoring-core</artifactId>
                 <version>${project.version}</version>
             </dependency>
@@ -237,6 +250,18 @@
                 <artifactId>netty-tcnative-boringssl-static</artifactId>
                 <version>${netty-tcnative.version}</version>
                 <classifier>linux-x86_64</classifier>
+            </dependency>
+            <dependency>
+                <groupId>org.postgresql</groupId>
+                <artifactId>postgresql</artifactId>
+                <version>${postgresql.version}</version>
+                <exclusions>
+                    <!-- Annotations that are not needed at run time. -->
+                    <exclusion>
+                        <groupId>org.checkerframework</groupId>
+                        <artifactId>checker-qual</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>com.github.ben-manes.caffeine</groupId>

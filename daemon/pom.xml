@@ -50,6 +50,10 @@
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-databases-runtime</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
             <artifactId>aplomb-monitoring-runtime</artifactId>
         </dependency>
         <dependency>

@@ -52,6 +52,8 @@ class ArchitectureTest {
                     entry("virtual-ip/runtime", List.of("virtual-ip/core", HOST)),
                     entry("cluster/core", FOR_CORE),
                     entry("cluster/runtime", List.of("cluster/core", HOST)),
+                    entry("databases/core", FOR_CORE),
+                    entry("databases/runtime", List.of("databases/core", "cluster/runtime")),
                     entry("monitoring/core", FOR_CORE),
                     entry("monitoring/runtime", List.of("monitoring/core", HOST)),
                     entry("console", List.of(API)),
@@ -60,7 +62,7 @@ class ArchitectureTest {
                             List.of(
                                     "balancer/runtime",
                                     "virtual-ip/runtime",
-                                    "cluster/runtime",
+                                    "databases/runtime",
                                     "monitoring/runtime")),
                     entry("daemon", List.of("doctor", "console")),
                     entry("lab/core", List.of(HOST)),
@@ -76,6 +78,7 @@ class ArchitectureTest {
                     "cache/core",
                     "virtual-ip/core",
                     "cluster/core",
+                    "databases/core",
                     "monitoring/core");
 
     /** Libraries that only compute. The build checks the use of the JDK with forbidden-apis. */

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param departed the certificate ids of former members
  * @param routes where each resource serves
  * @param secrets the encrypted secrets, by name
+ * @param resourceStates the states that agents keep, by resource
  */
 public record ClusterState(
         Element cib,
@@ -52,7 +53,8 @@ public record ClusterState(
         AlertLog alertLog,
         Set<String> departed,
         RouteTable routes,
-        Map<String, StoredSecret> secrets) {
+        Map<String, StoredSecret> secrets,
+        Map<String, ResourceState> resourceStates) {
 
     /** Number of configuration versions kept. */
     static final int MAX_HISTORY = 100;
@@ -68,6 +70,7 @@ public record ClusterState(
         fencings = List.copyOf(fencings);
         beingFenced = Collections.unmodifiableSet(new TreeSet<>(beingFenced));
         secrets = Collections.unmodifiableMap(new TreeMap<>(secrets));
+        resourceStates = Collections.unmodifiableMap(new TreeMap<>(resourceStates));
         departed = Collections.unmodifiableSet(new TreeSet<>(departed));
     }
 
@@ -88,6 +91,7 @@ public record ClusterState(
                 AlertLog.EMPTY,
                 Set.of(),
                 RouteTable.EMPTY,
+                Map.of(),
                 Map.of());
     }
 
@@ -161,6 +165,7 @@ public record ClusterState(
         private Set<String> departed;
         private RouteTable routes;
         private Map<String, StoredSecret> secrets;
+        private Map<String, ResourceState> resourceStates;
 
         Draft(ClusterState from) {
             cib = from.cib;
@@ -178,6 +183,7 @@ public record ClusterState(
             departed = from.departed;
             routes = from.routes;
             secrets = from.secrets;
+            resourceStates = from.resourceStates;
         }
 
         ClusterState state() {
@@ -196,7 +202,8 @@ public record ClusterState(
                     alertLog,
                     departed,
                     routes,
-                    secrets);
+                    secrets,
+                    resourceStates);
         }
     }
 
@@ -266,6 +273,10 @@ public record ClusterState(
 
     ClusterState withSecrets(Map<String, StoredSecret> changed) {
         return changed(draft -> draft.secrets = changed);
+    }
+
+    ClusterState withResourceState(String resource, ResourceState changed) {
+        return changed(draft -> draft.resourceStates = with(resourceStates, resource, changed));
     }
 
     ClusterState withLeader(String node, long since) {

@@ -224,6 +224,17 @@ public sealed interface Command {
     }
 
     /**
+     * Replaces the state that the agent of a resource keeps. Refused unless its version is the
+     * successor of the current one, or 1 if there is none.
+     */
+    record SetResourceState(String resource, ResourceState state) implements Command {
+        @Override
+        public int requiredVersion() {
+            return ClusterVersion.SHARED_STATE;
+        }
+    }
+
+    /**
      * Records that alerts were delivered.
      *
      * @param offsets for each recipient, the number of the last record delivered

@@ -34,6 +34,10 @@ public final class StateCodec {
                 .resources()
                 .forEach((resource, entry) -> out.addRoutes(write(resource, entry)));
         state.secrets().forEach((name, secret) -> out.addSecrets(RecordCodec.write(name, secret)));
+        state.resourceStates()
+                .forEach(
+                        (name, each) ->
+                                out.addResourceStates(ResourceStateCodec.write(name, each)));
         return out.build().toByteArray();
     }
 
@@ -59,6 +63,12 @@ public final class StateCodec {
         it.getRoutesList().forEach(each -> routes.put(each.getResource(), read(each)));
         Map<String, StoredSecret> secrets = new LinkedHashMap<>();
         it.getSecretsList().forEach(each -> secrets.put(each.getName(), RecordCodec.read(each)));
+        Map<String, ResourceState> resourceStates = new LinkedHashMap<>();
+        it.getResourceStatesList()
+                .forEach(
+                        each ->
+                                resourceStates.put(
+                                        each.getResource(), ResourceStateCodec.read(each)));
         return new ClusterState(
                 ElementCodec.read(it.getCib()),
                 read(it.getClusterVersion()),
@@ -74,7 +84,8 @@ public final class StateCodec {
                 AlertLogCodec.read(it.getAlertLog()),
                 Set.copyOf(it.getDepartedList()),
                 new RouteTable(it.getLastRouteEpoch(), routes),
-                secrets);
+                secrets,
+                resourceStates);
     }
 
     private static StateProto.ClusterVersion write(ClusterVersion it) {

@@ -113,6 +113,7 @@ public final class StateMachine {
             case Command.ChangeDocument change -> document(state, change);
             case Command.SetSecret set -> Secrets.set(state, set);
             case Command.RemoveSecret remove -> Secrets.remove(state, remove.name());
+            case Command.SetResourceState set -> ResourceState.apply(state, set);
             case Command.AlertsDelivered _ -> accepted(state);
         };
     }

@@ -133,6 +133,7 @@ final class TransitionController {
                 // These are handled elsewhere, or do not affect placement.
             }
             case Command.ReplaceConfiguration _,
+                    Command.SetResourceState _,
                     Command.ChangeMembership _,
                     Command.RequestShutdown _,
                     Command.SetAttribute _,

@@ -63,7 +63,7 @@ public sealed interface StopStep {
     record Marked(String first, String second) implements Target {}
 
     /**
-     * The process named in a PID file, or none if the file does not exist.
+     * The process named in a PID file and its descendants, or none if the file does not exist.
      *
      * @param path an absolute path
      */

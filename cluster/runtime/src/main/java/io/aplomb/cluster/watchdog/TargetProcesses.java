@@ -13,8 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Resolves a {@link StopStep.Target} to the PIDs of its running processes. */
 final class TargetProcesses {
@@ -135,7 +137,12 @@ final class TargetProcesses {
     private static List<Integer> pidFile(Path file) throws IOException {
         try {
             int pid = Integer.parseInt(Files.readString(file).strip());
-            return ProcessTable.find(pid).isPresent() ? List.of(pid) : List.of();
+            Optional<ProcessHandle> process = pid > INIT ? ProcessHandle.of(pid) : Optional.empty();
+            return process.stream()
+                    .flatMap(main -> Stream.concat(Stream.of(main), main.descendants()))
+                    .map(each -> (int) each.pid())
+                    .filter(each -> ProcessTable.running(each).isPresent())
+                    .toList();
         } catch (NoSuchFileException gone) {
             return List.of();
         } catch (NumberFormatException broken) {

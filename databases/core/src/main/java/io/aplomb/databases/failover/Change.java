@@ -1,0 +1,84 @@
+package io.aplomb.databases.failover;
+
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.Voters;
+import java.util.Set;
+
+/**
+ * A node's report or an administrator's request, which {@link Transitions} applies. One with an
+ * epoch has no effect in another epoch. Immutable.
+ */
+public sealed interface Change {
+    /** Changes nothing, apart from the consequences of the current {@link Facts}. */
+    record Advance() implements Change {}
+
+    /** The cluster runs the resource on a node, in the given session. */
+    record Started(String node, long session) implements Change {}
+
+    /** The cluster has stopped the resource on a node. */
+    record Left(String node) implements Change {}
+
+    /** The first primary is prepared. */
+    record Initialized(String identity) implements Change {}
+
+    /** The state of a node's server. */
+    record Report(String node, long epoch, Member.State state, String problem) implements Change {}
+
+    /** A replica has saved writes that the primary does not have. */
+    record Diverged(String node, String description) implements Change {}
+
+    /** The primary's server has exited, or has been sent SIGKILL. */
+    record PrimaryFailed(long epoch, String reason) implements Change {}
+
+    /** No process of the former primary's server is left. */
+    record Restartable(long epoch) implements Change {}
+
+    /** A replica is detached, and stays so until the next epoch. */
+    record Frozen(String node, long epoch, Position position) implements Change {}
+
+    /** The primary changes the {@link Voters}. */
+    record SetVoters(long epoch, Set<String> nodes, boolean synchronous) implements Change {
+        /** Copies the set. */
+        public SetVoters {
+            nodes = Set.copyOf(nodes);
+        }
+    }
+
+    /** The primary accepts writes, and a voter has all of its log if it has to wait for one. */
+    record Opened(long epoch) implements Change {}
+
+    /** The primary accepts no more writes, and its log ends at the position. */
+    record HandedOver(long epoch, Position position) implements Change {}
+
+    /** The primary has kept its role. */
+    record SwitchoverCancelled(long epoch, String reason) implements Change {}
+
+    /**
+     * Requests a {@link Phase.SwitchingOver switchover}.
+     *
+     * @param target empty for the best replica
+     */
+    record Switchover(String target, long drainMs, boolean cut) implements Change {}
+
+    /**
+     * Ends an election that is waiting.
+     *
+     * @param target empty for the best replica, unless it is forced
+     */
+    record Failover(long epoch, String target, boolean force) implements Change {}
+
+    /** Requests work of a replica. */
+    record Request(String node, Member.Request request) implements Change {}
+
+    /** A replica has done the work that was requested. */
+    record Completed(String node, Member.Request request) implements Change {}
+
+    /** Changes an option. */
+    record SetOption(Option option, String value) implements Change {}
+
+    /** Changes the settings of a node. */
+    record SetTags(String node, Member.Tags tags) implements Change {}
+}

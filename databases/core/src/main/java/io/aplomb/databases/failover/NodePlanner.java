@@ -1,0 +1,249 @@
+package io.aplomb.databases.failover;
+
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Member.State;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.ReplicaSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps that bring one node's server into the state that its replica set calls for. Pure, and
+ * not thread-safe.
+ *
+ * <p>The caller performs one step at a time, and reports its outcome. Every step is idempotent, so
+ * a new planner can continue at any point. After a commit of unknown outcome, and at its start, the
+ * caller must commit something before it asks again: a delayed commit could otherwise remove a
+ * voter that has acknowledged since.
+ */
+public final class NodePlanner {
+    private static final long FIRST_RETRY_MS = 250;
+    private static final long MAX_RETRY_MS = 30_000;
+
+    /** Time after which a replica that is not receiving the log is attached again. */
+    private static final long DETACHED_LIMIT_MS = 3_000;
+
+    private static final Step WAIT = new Step.Wait();
+
+    private final String self;
+    private final VoterPlanner voters = new VoterPlanner();
+
+    private long epoch;
+    private boolean electing;
+    private boolean promoted;
+    private Step.@Nullable Follow following;
+    private long attachedAtMs;
+
+    /** A change that follows from the outcome of the last step. */
+    private @Nullable Change pending;
+
+    private String failure = "";
+    private int failures;
+    private long retryAtMs;
+
+    /** Creates the planner of a node. */
+    public NodePlanner(String self) {
+        this.self = self;
+    }
+
+    /**
+     * Returns the next step.
+     *
+     * @param stalled whether a commit has waited for the replica timeout since the last step
+     * @param nowMs a monotonic time
+     */
+    public Step next(ReplicaSet set, Observation server, boolean stalled, long nowMs) {
+        if (set.epoch() != epoch || electing != set.phase() instanceof Phase.Electing) {
+            begin(set);
+        }
+        Change change = pending;
+        if (change != null) {
+            pending = null;
+            return new Step.Commit(change);
+        }
+        boolean primary = set.primary().equals(self);
+        return switch (set.phase()) {
+            case Phase.Initializing _ ->
+                    primary ? attempt(set, new Step.Initialize(), nowMs) : WAIT;
+            case Phase.Electing it -> primary ? formerPrimary(it, server) : freeze(set, it, nowMs);
+            case Phase.Promoting _, Phase.Serving _, Phase.SwitchingOver _ ->
+                    primary ? primary(set, server, stalled, nowMs) : replica(set, server, nowMs);
+        };
+    }
+
+    /** Records that a step has succeeded. */
+    public void succeeded(Step step, long nowMs) {
+        if (step instanceof Step.Promote) {
+            promoted = true;
+        } else if (step instanceof Step.Follow follow) {
+            following =
+                    new Step.Follow(follow.primary(), epoch, follow.voter(), Member.Request.NONE);
+            attachedAtMs = nowMs;
+            if (follow.request() != Member.Request.NONE) {
+                pending = new Change.Completed(self, follow.request());
+            }
+        }
+        if (!(step instanceof Step.Commit)) {
+            forgetFailures();
+        }
+    }
+
+    /** Records that a step on the server has failed. */
+    public void failed(Step step, String reason, long nowMs) {
+        switch (step) {
+            case Step.Promote _ ->
+                    pending = new Change.PrimaryFailed(epoch, "its promotion failed: " + reason);
+            case Step.HandOver _ -> pending = new Change.SwitchoverCancelled(epoch, reason);
+            default -> {
+                following = null;
+                failure = reason;
+                long delayMs = FIRST_RETRY_MS << Math.min(failures++, Byte.SIZE);
+                retryAtMs = nowMs + Math.min(delayMs, MAX_RETRY_MS);
+                if (step instanceof Step.Follow it && it.request() == Member.Request.REJOIN) {
+                    pending = new Change.Completed(self, it.request());
+                }
+            }
+        }
+    }
+
+    private void begin(ReplicaSet set) {
+        epoch = set.epoch();
+        electing = set.phase() instanceof Phase.Electing;
+        promoted = false;
+        following = null;
+        voters.reset();
+        forgetFailures();
+    }
+
+    private void forgetFailures() {
+        failure = "";
+        failures = 0;
+    }
+
+    private Step formerPrimary(Phase.Electing election, Observation server) {
+        if (election.frozen().containsKey(self)) {
+            return WAIT;
+        }
+        if (!(server instanceof Observation.Stopped)) {
+            return new Step.Kill();
+        }
+        return election.restartable() ? WAIT : new Step.Commit(new Change.Restartable(epoch));
+    }
+
+    private Step freeze(ReplicaSet set, Phase.Electing election, long nowMs) {
+        return election.frozen().containsKey(self)
+                ? WAIT
+                : attempt(set, new Step.Freeze(epoch), nowMs);
+    }
+
+    private Step primary(ReplicaSet set, Observation server, boolean stalled, long nowMs) {
+        if (set.phase() instanceof Phase.Promoting && !promoted) {
+            return new Step.Promote(epoch, VoterPlanner.wanted(set));
+        }
+        return switch (server) {
+            case Observation.Stopped _ -> fail("its server has exited");
+            case Observation.Replica _ -> fail("its server has become read-only");
+            case Observation.Unavailable(String problem) ->
+                    set.phase() instanceof Phase.SwitchingOver
+                            ? new Step.Commit(new Change.SwitchoverCancelled(epoch, problem))
+                            : report(set, State.JOINING, problem).orElse(WAIT);
+            case Observation.Primary it -> writable(set, it, stalled, nowMs);
+        };
+    }
+
+    private Step fail(String reason) {
+        return new Step.Commit(new Change.PrimaryFailed(epoch, reason));
+    }
+
+    private Step writable(ReplicaSet set, Observation.Primary server, boolean stalled, long nowMs) {
+        if (set.phase() instanceof Phase.SwitchingOver switchover) {
+            return new Step.HandOver(epoch, switchover);
+        }
+        Optional<Step> change = voters.next(set, server, stalled, nowMs);
+        if (change.isPresent()) {
+            return change.get() instanceof Step.Commit
+                    ? change.get()
+                    : attempt(set, change.get(), nowMs);
+        }
+        if (set.phase() instanceof Phase.Promoting) {
+            Change opened = new Change.Opened(epoch);
+            return server.quorum().required()
+                    ? attempt(set, new Step.CommitWhenReplicated(opened), nowMs)
+                    : new Step.Commit(opened);
+        }
+        return report(set, State.JOINING, server.problem()).orElse(WAIT);
+    }
+
+    private Step replica(ReplicaSet set, Observation server, long nowMs) {
+        Member member = set.member(self);
+        boolean voter = set.voters().nodes().contains(self);
+        if (server instanceof Observation.Replica it && it.streaming()) {
+            attachedAtMs = nowMs;
+        }
+        Step.Follow wanted = new Step.Follow(set.primary(), epoch, voter, member.request());
+        if (server instanceof Observation.Stopped && isAttached(member)) {
+            following = null;
+            return report(set, State.STOPPED, "the server has exited").orElse(WAIT);
+        }
+        if (wanted.equals(following) || awaitsRemoval(set, member)) {
+            Optional<Step> step = attached(set, server, nowMs);
+            if (step.isPresent()) {
+                return step.get();
+            }
+        }
+        if (set.phase() instanceof Phase.SwitchingOver) {
+            return WAIT;
+        }
+        return member.request() == Member.Request.REJOIN ? wanted : attempt(set, wanted, nowMs);
+    }
+
+    /** A voter that is to be stopped waits until the primary no longer relies on it. */
+    private boolean awaitsRemoval(ReplicaSet set, Member member) {
+        Set<String> all = set.voters().nodes();
+        return (member.request() == Member.Request.RESTART
+                        || member.request() == Member.Request.CLONE)
+                && all.contains(self)
+                && !set.settings().blocksWithoutReplica();
+    }
+
+    /** Returns the step of a replica that was attached, or empty if it must be attached again. */
+    private Optional<Step> attached(ReplicaSet set, Observation server, long nowMs) {
+        return switch (server) {
+            case Observation.Stopped _, Observation.Primary _ -> Optional.empty();
+            case Observation.Unavailable(String problem) ->
+                    Optional.of(report(set, set.member(self).state(), problem).orElse(WAIT));
+            case Observation.Replica it when it.streaming() -> {
+                boolean lags = it.lagMs() > set.settings().duration(Option.MAX_LAG).toMillis();
+                State state = lags ? State.LAGGING : State.STREAMING;
+                yield Optional.of(report(set, state, it.problem()).orElse(WAIT));
+            }
+            case Observation.Replica it ->
+                    nowMs - attachedAtMs < DETACHED_LIMIT_MS
+                            ? Optional.of(WAIT)
+                            : report(set, State.JOINING, it.problem());
+        };
+    }
+
+    private static boolean isAttached(Member member) {
+        return member.state() == State.STREAMING || member.state() == State.LAGGING;
+    }
+
+    /** Returns the step, unless the last one has failed and the retry is not due. */
+    private Step attempt(ReplicaSet set, Step step, long nowMs) {
+        if (failures == 0 || nowMs >= retryAtMs) {
+            return step;
+        }
+        return report(set, State.JOINING, failure).orElse(WAIT);
+    }
+
+    private Optional<Step> report(ReplicaSet set, State state, String problem) {
+        Member member = set.member(self);
+        Member.Status known = member.status();
+        boolean current = known.epoch() == epoch || !isAttached(member) || following == null;
+        return known.state() == state && known.problem().equals(problem) && current
+                ? Optional.empty()
+                : Optional.of(new Step.Commit(new Change.Report(self, epoch, state, problem)));
+    }
+}

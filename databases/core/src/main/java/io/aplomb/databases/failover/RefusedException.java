@@ -1,0 +1,10 @@
+package io.aplomb.databases.failover;
+
+/** Thrown when an administrator's request is impossible in the current state of a replica set. */
+public final class RefusedException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    RefusedException(String format, Object argument) {
+        super(format.formatted(argument));
+    }
+}

@@ -1,0 +1,101 @@
+package io.aplomb.databases.failover;
+
+import io.aplomb.databases.model.HistoryEntry.Kind;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.ReplicaSet;
+import java.util.Comparator;
+
+/** The transitions that an administrator requests, and their preconditions. Pure. */
+final class Requests {
+    private Requests() {}
+
+    static ReplicaSet switchover(ReplicaSet set, Change.Switchover it, Facts facts)
+            throws RefusedException {
+        requireManaged(set, facts);
+        if (!(set.phase() instanceof Phase.Serving)) {
+            throw new RefusedException(
+                    "the primary is not serving; see why: aplomb db explain %s", set.name());
+        }
+        String target = it.target().isEmpty() ? bestTarget(set) : it.target();
+        Member member = promotableReplica(set, target);
+        if (!isUpToDate(set, member)) {
+            throw new RefusedException("%s is not streaming within the lag limit", target);
+        }
+        return set.with(new Phase.SwitchingOver(target, it.drainMs(), it.cut()))
+                .withEvent(facts.nowMs(), Kind.SWITCHOVER_STARTED, set.primary(), "to " + target);
+    }
+
+    private static String bestTarget(ReplicaSet set) throws RefusedException {
+        return set.replicas().stream()
+                .filter(each -> each.tags().promotable() && isUpToDate(set, each))
+                .max(
+                        Comparator.comparing((Member each) -> each.status().problem().isEmpty())
+                                .thenComparing(each -> set.voters().nodes().contains(each.node()))
+                                .thenComparing(each -> each.tags().priority()))
+                .map(Member::node)
+                .orElseThrow(
+                        () ->
+                                new RefusedException(
+                                        "no promotable replica of %s is streaming", set.name()));
+    }
+
+    private static boolean isUpToDate(ReplicaSet set, Member member) {
+        return member.state() == Member.State.STREAMING && member.status().epoch() == set.epoch();
+    }
+
+    static ReplicaSet failover(ReplicaSet set, Change.Failover it, Facts facts)
+            throws RefusedException {
+        requireManaged(set, facts);
+        if (!(set.phase() instanceof Phase.Electing known) || it.epoch() != set.epoch()) {
+            throw new RefusedException(
+                    "the set has a primary; to move it: aplomb db switchover %s", set.name());
+        }
+        if (it.force() || !it.target().isEmpty()) {
+            Member member = promotableReplica(set, it.target());
+            if (member.state() == Member.State.OFFLINE
+                    || !known.frozen().containsKey(member.node())) {
+                throw new RefusedException("%s has not reported its position", it.target());
+            }
+        }
+        Phase.Cause cause = it.force() ? Phase.Cause.FORCED : Phase.Cause.MANUAL;
+        return set.with(
+                new Phase.Electing(
+                        cause, known.reason(), it.target(), known.frozen(), known.restartable()));
+    }
+
+    static ReplicaSet work(ReplicaSet set, Change.Request it, Facts facts) throws RefusedException {
+        requireManaged(set, facts);
+        if (replica(set, it.node()).state() == Member.State.OFFLINE) {
+            throw new RefusedException("%s is offline", it.node());
+        }
+        if (set.phase() instanceof Phase.Electing || set.phase() instanceof Phase.SwitchingOver) {
+            throw new RefusedException(
+                    "there is no primary now; see why: aplomb db explain %s", set.name());
+        }
+        return set.withMember(it.node(), each -> each.with(it.request()));
+    }
+
+    private static void requireManaged(ReplicaSet set, Facts facts) throws RefusedException {
+        if (facts.paused()) {
+            throw new RefusedException(
+                    "the set is in maintenance; to end that: aplomb db resume %s", set.name());
+        }
+    }
+
+    private static Member promotableReplica(ReplicaSet set, String node) throws RefusedException {
+        Member member = replica(set, node);
+        if (!member.tags().promotable()) {
+            throw new RefusedException("%s has the setting promote=never", node);
+        }
+        return member;
+    }
+
+    private static Member replica(ReplicaSet set, String node) throws RefusedException {
+        if (node.equals(set.primary())) {
+            throw new RefusedException("%s is the primary", node);
+        }
+        return set.find(node)
+                .orElseThrow(() -> new RefusedException("'%s' is not a member of the set", node));
+    }
+}

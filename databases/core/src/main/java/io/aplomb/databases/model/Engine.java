@@ -1,0 +1,38 @@
+package io.aplomb.databases.model;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/** A kind of database server and its way of replication. */
+public enum Engine {
+    /** PostgreSQL with streaming replication. */
+    POSTGRESQL(5432),
+    /** MariaDB with GTIDs and semi-synchronous replication. */
+    MARIADB(3306),
+    /** MySQL with GTIDs and semi-synchronous replication. */
+    MYSQL(3306),
+    /** Galera Cluster, with one writer. */
+    GALERA(3306);
+
+    private final int defaultPort;
+
+    Engine(int defaultPort) {
+        this.defaultPort = defaultPort;
+    }
+
+    /** Returns the TCP port on which the server usually listens. */
+    public int defaultPort() {
+        return defaultPort;
+    }
+
+    /** Returns the name that users write. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the engine with a {@link #label}. */
+    public static Optional<Engine> of(String label) {
+        return Arrays.stream(values()).filter(each -> each.label().equals(label)).findFirst();
+    }
+}

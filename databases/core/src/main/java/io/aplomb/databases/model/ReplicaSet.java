@@ -1,0 +1,128 @@
+package io.aplomb.databases.model;
+
+import io.aplomb.api.route.Route;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * The committed state of one primary and its replicas. Immutable.
+ *
+ * @param identity the engine's identifier of the data, which all members share; empty until the
+ *     first primary is initialized
+ * @param epoch rises with every election
+ * @param primary the primary of this epoch, which during an election is the former one
+ * @param history the latest events, oldest first
+ */
+public record ReplicaSet(
+        Settings settings,
+        String identity,
+        long epoch,
+        String primary,
+        Phase phase,
+        Voters voters,
+        List<Member> members,
+        List<HistoryEntry> history) {
+
+    /** Every commit carries the whole state, so it must stay small. */
+    private static final int MAX_HISTORY = 100;
+
+    /** Copies the lists. */
+    public ReplicaSet {
+        members = List.copyOf(members);
+        history = List.copyOf(history);
+    }
+
+    /** Returns a set whose primary is yet to be prepared. */
+    public static ReplicaSet create(Settings settings, String primary, List<Member> members) {
+        Voters none = new Voters(Set.of(), false, Position.START);
+        return new ReplicaSet(
+                settings, "", 1, primary, new Phase.Initializing(), none, members, List.of());
+    }
+
+    /** Returns the name of the set. */
+    public String name() {
+        return settings.name();
+    }
+
+    /** Returns the member on a node. */
+    public Optional<Member> find(String node) {
+        return members.stream().filter(each -> each.node().equals(node)).findFirst();
+    }
+
+    /** Returns the member on a node that is known to have one. */
+    public Member member(String node) {
+        return find(node).orElseThrow();
+    }
+
+    /** Returns the members other than the primary. */
+    public List<Member> replicas() {
+        return members.stream().filter(each -> !each.node().equals(primary)).toList();
+    }
+
+    /** Returns the role in which each node gets connections. The others get none. */
+    public Map<String, Route.Role> roles() {
+        Map<String, Route.Role> roles = new TreeMap<>();
+        for (Member each : replicas()) {
+            if (each.state() == Member.State.STREAMING && each.tags().readable()) {
+                roles.put(each.node(), Route.Role.UNPROMOTED);
+            }
+        }
+        if (phase instanceof Phase.Serving) {
+            roles.put(primary, Route.Role.PROMOTED);
+        }
+        return roles;
+    }
+
+    /** Returns a copy with other settings. */
+    public ReplicaSet with(Settings changed) {
+        return new ReplicaSet(changed, identity, epoch, primary, phase, voters, members, history);
+    }
+
+    /** Returns a copy with the identifier of the data. */
+    public ReplicaSet withIdentity(String changed) {
+        return new ReplicaSet(settings, changed, epoch, primary, phase, voters, members, history);
+    }
+
+    /** Returns a copy in another phase. */
+    public ReplicaSet with(Phase changed) {
+        return new ReplicaSet(
+                settings, identity, epoch, primary, changed, voters, members, history);
+    }
+
+    /** Returns a copy with other voters. */
+    public ReplicaSet with(Voters changed) {
+        return new ReplicaSet(settings, identity, epoch, primary, phase, changed, members, history);
+    }
+
+    /** Returns a copy in which each member is replaced. */
+    public ReplicaSet withMembers(UnaryOperator<Member> change) {
+        List<Member> all = members.stream().map(change).toList();
+        return new ReplicaSet(settings, identity, epoch, primary, phase, voters, all, history);
+    }
+
+    /** Returns a copy in which the member on a node is replaced. */
+    public ReplicaSet withMember(String node, UnaryOperator<Member> change) {
+        return withMembers(each -> each.node().equals(node) ? change.apply(each) : each);
+    }
+
+    /** Returns a copy in the next epoch, in which a node is being promoted. */
+    public ReplicaSet withNextEpoch(String winner) {
+        Phase next = new Phase.Promoting();
+        return new ReplicaSet(
+                settings, identity, epoch + 1, winner, next, voters, members, history);
+    }
+
+    /** Returns a copy with one more event. */
+    public ReplicaSet withEvent(long atMs, HistoryEntry.Kind kind, String node, String text) {
+        long number = history.isEmpty() ? 1 : history.getLast().number() + 1;
+        List<HistoryEntry> all = new ArrayList<>(history);
+        all.add(new HistoryEntry(number, atMs, epoch, kind, node, text));
+        List<HistoryEntry> kept = all.subList(Math.max(0, all.size() - MAX_HISTORY), all.size());
+        return new ReplicaSet(settings, identity, epoch, primary, phase, voters, members, kept);
+    }
+}

@@ -1,0 +1,169 @@
+package io.aplomb.databases.model;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.aplomb.databases.model.proto.ReplicaSetProto;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The protobuf form of a {@link ReplicaSet}, in which the cluster's store keeps it. */
+public final class ReplicaSetCodec {
+    private ReplicaSetCodec() {}
+
+    /** Encodes a set. */
+    public static ByteString encode(ReplicaSet set) {
+        ReplicaSetProto.ReplicaSet.Builder out =
+                ReplicaSetProto.ReplicaSet.newBuilder()
+                        .setName(set.name())
+                        .setEngine(set.settings().engine().name())
+                        .putAllOptions(set.settings().options())
+                        .setIdentity(set.identity())
+                        .setEpoch(set.epoch())
+                        .setPrimary(set.primary())
+                        .addAllVoters(set.voters().nodes())
+                        .setSynchronous(set.voters().synchronous())
+                        .setFloor(write(set.voters().floor()));
+        set.members().forEach(each -> out.addMembers(write(each)));
+        set.history().forEach(each -> out.addHistory(write(each)));
+        return withPhase(out, set.phase()).build().toByteString();
+    }
+
+    /**
+     * Decodes a set.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed
+     */
+    public static ReplicaSet decode(ByteString bytes) {
+        ReplicaSetProto.ReplicaSet it;
+        try {
+            it = ReplicaSetProto.ReplicaSet.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new IllegalArgumentException("malformed replica set", malformed);
+        }
+        return new ReplicaSet(
+                new Settings(it.getName(), Engine.valueOf(it.getEngine()), it.getOptionsMap()),
+                it.getIdentity(),
+                it.getEpoch(),
+                it.getPrimary(),
+                phase(it),
+                new Voters(
+                        Set.copyOf(it.getVotersList()), it.getSynchronous(), read(it.getFloor())),
+                it.getMembersList().stream().map(ReplicaSetCodec::read).toList(),
+                it.getHistoryList().stream().map(ReplicaSetCodec::read).toList());
+    }
+
+    private static ReplicaSetProto.ReplicaSet.Builder withPhase(
+            ReplicaSetProto.ReplicaSet.Builder out, Phase phase) {
+        return switch (phase) {
+            case Phase.Initializing _ -> out.setInitializing(true);
+            case Phase.Promoting _ -> out.setPromoting(true);
+            case Phase.Serving _ -> out.setServing(true);
+            case Phase.SwitchingOver it ->
+                    out.setSwitchingOver(
+                            ReplicaSetProto.SwitchingOver.newBuilder()
+                                    .setTarget(it.target())
+                                    .setDrainMs(it.drainMs())
+                                    .setCut(it.cut()));
+            case Phase.Electing it -> out.setElecting(write(it));
+        };
+    }
+
+    private static Phase phase(ReplicaSetProto.ReplicaSet it) {
+        return switch (it.getPhaseCase()) {
+            case INITIALIZING -> new Phase.Initializing();
+            case PROMOTING -> new Phase.Promoting();
+            case SERVING -> new Phase.Serving();
+            case SWITCHING_OVER -> {
+                ReplicaSetProto.SwitchingOver step = it.getSwitchingOver();
+                yield new Phase.SwitchingOver(step.getTarget(), step.getDrainMs(), step.getCut());
+            }
+            case ELECTING -> read(it.getElecting());
+            case PHASE_NOT_SET -> throw new IllegalArgumentException("unknown phase");
+        };
+    }
+
+    private static ReplicaSetProto.Electing.Builder write(Phase.Electing it) {
+        ReplicaSetProto.Electing.Builder out =
+                ReplicaSetProto.Electing.newBuilder()
+                        .setCause(it.cause().name())
+                        .setReason(it.reason())
+                        .setPreferred(it.preferred())
+                        .setRestartable(it.restartable());
+        it.frozen().forEach((node, position) -> out.putFrozen(node, write(position)));
+        return out;
+    }
+
+    private static Phase.Electing read(ReplicaSetProto.Electing it) {
+        Map<String, Position> frozen = new TreeMap<>();
+        it.getFrozenMap().forEach((node, position) -> frozen.put(node, read(position)));
+        return new Phase.Electing(
+                Phase.Cause.valueOf(it.getCause()),
+                it.getReason(),
+                it.getPreferred(),
+                frozen,
+                it.getRestartable());
+    }
+
+    private static ReplicaSetProto.Position write(Position it) {
+        return ReplicaSetProto.Position.newBuilder()
+                .setSequence(it.sequence())
+                .setText(it.text())
+                .setLastWriteMs(it.lastWriteMs())
+                .build();
+    }
+
+    private static Position read(ReplicaSetProto.Position it) {
+        return new Position(it.getSequence(), it.getText(), it.getLastWriteMs());
+    }
+
+    private static ReplicaSetProto.Member.Builder write(Member it) {
+        return ReplicaSetProto.Member.newBuilder()
+                .setNode(it.node())
+                .setPromotable(it.tags().promotable())
+                .setAcknowledges(it.tags().acknowledges())
+                .setReadable(it.tags().readable())
+                .setPriority(it.tags().priority())
+                .setState(it.state().name())
+                .setSession(it.status().session())
+                .setEpoch(it.status().epoch())
+                .setProblem(it.status().problem())
+                .setRequest(it.request().name());
+    }
+
+    private static Member read(ReplicaSetProto.Member it) {
+        return new Member(
+                it.getNode(),
+                new Member.Tags(
+                        it.getPromotable(),
+                        it.getAcknowledges(),
+                        it.getReadable(),
+                        it.getPriority()),
+                new Member.Status(
+                        Member.State.valueOf(it.getState()),
+                        it.getSession(),
+                        it.getEpoch(),
+                        it.getProblem()),
+                Member.Request.valueOf(it.getRequest()));
+    }
+
+    private static ReplicaSetProto.HistoryEntry.Builder write(HistoryEntry it) {
+        return ReplicaSetProto.HistoryEntry.newBuilder()
+                .setNumber(it.number())
+                .setAtMs(it.atMs())
+                .setEpoch(it.epoch())
+                .setKind(it.kind().name())
+                .setNode(it.node())
+                .setText(it.text());
+    }
+
+    private static HistoryEntry read(ReplicaSetProto.HistoryEntry it) {
+        return new HistoryEntry(
+                it.getNumber(),
+                it.getAtMs(),
+                it.getEpoch(),
+                HistoryEntry.Kind.valueOf(it.getKind()),
+                it.getNode(),
+                it.getText());
+    }
+}

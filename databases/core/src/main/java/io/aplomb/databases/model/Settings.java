@@ -1,0 +1,61 @@
+package io.aplomb.databases.model;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The administrator's settings of a replica set. Immutable.
+ *
+ * @param name the name of the set, and of its cluster resource
+ * @param options the valid values that were set, by {@link Option#label}
+ */
+public record Settings(String name, Engine engine, Map<String, String> options) {
+    /** Copies the map. */
+    public Settings {
+        options = Collections.unmodifiableMap(new TreeMap<>(options));
+    }
+
+    /** Returns the value of an option or its default, which may be empty. */
+    public String text(Option option) {
+        return options.getOrDefault(option.label(), option.defaultValue());
+    }
+
+    /** Returns the value of a numeric option. */
+    public int number(Option option) {
+        return Integer.parseInt(text(option));
+    }
+
+    /** Returns the value of an option that is given in seconds. */
+    public Duration duration(Option option) {
+        return Duration.ofSeconds(number(option));
+    }
+
+    /** Returns the servers' TCP port. */
+    public int port() {
+        return text(Option.PORT).isEmpty() ? engine.defaultPort() : number(Option.PORT);
+    }
+
+    /** Returns the application's user, which is empty if no database is to be created. */
+    public String user() {
+        return text(Option.USER).isEmpty() ? text(Option.DATABASE) : text(Option.USER);
+    }
+
+    /** Returns whether writes block while no replica can acknowledge them. */
+    public boolean blocksWithoutReplica() {
+        return text(Option.ON_LAST_REPLICA_LOST).equals("block");
+    }
+
+    /** Returns the name of the secret that holds the replication password. */
+    public String replicationSecret() {
+        return "db-" + name + "-replication";
+    }
+
+    /** Returns a copy with an option set. */
+    public Settings with(Option option, String value) {
+        Map<String, String> changed = new TreeMap<>(options);
+        changed.put(option.label(), value);
+        return new Settings(name, engine, changed);
+    }
+}

@@ -1,0 +1,103 @@
+package io.aplomb.databases.server;
+
+import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import java.io.IOException;
+import java.time.Duration;
+
+/**
+ * The local server of one replica set, as an engine drives it.
+ *
+ * <p>One thread calls the methods, one at a time, except that {@link #probe} and {@link #kill} are
+ * called by others at any moment. Every method is idempotent, works whatever state the server is
+ * in, and keeps nothing in memory that a restarted daemon would need. A long one must return soon
+ * after an interrupt. The message of an {@link IOException} is shown to the administrator.
+ *
+ * <p>Unless {@link #promote} starts it, a server must start read-only and attached to no primary.
+ * Data of another {@linkplain Environment#identity identity} is never started.
+ */
+public interface DatabaseServer extends AutoCloseable {
+    /** Describes the installation and its data, for a setup or an adoption. Changes nothing. */
+    Inspection inspect() throws IOException, InterruptedException;
+
+    /**
+     * Prepares the first primary: creates its data if there is none, and then the users, grants,
+     * configuration and the application's database. A server that is running is disturbed as little
+     * as possible, and is no longer started by the service manager.
+     *
+     * @return the identifier of the data
+     */
+    String initialize() throws IOException, InterruptedException;
+
+    /**
+     * Returns the state of the server within a few seconds. It is called several times a second.
+     */
+    Observation observe();
+
+    /**
+     * Checks the server through a new connection. On a primary, it also writes the heartbeat row to
+     * disk, and waits for its acknowledgement. It is called once a second.
+     *
+     * @param hangLimit the time after which the result is {@link Health#UNRESPONSIVE}
+     * @param replicaLimit the time after which the result is {@link Health#UNACKNOWLEDGED}
+     */
+    Health probe(Duration hangLimit, Duration replicaLimit) throws InterruptedException;
+
+    /**
+     * Detaches the replica so that it acknowledges nothing more, also after a restart. A stopped
+     * server is started first.
+     *
+     * @return the end of the log that it has received, applied or not
+     * @throws IOException if it must not be elected, as with missing data or errant transactions
+     */
+    Position freeze() throws IOException, InterruptedException;
+
+    /**
+     * Makes the server the primary: starts it if necessary, applies all that it has received, sets
+     * the quorum, and only then allows writes. It must not wait for an acknowledgement.
+     *
+     * @param floor the position that its log must include
+     */
+    void promote(long epoch, Quorum quorum, Position floor)
+            throws IOException, InterruptedException;
+
+    /** Sets the primary's quorum. After the return, no other replica's acknowledgement counts. */
+    void setQuorum(Quorum quorum) throws IOException, InterruptedException;
+
+    /**
+     * Waits until a replica of the quorum has everything that the primary wrote before the call,
+     * and has joined its epoch.
+     *
+     * @return false if that has not happened within the limit
+     */
+    boolean awaitReplication(Duration limit) throws IOException, InterruptedException;
+
+    /**
+     * Closes each client session of the primary as soon as it is outside a transaction. Then ends
+     * all writes, and waits until the target has received the whole log.
+     *
+     * @return a position that a replica includes exactly if it has the whole log
+     * @throws IOException if it fails; the server is then the primary as before, or is stopped
+     */
+    Position handOver(Phase.SwitchingOver switchover) throws IOException, InterruptedException;
+
+    /**
+     * Makes the server a replica that receives the primary's log: as it is if possible, else by a
+     * rewind, else by a new clone. It waits for the primary's promotion. Diverged writes are saved,
+     * and old data is removed only after the new copy works. A writable server is killed first.
+     */
+    void follow(Step.Follow upstream) throws IOException, InterruptedException;
+
+    /** Shuts the server down in order, without reporting success for a commit that is waiting. */
+    void stop() throws IOException, InterruptedException;
+
+    /** Sends SIGKILL to all processes of the server, and waits briefly for their exit. */
+    void kill() throws IOException, InterruptedException;
+
+    /** Closes the connections, and leaves the server running. */
+    @Override
+    void close();
+}

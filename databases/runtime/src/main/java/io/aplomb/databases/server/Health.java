@@ -1,0 +1,11 @@
+package io.aplomb.databases.server;
+
+/** The result of {@link DatabaseServer#probe}. */
+public enum Health {
+    /** The server has answered, if only with an error, or it is not running. */
+    ALIVE,
+    /** The primary has written to its disk, but no replica has acknowledged that in time. */
+    UNACKNOWLEDGED,
+    /** The server has not answered, or has not finished a write to its own disk, in time. */
+    UNRESPONSIVE
+}

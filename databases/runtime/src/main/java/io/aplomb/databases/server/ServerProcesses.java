@@ -1,0 +1,219 @@
+package io.aplomb.databases.server;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.watchdog.StopStep;
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.ChildProcess.Command;
+import io.aplomb.linux.ProcessDescriptor;
+import io.aplomb.linux.ProcessStatus;
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.linux.Processes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The processes of one local server. They outlive the daemon, and the watchdog kills them when the
+ * node loses its lease. Thread-safe.
+ */
+public final class ServerProcesses {
+    /** The environment of all programs. Their messages are parsed, so they must be in English. */
+    static final Map<String, String> BASE_ENVIRONMENT =
+            Map.of(
+                    "PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+                    "LC_ALL", "C.UTF-8");
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServerProcesses.class);
+    private static final String SET_VARIABLE = "APLOMB_DATABASE";
+    private static final String NODE_VARIABLE = "APLOMB_DATABASE_NODE";
+    private static final long POLL_MS = 2;
+    private static final long MAX_LOG_BYTES = 10 << 20;
+    private static final int LOG_TAIL_BYTES = 4096;
+
+    /** A process that lasts longer after SIGKILL is blocked in the kernel. */
+    private static final Duration KILL_LIMIT = Duration.ofMillis(500);
+
+    private final String name;
+    private final AgentPaths paths;
+    private final Runnable onExit;
+    private @Nullable ProcessStatus main; // guarded by this
+
+    /**
+     * Creates the object for a replica set, without touching any file.
+     *
+     * @param onExit runs when the main process exits
+     */
+    public ServerProcesses(String name, AgentPaths paths, Runnable onExit) {
+        this.name = name;
+        this.paths = paths;
+        this.onExit = onExit;
+    }
+
+    /** Returns the file that receives the server's standard output and standard error. */
+    public Path log() {
+        return paths.state().resolve("agent-logs").resolve(name + ".log");
+    }
+
+    /** Returns the last lines of the {@link #log}, which explain a failed start. */
+    public List<String> logTail() {
+        try (InputStream in = Files.newInputStream(log())) {
+            in.skipNBytes(Math.max(0, Files.size(log()) - LOG_TAIL_BYTES));
+            return new String(in.readNBytes(LOG_TAIL_BYTES), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+        } catch (IOException _) {
+            return List.of();
+        }
+    }
+
+    /** Returns the processes that the watchdog kills. */
+    public List<StopStep.Target> targets() {
+        return List.of(
+                new StopStep.PidFile(pidFile().toString()),
+                new StopStep.Marked(
+                        SET_VARIABLE + '=' + name, NODE_VARIABLE + '=' + paths.state()));
+    }
+
+    /** Starts the server in the foreground of a new session, and returns at once. */
+    public void start(Account account, List<String> program) throws IOException {
+        Path _ = Files.createDirectories(Objects.requireNonNull(log().getParent()));
+        if (Files.isRegularFile(log()) && Files.size(log()) > MAX_LOG_BYTES) {
+            Path older = log().resolveSibling(name + ".log.1");
+            Path _ = Files.move(log(), older, StandardCopyOption.REPLACE_EXISTING);
+        }
+        Map<String, String> environment = new HashMap<>(BASE_ENVIRONMENT);
+        environment.put(SET_VARIABLE, name);
+        environment.put(NODE_VARIABLE, paths.state().toString());
+        List<String> arguments = new ArrayList<>(List.of("env"));
+        arguments.addAll(account.command(program));
+        ChildProcess child =
+                ChildProcess.start(
+                        new Command("/usr/bin/env", arguments, environment, "/", log().toString()));
+        ProcessTable.status(child.pid()).ifPresent(status -> watch(status, child));
+    }
+
+    /**
+     * Takes over a server that this daemon has not started. Does nothing if it is known or gone.
+     */
+    public synchronized void adopt(int pid) {
+        if (!isRunning()) {
+            ProcessTable.running(pid).ifPresent(status -> watch(status, null));
+        }
+    }
+
+    /** Returns whether the main process that was started or adopted is running. */
+    public boolean isRunning() {
+        return pid().isPresent();
+    }
+
+    /** Returns the ID of the main process, if it is running. */
+    public synchronized OptionalInt pid() {
+        ProcessStatus known = main;
+        return known != null && isRunning(known)
+                ? OptionalInt.of(known.pid())
+                : OptionalInt.empty();
+    }
+
+    /** Sends a signal to the main process, if it is running. */
+    public void signal(int signal) throws IOException {
+        OptionalInt pid = pid();
+        if (pid.isPresent()) {
+            boolean _ = Processes.signal(pid.getAsInt(), signal);
+        }
+    }
+
+    /** Waits for the main process to exit, and returns false on timeout. */
+    public boolean awaitExit(Duration limit) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + limit.toNanos();
+        while (isRunning() && System.nanoTime() - deadlineNs < 0) {
+            Thread.sleep(POLL_MS);
+        }
+        return !isRunning();
+    }
+
+    /**
+     * Sends SIGKILL to the main process and to the processes that a predicate selects.
+     *
+     * @return whether all have exited
+     */
+    public boolean kill(Predicate<ProcessStatus> others) throws IOException, InterruptedException {
+        long deadlineNs = System.nanoTime() + KILL_LIMIT.toNanos();
+        while (true) {
+            List<Integer> left = new ArrayList<>();
+            pid().ifPresent(left::add);
+            for (int pid : ProcessTable.pids()) {
+                ProcessTable.running(pid).filter(others).ifPresent(_ -> left.add(pid));
+            }
+            for (int pid : left) {
+                boolean _ = Processes.signal(pid, ChildProcess.SIGKILL);
+            }
+            if (left.isEmpty() || System.nanoTime() - deadlineNs >= 0) {
+                return left.isEmpty();
+            }
+            Thread.sleep(POLL_MS);
+        }
+    }
+
+    private Path pidFile() {
+        return paths.run().resolve("aplomb-database-" + name + ".pid");
+    }
+
+    private static boolean isRunning(ProcessStatus process) {
+        return ProcessTable.running(process.pid()).filter(process::isSame).isPresent();
+    }
+
+    private synchronized void watch(ProcessStatus process, @Nullable ChildProcess child) {
+        main = process;
+        try {
+            byte[] text = (process.pid() + "\n").getBytes(StandardCharsets.US_ASCII);
+            AtomicFile.write(pidFile(), text, AtomicFile.Mode.PRIVATE, AtomicFile.Option.NO_SYNC);
+        } catch (IOException failed) {
+            LOG.warn("{}: cannot write {}: {}", name, pidFile(), failed.getMessage());
+        }
+        Thread _ =
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("db-" + name + "-exit")
+                        .start(() -> awaitAndReap(process, child));
+    }
+
+    private void awaitAndReap(ProcessStatus process, @Nullable ChildProcess child) {
+        try (child;
+                ProcessDescriptor descriptor = ProcessDescriptor.open(process.pid())) {
+            descriptor.awaitExit();
+            if (child != null) {
+                var _ = child.reap();
+            }
+        } catch (IOException gone) {
+            LOG.debug("{}: process {}: {}", name, process.pid(), gone.getMessage());
+        }
+        forget(process);
+        onExit.run();
+    }
+
+    /** The watchdog must not find the ID of a process that has exited, because it may be reused. */
+    private synchronized void forget(ProcessStatus process) {
+        try {
+            if (process.equals(main)) {
+                boolean _ = Files.deleteIfExists(pidFile());
+            }
+        } catch (IOException failed) {
+            LOG.warn("{}: cannot remove {}: {}", name, pidFile(), failed.getMessage());
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.aplomb.databases.server;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The part of {@link Socket} that JDBC drivers use, on a Unix socket. The JDK has only channels for
+ * those, which lack a read timeout. An interrupt ends a blocked call. One thread at a time may use
+ * it.
+ */
+final class UnixSocket extends Socket {
+    private final Path path;
+    private final SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+    private final Selector selector = Selector.open();
+    private volatile int timeoutMs;
+
+    UnixSocket(Path path) throws IOException {
+        this.path = path;
+    }
+
+    /** Connects to the socket file, whatever the address is. A full backlog counts as a timeout. */
+    @Override
+    public void connect(SocketAddress ignored, int limitMs) throws IOException {
+        try {
+            channel.configureBlocking(false);
+            if (!channel.connect(UnixDomainSocketAddress.of(path))) {
+                await(SelectionKey.OP_CONNECT);
+                boolean _ = channel.finishConnect();
+            }
+        } catch (IOException failed) {
+            close();
+            throw String.valueOf(failed.getMessage()).contains("temporarily unavailable")
+                    ? new SocketTimeoutException("the server accepts no connections")
+                    : failed;
+        }
+    }
+
+    private void await(int operation) throws IOException {
+        SelectionKey _ = channel.register(selector, operation);
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        while (selector.select(_ -> {}, timeoutMs) == 0) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new InterruptedIOException("interrupted");
+            }
+            if (timeoutMs > 0 && System.nanoTime() - deadlineNs >= 0) {
+                throw new SocketTimeoutException("the server does not answer");
+            }
+        }
+    }
+
+    @Override
+    public InputStream getInputStream() {
+        return new InputStream() {
+            @Override
+            public int read() throws IOException {
+                byte[] one = new byte[1];
+                return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+            }
+
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                ByteBuffer buffer = ByteBuffer.wrap(bytes, offset, length);
+                int count = channel.read(buffer);
+                while (count == 0 && length > 0) {
+                    await(SelectionKey.OP_READ);
+                    count = channel.read(buffer);
+                }
+                return count;
+            }
+        };
+    }
+
+    @Override
+    public OutputStream getOutputStream() {
+        return new OutputStream() {
+            @Override
+            public void write(int value) throws IOException {
+                write(new byte[] {(byte) value}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                ByteBuffer buffer = ByteBuffer.wrap(bytes, offset, length);
+                while (buffer.hasRemaining()) {
+                    if (channel.write(buffer) == 0) {
+                        await(SelectionKey.OP_WRITE);
+                    }
+                }
+            }
+        };
+    }
+
+    @Override
+    public void setSoTimeout(int limitMs) {
+        timeoutMs = limitMs;
+    }
+
+    @Override
+    public int getSoTimeout() {
+        return timeoutMs;
+    }
+
+    @Override
+    public boolean isConnected() {
+        return channel.isConnected();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (selector;
+                channel) {
+            super.close();
+        }
+    }
+}
