@@ -38,7 +38,8 @@ class DemoTest {
                         "The daemon dies",
                         "The database dies",
                         "A cable is pulled",
-                        "A machine loses its power")
+                        "A machine loses its power",
+                        "both balancers serve the home page from their caches")
                 .doesNotContain("WRONG");
         assertThat(output).doesNotContain("runs on loopback addresses");
         assertNoRegistrationLost(output);
@@ -69,6 +70,7 @@ class DemoTest {
                         "A machine loses its power",
                         "the two Tomcats on tomcat1",
                         "all four Tomcats serve",
+                        "both balancers serve the home page from their caches",
                         "Done: no registration was lost")
                 .doesNotContain("WRONG", "the cluster has");
         assertNoRegistrationLost(output);

@@ -33,6 +33,11 @@ public final class HomeServlet extends HttpServlet {
                     page.address("/register/" + degree.code()),
                     page.text("register") + " " + page.text(degree.code()));
         }
+        if (request.getSession(false) == null) {
+            // RFC 9213: the balancer's cache may store the page. Browsers still get no-store.
+            response.setHeader("CDN-Cache-Control", "max-age=2");
+            response.setHeader("Vary", "Accept-Language");
+        }
         page.add("</div>\n").send(response, HttpServletResponse.SC_OK);
     }
 }

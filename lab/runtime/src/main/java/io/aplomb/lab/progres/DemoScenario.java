@@ -7,8 +7,13 @@ import java.io.IOException;
  *
  * @param title describes the action
  * @param outcome describes the expected result
+ * @param interruptsRegistration whether nobody can register until the next scenario
  */
-record DemoScenario(String title, String outcome, Trigger trigger) {
+record DemoScenario(String title, String outcome, boolean interruptsRegistration, Trigger trigger) {
+
+    DemoScenario(String title, String outcome, Trigger trigger) {
+        this(title, outcome, false, trigger);
+    }
 
     /** The action of a scenario. */
     interface Trigger {

@@ -2,6 +2,7 @@ package io.aplomb.lab.progres;
 
 import io.aplomb.lab.Lab;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The scenarios of the demo, in order. */
 final class DemoScenarios {
@@ -162,6 +163,8 @@ final class DemoScenarios {
 
     /** Returns the scenarios that are possible in the lab. */
     static List<DemoScenario> of(Lab lab) {
-        return lab.hasNetworks() ? WITH_NETWORKS : ON_LOOPBACK;
+        return Stream.of(lab.hasNetworks() ? WITH_NETWORKS : ON_LOOPBACK, CacheScenarios.ALL)
+                .flatMap(List::stream)
+                .toList();
     }
 }

@@ -17,11 +17,20 @@ final class LocalHttp {
 
     /** Returns the response body if the status is 200; otherwise empty. */
     static Optional<String> fetch(LabMachine machine, int port, String path) {
+        return fetch(machine, port, path, "HTTP/1.0");
+    }
+
+    /**
+     * Like {@link #fetch(LabMachine, int, String)}, with more of the request's head.
+     *
+     * @param rest the version and the header fields, without the last line terminator
+     */
+    static Optional<String> fetch(LabMachine machine, int port, String path, String rest) {
         try (SocketChannel channel = machine.call(SocketChannel::open);
                 Socket socket = channel.socket()) {
             socket.setSoTimeout(TIMEOUT_MS);
             socket.connect(new InetSocketAddress(machine.address(), port), TIMEOUT_MS);
-            String request = "GET %s HTTP/1.0\r\n\r\n".formatted(path);
+            String request = "GET %s %s\r\n\r\n".formatted(path, rest);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             String response =
                     new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

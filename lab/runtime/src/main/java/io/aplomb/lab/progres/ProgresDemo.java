@@ -97,6 +97,9 @@ public final class ProgresDemo {
                         ? "After %.2f s %s.".formatted(tookS, scene.outcome())
                         : "WRONG: not within %d s: %s."
                                 .formatted(TIMEOUT_MS / 1000, scene.outcome()));
+        if (scene.interruptsRegistration()) {
+            return good;
+        }
         good &= awaitRecovery(students);
         LoadStatistics statistics = students.statistics();
         output.event(

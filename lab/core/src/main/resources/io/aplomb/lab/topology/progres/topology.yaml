@@ -90,7 +90,6 @@ machines:
       app2: *app2
 
 left-out:
-  varnish: the cache on the balancers is not implemented yet
   percona2: a replica database is not implemented yet; both machines share one disk instead
   glusterfs1, glusterfs2: file servers are not implemented yet; documents are in the database
   cerist: the recovery site is not implemented yet
