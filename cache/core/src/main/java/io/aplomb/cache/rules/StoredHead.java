@@ -30,6 +30,13 @@ public final class StoredHead {
                     FieldName.TRANSFER_ENCODING,
                     FieldName.UPGRADE);
 
+    /** Fields that describe the stored body, which a 304 response therefore cannot change. */
+    private static final Set<FieldName> BOUND_TO_BODY =
+            Set.of(
+                    FieldName.of("Content-Encoding"),
+                    FieldName.of("Content-MD5"),
+                    FieldName.of("Content-Range"));
+
     /** Heap used by a field besides its text: the record, a string and a list slot. */
     private static final int FIELD_OVERHEAD_BYTES = 80;
 
@@ -126,9 +133,19 @@ public final class StoredHead {
         return null;
     }
 
-    /** Returns this head with the fields of a 304 response replacing its own (section 3.2). */
+    /**
+     * Returns this head with the fields of a 304 response replacing its own (section 3.2). It keeps
+     * those that describe the stored body, and the entity tag that the server has confirmed.
+     */
     public StoredHead updatedBy(HttpHead notModified) {
-        List<Field> updates = of(notModified).fields;
+        List<Field> updates =
+                of(notModified).fields.stream()
+                        .filter(update -> !BOUND_TO_BODY.contains(update.name()))
+                        .filter(
+                                update ->
+                                        !update.name().equals(FieldName.ETAG)
+                                                || first(FieldName.ETAG) == null)
+                        .toList();
         List<Field> merged = new ArrayList<>(fields);
         merged.removeIf(
                 old -> updates.stream().anyMatch(update -> update.name().equals(old.name())));

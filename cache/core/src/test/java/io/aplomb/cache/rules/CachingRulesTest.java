@@ -71,6 +71,19 @@ class CachingRulesTest {
                 .isEqualTo("A: 1|B: 4");
     }
 
+    @Test
+    void update_section3_2_keepsTheFieldsThatTheBodyDependsOn() {
+        StoredHead stored = StoredHead.of(response(200, "ETag: \"a\"|Content-Encoding: gzip"));
+
+        assertThat(
+                        text(
+                                stored.updatedBy(
+                                        response(
+                                                304,
+                                                "ETag: \"b\"|Content-Encoding: br|Content-Range: x|B: 1"))))
+                .isEqualTo("ETag: \"a\"|Content-Encoding: gzip|B: 1");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
