@@ -2,9 +2,9 @@ package io.aplomb.balancer.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.balancer.upstream.dns.SmallNameServer;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.SmallNameServer;
 import io.aplomb.testkit.SystemTest;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.InetAddress;

@@ -2,11 +2,11 @@ package io.aplomb.balancer.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.balancer.upstream.dns.SmallNameServer;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.SmallNameServer;
 import io.aplomb.testkit.Wire;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,5 @@
-package io.aplomb.balancer.upstream.dns;
+package io.aplomb.testkit;
 
-import io.aplomb.testkit.Wire;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -38,10 +37,12 @@ public final class SmallNameServer implements AutoCloseable {
 
     /** Starts a server that runs until it is closed. */
     public static SmallNameServer start() throws IOException {
-        SmallNameServer server =
-                new SmallNameServer(
-                        new DatagramSocket(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+        return on(new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+    }
+
+    /** Starts a server on a bound socket, which it closes. */
+    public static SmallNameServer on(DatagramSocket socket) {
+        SmallNameServer server = new SmallNameServer(socket);
         Thread.ofVirtual().start(server::serve);
         return server;
     }
