@@ -23,6 +23,10 @@
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-api</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
             <artifactId>aplomb-balancer-core</artifactId>
         </dependency>
         <!-- Supplies PCRE2, so that the tests use the engine that the program does. -->

@@ -10,6 +10,7 @@ import io.aplomb.cluster.join.EnrolTokens;
 import io.aplomb.cluster.node.ClusterNodeFactory;
 import io.aplomb.cluster.node.SavedConfiguration;
 import io.aplomb.cluster.pcs.AgentCatalog;
+import io.aplomb.daemon.cache.Peers;
 import io.aplomb.daemon.config.ClusterDocuments;
 import io.aplomb.daemon.config.ConfigRpc;
 import io.aplomb.daemon.console.AplombPlatform;
@@ -150,6 +151,10 @@ final class ClusterDaemon implements AutoCloseable {
             daemon.close();
             throw failed;
         }
+    }
+
+    Peers peers() {
+        return platform;
     }
 
     ClusterDocuments documents() {

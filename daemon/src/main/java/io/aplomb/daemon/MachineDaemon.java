@@ -3,6 +3,7 @@ package io.aplomb.daemon;
 import io.aplomb.api.event.EventSink;
 import io.aplomb.cluster.node.LiveNodeFactory;
 import io.aplomb.cluster.node.NodeSettings;
+import io.aplomb.daemon.cache.CacheReplication;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.console.ConsoleRpcServices;
 import io.aplomb.daemon.service.ComponentStatus;
@@ -29,6 +30,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
     private final Components components;
+    private final CacheReplication caches;
     private final ClusterDaemon cluster;
     private final ControlSocket socket;
 
@@ -47,6 +49,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         } catch (IOException hung) {
             LOG.warn("{}", hung.getMessage());
         }
+        this.caches = new CacheReplication(settings.name(), state.resolve("cache"));
         this.components =
                 new Components(
                         configuration,
@@ -64,6 +67,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         new LiveNodeFactory(node),
                         LocalAgents.of(settings.state()),
                         ConsoleRpcServices.of(environment)
+                                .with(CacheReplication.SERVICE, caches::handle)
                                 .with(
                                         ComponentStatus.SERVICE,
                                         _ ->
@@ -73,6 +77,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                                                                 .toArray(ComponentStatus[]::new))),
                         InstantSource.system());
         cluster.lifecycle().followRoutes(components::routes);
+        caches.start(cluster.peers());
         cluster.documents().host(components);
         this.socket = ControlSocket.openHosted(environment, "cluster", new ClusterDaemonService());
         LOG.info("the daemon is listening on {}", settings.state().socket());
@@ -104,6 +109,11 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     }
 
     @Override
+    public CacheReplication caches() {
+        return caches;
+    }
+
+    @Override
     public AplombPlatform platform() {
         return cluster.platform();
     }
@@ -121,7 +131,8 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     @Override
     public void close() throws IOException {
         try (socket;
-                cluster) {
+                cluster;
+                caches) {
             components.releaseAddresses();
             try {
                 cluster.leave();

@@ -14,6 +14,7 @@ import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeFiles;
+import io.aplomb.daemon.cache.Peers;
 import io.aplomb.host.control.BufferingCaller;
 import io.aplomb.host.control.LocalStatusCache;
 import io.aplomb.host.control.MachineServices;
@@ -21,6 +22,7 @@ import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.rpc.AdminHandler;
 import io.aplomb.host.rpc.Caller;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * and those that {@link MachineServices} serves. A machine that this one does not know is reached
  * through one that does. Thread-safe.
  */
-final class NodeRpcRouter implements AutoCloseable {
+final class NodeRpcRouter implements Peers, AutoCloseable {
 
     /** The program name on the admin socket that selects this router. */
     static final String NAME = "machines";
@@ -64,6 +66,9 @@ final class NodeRpcRouter implements AutoCloseable {
 
     /** Time to wait for all machines together. A slower one is shown with its previous status. */
     private static final long COLLECT_TIMEOUT_MS = 700;
+
+    /** The timeout of a request on a {@link #connection}. */
+    private static final Duration PEER_TIMEOUT = Duration.ofSeconds(10);
 
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -270,25 +275,34 @@ final class NodeRpcRouter implements AutoCloseable {
     }
 
     private RemoteMachineStatus remoteStatus(String name) {
-        return remotes.computeIfAbsent(name, this::createRemoteStatus);
+        return remotes.computeIfAbsent(name, _ -> new RemoteMachineStatus(name, connector(name)));
     }
 
-    private RemoteMachineStatus createRemoteStatus(String name) {
-        return new RemoteMachineStatus(
-                name,
-                new RemoteMachineStatus.Connector() {
-                    @Override
-                    public @Nullable EnrolChannel open() throws IOException, CommandFailure {
-                        return others.names().contains(name)
-                                ? others.connect(name, addresses(name))
-                                : null;
-                    }
+    @Override
+    public List<String> names() throws IOException {
+        return membership().map(Membership::members).orElse(List.of()).stream()
+                .map(Member::name)
+                .filter(name -> !name.equals(self))
+                .toList();
+    }
 
-                    @Override
-                    public String relayed(List<String> request) throws IOException {
-                        return NodeRpcRouter.this.relayed(name, request);
-                    }
-                });
+    @Override
+    public Peers.Connection connection(String name) {
+        return new MachineConnection(connector(name), PEER_TIMEOUT);
+    }
+
+    private MachineConnection.Connector connector(String name) {
+        return new MachineConnection.Connector() {
+            @Override
+            public @Nullable EnrolChannel open() throws IOException, CommandFailure {
+                return others.names().contains(name) ? others.connect(name, addresses(name)) : null;
+            }
+
+            @Override
+            public String relayed(List<String> request) throws IOException {
+                return NodeRpcRouter.this.relayed(name, request);
+            }
+        };
     }
 
     /** Closes the connections to machines that are no longer members. */

@@ -1,9 +1,5 @@
 package io.aplomb.daemon;
 
-import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.host.control.PlatformJson;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,26 +30,16 @@ final class RemoteMachineStatus implements AutoCloseable {
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final String name;
-    private final Connector connector;
+    private final MachineConnection connection;
     private MachineReport last;
     private long lastNs;
     private boolean queried;
     private boolean responding;
     private @Nullable CompletableFuture<Void> inFlight;
-    private volatile @Nullable EnrolChannel channel;
 
-    /** Means of reaching a machine. */
-    interface Connector {
-        /** Opens a connection, or returns null if this machine does not know the other. */
-        @Nullable EnrolChannel open() throws IOException, CommandFailure;
-
-        /** Sends a request through a third machine. */
-        String relayed(List<String> request) throws IOException;
-    }
-
-    RemoteMachineStatus(String name, Connector connector) {
+    RemoteMachineStatus(String name, MachineConnection.Connector connector) {
         this.name = name;
-        this.connector = connector;
+        this.connection = new MachineConnection(connector, TIMEOUT);
         this.last = MachineReport.unknown(name);
     }
 
@@ -81,8 +67,8 @@ final class RemoteMachineStatus implements AutoCloseable {
     private void refresh(List<String> request, CompletableFuture<Void> done) {
         MachineReport result = null;
         try {
-            result = PlatformJson.read(fetch(request), MachineReport.class);
-        } catch (IOException | CommandFailure failure) {
+            result = PlatformJson.read(connection.call(request), MachineReport.class);
+        } catch (IOException failure) {
             LOG.debug("cannot get the status of {}: {}", name, failure.getMessage());
         } finally {
             synchronized (this) {
@@ -96,44 +82,6 @@ final class RemoteMachineStatus implements AutoCloseable {
         }
     }
 
-    /** Sends a request on the existing connection, or on a new one if the peer has closed it. */
-    private String fetch(List<String> request) throws IOException, CommandFailure {
-        EnrolChannel known = channel;
-        if (known != null) {
-            try {
-                return fetch(known, request);
-            } catch (IOException closed) {
-                drop(known);
-            }
-        }
-        EnrolChannel opened = connector.open();
-        if (opened == null) {
-            return connector.relayed(request);
-        }
-        channel = opened;
-        try {
-            return fetch(opened, request);
-        } catch (IOException failed) {
-            drop(opened);
-            throw failed;
-        }
-    }
-
-    private void drop(EnrolChannel closed) throws IOException {
-        channel = null;
-        closed.close();
-    }
-
-    private static String fetch(EnrolChannel channel, List<String> request) throws IOException {
-        return switch (channel.call(new EnrolRequest.Forward(request), TIMEOUT)) {
-            case EnrolReply.Output output when output.exit() == 0 -> output.output();
-            case EnrolReply.Output output -> throw new IOException(output.errors());
-            case EnrolReply.Refused refused -> throw new IOException(refused.reason());
-            case EnrolReply.Status _, EnrolReply.Key _, EnrolReply.Done _ ->
-                    throw new IOException("unexpected reply type");
-        };
-    }
-
     /** Returns the last known status, marked as unreachable if the machine no longer responds. */
     synchronized MachineReport status() {
         boolean reachable = responding && System.nanoTime() - lastNs < STALE_NS;
@@ -142,9 +90,6 @@ final class RemoteMachineStatus implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        EnrolChannel open = channel;
-        if (open != null) {
-            open.close();
-        }
+        connection.close();
     }
 }

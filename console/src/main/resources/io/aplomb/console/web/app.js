@@ -14,6 +14,7 @@ import {language, preferredLanguage, setLanguage, t} from './messages.js';
 const PAGES = {
   platform: {role: 'viewer', load: async () => platformPage},
   statistics: {role: 'viewer', load: async () => (await import('./statistics.js')).statisticsPage},
+  cache: {role: 'viewer', load: async () => (await import('./cache.js')).cachePage},
   incidents: {role: 'viewer', load: async () => (await import('./incidents.js')).incidentsPage},
   availability: {role: 'viewer', load: async () => (await import('./availability.js')).availabilityPage},
   configuration: {role: 'viewer', load: async () => (await import('./configuration.js')).configurationPage},

@@ -74,7 +74,15 @@ final class FakeProxies {
                 List.of(
                         frontend(machine, "www", "http", 900, atS),
                         frontend(machine, "smtp", "tcp", 12, atS)),
-                backends);
+                backends,
+                List.of(cache(atS)));
+    }
+
+    /** Returns a cache that answers 90 % of its lookups. */
+    private static ProxyStatus.CacheStatus cache(double atS) {
+        long s = 1 + (long) atS;
+        return new ProxyStatus.CacheStatus(
+                "pages", 256 << 20, 180 << 20, 12_400, 800 * s, 10 * s, 90 * s, 20 * s, s, 31, 0);
     }
 
     private static FrontendStatus frontend(

@@ -36,6 +36,7 @@ class BrowserTest {
             List.of(
                     "platform",
                     "statistics",
+                    "cache",
                     "incidents",
                     "availability",
                     "configuration/balancer-1/haproxy.cfg",
@@ -125,6 +126,20 @@ class BrowserTest {
         assertThat(browser.text("h1")).doesNotContain("All is well");
         nowMs.addAndGet(DEAD_MS);
         browser.await("All is well");
+    }
+
+    @Test
+    void cachePage_showsTheHitRatio_overallAndRecently() throws IOException {
+        logIn(Role.VIEWER);
+        browser.go(address() + "#/cache");
+
+        browser.until(
+                "both ratios",
+                () -> {
+                    nowMs.addAndGet(1000);
+                    return browser.texts(".caches tbody tr").stream()
+                            .anyMatch(row -> row.matches("(?s)pages.*90.%\\s+90.%.*"));
+                });
     }
 
     @Test

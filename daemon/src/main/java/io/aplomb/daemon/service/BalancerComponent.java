@@ -3,6 +3,8 @@ package io.aplomb.daemon.service;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.route.Route;
 import io.aplomb.balancer.service.DataPlane;
+import io.aplomb.base.hash.XxHash;
+import io.aplomb.daemon.cache.CacheReplication;
 import io.aplomb.host.control.ControlSocket;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The load balancer or cache of one file, which runs in a data plane process. */
@@ -24,6 +27,7 @@ final class BalancerComponent implements Component {
     private final Path directory;
     private final Path runtimeDirectory;
     private final Map<String, String> environment;
+    private final Supplier<CacheReplication> caches;
     private final Object routesLock = new Object();
     private volatile @Nullable Running running;
 
@@ -40,7 +44,9 @@ final class BalancerComponent implements Component {
             DataPlane.Kind kind,
             Path directory,
             Path runtimeDirectory,
-            Map<String, String> environment) {
+            Map<String, String> environment,
+            Supplier<CacheReplication> caches) {
+        this.caches = caches;
         this.kind = kind;
         this.directory = directory;
         this.runtimeDirectory = runtimeDirectory;
@@ -49,7 +55,15 @@ final class BalancerComponent implements Component {
 
     @Override
     public ActionOutcome apply(Path file) throws IOException {
-        List<Path> files = files(file);
+        String digest = Long.toHexString(XxHash.hash64(Files.readAllBytes(file), 0));
+        ActionOutcome outcome = load(files(file));
+        if (outcome.done()) {
+            caches.get().setConfiguration(kind.name(), digest);
+        }
+        return outcome;
+    }
+
+    private ActionOutcome load(List<Path> files) throws IOException {
         Running before = running;
         if (before != null && before.files().equals(files)) {
             return before.plane().reload();
@@ -67,6 +81,7 @@ final class BalancerComponent implements Component {
                 plane.routes(routes);
             }
         }
+        caches.get().attach(kind.name(), plane.cacheReplica());
         return plane.refusal()
                 .map(why -> new ActionOutcome(false, why))
                 .orElse(new ActionOutcome(true, ""));
@@ -116,6 +131,7 @@ final class BalancerComponent implements Component {
         if (before == null) {
             return Optional.empty();
         }
+        caches.get().detach(kind.name());
         before.socket().close();
         return Optional.of(before.plane());
     }

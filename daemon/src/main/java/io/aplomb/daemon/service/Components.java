@@ -4,6 +4,7 @@ import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.route.Route;
 import io.aplomb.balancer.service.DataPlane;
 import io.aplomb.base.Check;
+import io.aplomb.daemon.cache.CacheReplication;
 import io.aplomb.daemon.config.ConfigDirectory;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.watchdog.VrrpSupervisor;
@@ -49,6 +50,9 @@ public final class Components implements ConfigDirectory {
 
         /** Returns the platform that the console shows. */
         AplombPlatform platform();
+
+        /** Returns the replication to which the balancers attach their caches. */
+        CacheReplication caches();
     }
 
     /**
@@ -67,7 +71,8 @@ public final class Components implements ConfigDirectory {
         Function<DataPlane.Kind, Component> balancer =
                 kind -> {
                     balancers.add(
-                            new BalancerComponent(kind, directory, runtimeDirectory, environment));
+                            new BalancerComponent(
+                                    kind, directory, runtimeDirectory, environment, host::caches));
                     return balancers.getLast();
                 };
         add("cache", "default.vcl", balancer.apply(DataPlane.Kind.VCL));

@@ -31,7 +31,8 @@ class StatusTextTest {
                         List.of(new ProxyStatus.FrontendStatus("www", "http", "OPEN", traffic)),
                         List.of(
                                 new ProxyStatus.BackendStatus(
-                                        "app", "http", "DOWN", 0, 0, traffic, List.of(server))));
+                                        "app", "http", "DOWN", 0, 0, traffic, List.of(server))),
+                        List.of());
         return new MachineStatus(
                 name,
                 true,

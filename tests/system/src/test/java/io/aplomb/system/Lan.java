@@ -19,8 +19,10 @@ import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.channels.DatagramChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -161,6 +163,14 @@ final class Lan implements AutoCloseable {
 
     Path log(int machine) {
         return directory.resolve(machine + ".log");
+    }
+
+    /** Returns a UDP socket that is bound to a port of a machine. */
+    DatagramSocket datagramSocket(int machine, int port) throws IOException {
+        return machine(machine)
+                .call(DatagramChannel::open)
+                .bind(new InetSocketAddress(port))
+                .socket();
     }
 
     /** Starts a service on all addresses of a machine that responds with the machine's number. */

@@ -3,6 +3,7 @@ package io.aplomb.balancer.service;
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.route.Route;
+import io.aplomb.balancer.routing.cache.CacheReplica;
 import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
 import io.aplomb.balancer.transport.InheritedSockets;
 import io.aplomb.host.control.ControlOperations;
@@ -181,6 +182,11 @@ public final class DataPlane implements ManagedService {
     @Override
     public Optional<ActionOutcome> cache(List<String> arguments) throws IOException {
         return worker().cache(arguments);
+    }
+
+    /** Returns the caches of whichever process serves. Its methods fail if there is no cache. */
+    public CacheReplica cacheReplica() {
+        return new CacheProtocol.Remote(supervisor);
     }
 
     /** Closes all connections and listening sockets, and waits for the processes to exit. */

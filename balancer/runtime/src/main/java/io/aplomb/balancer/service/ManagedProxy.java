@@ -45,7 +45,11 @@ final class ManagedProxy implements ManagedService {
                 plain.component(),
                 plain.processId(),
                 configuration,
-                List.of(ProxyStatusMapper.of(server.statistics(), configuration)),
+                List.of(
+                        ProxyStatusMapper.of(
+                                server.statistics(),
+                                configuration,
+                                server.engine().proxies().caches().statuses())),
                 List.of(),
                 List.of());
     }

@@ -25,7 +25,10 @@ final class ProxyStatusMapper {
      *
      * @param configuration the files that the process was started with
      */
-    static ProxyStatus of(StatsSnapshot snapshot, List<String> configuration) {
+    static ProxyStatus of(
+            StatsSnapshot snapshot,
+            List<String> configuration,
+            List<ProxyStatus.CacheStatus> caches) {
         List<FrontendStatus> frontends = new ArrayList<>();
         List<BackendStatus> backends = new ArrayList<>();
         for (ProxyRows rows : snapshot.proxies()) {
@@ -45,7 +48,8 @@ final class ProxyStatusMapper {
                 number(snapshot, InfoField.CURR_CONNS),
                 number(snapshot, InfoField.MAXCONN),
                 frontends,
-                backends);
+                backends,
+                caches);
     }
 
     private static long number(StatsSnapshot snapshot, InfoField field) {

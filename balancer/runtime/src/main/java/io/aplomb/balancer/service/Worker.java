@@ -192,6 +192,7 @@ final class Worker {
                 }
             }
             ControlOperations.addTo(operations, new ManagedProxy(proxy.server(), proxy));
+            CacheProtocol.addTo(operations, () -> proxy.server().engine().proxies().caches());
             synchronized (routesLock) {
                 proxy.server().routes(routes);
                 started.complete(proxy);

@@ -1,20 +1,25 @@
 package io.aplomb.cache.policy;
 
+import io.aplomb.api.cache.SoftPurge;
 import io.aplomb.cache.ban.Ban;
-import io.aplomb.cache.rules.Lifetime;
 import java.util.Collection;
-import java.util.function.UnaryOperator;
 
 /**
  * The operations that remove objects from a store, and its size. Each operation also applies to the
- * fetches in progress. Thread-safe.
+ * fetches in progress, and later on the other balancers of a cluster. Thread-safe.
  */
 public interface Invalidator {
     /** Removes all variants of a key, and returns their number. */
     int purge(String key);
 
+    /**
+     * Purges a key after an unsafe request (RFC 9111 section 4.4). Any client can send those, so
+     * the other balancers are notified only if something was stored.
+     */
+    void purgeChanged(String key);
+
     /** Changes the lifetime of all variants of a key, and returns their number. */
-    int softPurge(String key, UnaryOperator<Lifetime> change);
+    int softPurge(String key, SoftPurge change);
 
     /**
      * Removes the objects that have any of the tags, and returns their number.

@@ -1,5 +1,7 @@
 package io.aplomb.cache.rules;
 
+import io.aplomb.api.cache.SoftPurge;
+
 /**
  * The periods in which a stored response may be used, in milliseconds.
  *
@@ -45,6 +47,15 @@ public record Lifetime(long originMs, long ttlMs, long graceMs, long errorMs, lo
     /** Returns this lifetime, shortened if necessary so that the response is stale now. */
     public Lifetime expired(long nowMs) {
         return remainingMs(nowMs) > 0 ? withRemainingMs(0, nowMs) : this;
+    }
+
+    /** Returns this lifetime after a soft purge. */
+    public Lifetime purged(SoftPurge purge, long nowMs) {
+        return purge.ttlMs()
+                .map(remainingMs -> withRemainingMs(remainingMs, nowMs))
+                .orElseGet(() -> expired(nowMs))
+                .withGraceMs(purge.graceMs().orElse(graceMs))
+                .withKeepMs(purge.keepMs().orElse(keepMs));
     }
 
     public Lifetime withGraceMs(long durationMs) {

@@ -197,7 +197,7 @@ final class ClientTask extends Task implements Policy.Client {
         // RFC 9111 section 4.4, which Varnish leaves to the program.
         if (shared.status == CacheStatus.BYPASS
                 && Invalidation.applies(shared.head.methodToken(), response.status())) {
-            shared.cache.purge(shared.key);
+            shared.cache.purgeChanged(shared.key);
         }
         String fetchId = response.firstValue(FETCH_ID);
         response.remove(FETCH_ID);

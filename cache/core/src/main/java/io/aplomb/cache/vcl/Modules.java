@@ -1,6 +1,8 @@
 package io.aplomb.cache.vcl;
 
+import io.aplomb.api.cache.SoftPurge;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -80,17 +82,11 @@ final class Modules {
     }
 
     private static Long softPurge(Task task, Arguments a) {
-        long nowMs = task.nowMs;
-        long ttlMs = Task.milliseconds(a.real(0));
-        long graceMs = Task.milliseconds(a.real(1));
-        long keepMs = Task.milliseconds(a.real(2));
-        return (long)
-                task.cache()
-                        .softPurge(
-                                task.client().shared.key,
-                                old ->
-                                        old.withRemainingMs(ttlMs, nowMs)
-                                                .withGraceMs(graceMs < 0 ? old.graceMs() : graceMs)
-                                                .withKeepMs(keepMs < 0 ? old.keepMs() : keepMs));
+        SoftPurge purge =
+                new SoftPurge(
+                        Optional.of(Task.milliseconds(a.real(0))),
+                        Optional.of(Task.milliseconds(a.real(1))).filter(graceMs -> graceMs >= 0),
+                        Optional.of(Task.milliseconds(a.real(2))).filter(keepMs -> keepMs >= 0));
+        return (long) task.cache().softPurge(task.client().shared.key, purge);
     }
 }

@@ -7,10 +7,8 @@ import io.aplomb.cache.store.PendingBan;
 import io.aplomb.cache.store.Store;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -86,7 +84,8 @@ final class CacheAdministration {
             return section -> purged(section, section.store().purgeTags(rest, soft));
         } else if (name.equals("purge") && !rest.isEmpty()) {
             List<String> urls = rest.stream().flatMap(url -> withSchemes(url).stream()).toList();
-            return section -> purged(section, purge(section.store(), known(section, urls), soft));
+            return section ->
+                    purged(section, section.store().purgeUrls(known(section, urls), soft));
         } else if (name.equals("explain") && !byTag && rest.size() == 1) {
             List<String> urls = withSchemes(rest.getFirst());
             return section -> explain(section, known(section, urls));
@@ -148,29 +147,6 @@ final class CacheAdministration {
                                                 each.object().lengthBytes(),
                                                 name(each.object())))
                 .toList();
-    }
-
-    private int purge(Store store, List<String> urls, boolean soft) {
-        // Fetches first: one that ends in between is then among the objects.
-        Set<String> keys = new HashSet<>();
-        store.fetchedUrls()
-                .forEach(
-                        (key, url) -> {
-                            if (urls.contains(url)) {
-                                keys.add(key);
-                            }
-                        });
-        store.objects()
-                .filter(object -> urls.contains(object.url()))
-                .map(CachedObject::key)
-                .forEach(keys::add);
-        return keys.stream()
-                .mapToInt(
-                        key ->
-                                soft
-                                        ? store.softPurge(key, lifetime -> lifetime.expired(nowMs))
-                                        : store.purge(key))
-                .sum();
     }
 
     private static List<String> purged(ConfiguredCaches.Section section, int count) {

@@ -1,5 +1,6 @@
 package io.aplomb.cache.service;
 
+import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.cache.store.Statistic;
 import io.aplomb.cache.store.Store;
 import java.util.ArrayList;
@@ -62,6 +63,24 @@ final class CacheMetrics {
                                                 metric.value().applyAsLong(section.store()),
                                                 metric.description()))
                 .toList();
+    }
+
+    static ProxyStatus.CacheStatus status(ConfiguredCaches.Section section) {
+        Store store = section.store();
+        // A request that gets a stale object in place of an error was counted as a miss before.
+        long errorHits = store.total(Statistic.ERROR_HITS);
+        return new ProxyStatus.CacheStatus(
+                section.settings().name(),
+                store.sizeBytes(),
+                store.usedBytes(),
+                store.objectCount(),
+                store.total(Statistic.HITS),
+                store.total(Statistic.GRACE_HITS) + errorHits,
+                store.total(Statistic.MISSES) - errorHits,
+                store.total(Statistic.PASSES),
+                store.total(Statistic.EVICTED),
+                store.total(Statistic.PURGED) + store.total(Statistic.BANNED),
+                store.total(Statistic.COPIED));
     }
 
     static String prometheus(List<ConfiguredCaches.Section> sections) {

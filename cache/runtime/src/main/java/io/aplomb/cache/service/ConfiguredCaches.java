@@ -1,9 +1,11 @@
 package io.aplomb.cache.service;
 
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.balancer.model.CacheSection;
 import io.aplomb.balancer.model.NginxCache;
+import io.aplomb.balancer.routing.cache.CacheReplica;
 import io.aplomb.balancer.routing.cache.CacheTransaction;
 import io.aplomb.balancer.routing.cache.Caches;
 import io.aplomb.base.Check;
@@ -13,6 +15,7 @@ import io.aplomb.cache.engine.Cache;
 import io.aplomb.cache.host.VclCache;
 import io.aplomb.cache.rules.Variant;
 import io.aplomb.cache.store.CachedObject;
+import io.aplomb.cache.store.InvalidationOutbox;
 import io.aplomb.cache.store.Store;
 import java.io.IOException;
 import java.util.List;
@@ -45,6 +48,11 @@ public final class ConfiguredCaches implements Caches {
     private final Map<String, Section> byName = new ConcurrentHashMap<>();
     private final Set<Store> takenOver = ConcurrentHashMap.newKeySet();
 
+    private final OversizedHeads oversized = new OversizedHeads();
+
+    /** A reload takes over the outbox of the previous configuration. */
+    private volatile InvalidationOutbox outbox = new InvalidationOutbox();
+
     ConfiguredCaches(List<CacheSection> settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
@@ -67,6 +75,14 @@ public final class ConfiguredCaches implements Caches {
                                             clock)
                                     : openFile(section, file, heapBytes)));
         }
+        // A store in a file may still belong to the previous configuration.
+        byName.values().stream()
+                .filter(section -> !section.store().isShared())
+                .forEach(this::share);
+    }
+
+    private void share(Section section) {
+        section.store().shareAs(section.settings().name(), outbox);
     }
 
     private static Store.Limits limits(CacheSection section, long sizeBytes) {
@@ -157,6 +173,8 @@ public final class ConfiguredCaches implements Caches {
                                 : fresh;
                     });
             byName.values().forEach(section -> before.takenOver.add(section.store()));
+            outbox = before.outbox;
+            byName.values().forEach(this::share);
         }
     }
 
@@ -179,6 +197,11 @@ public final class ConfiguredCaches implements Caches {
     }
 
     @Override
+    public List<ProxyStatus.CacheStatus> statuses() {
+        return sections().stream().map(CacheMetrics::status).toList();
+    }
+
+    @Override
     public String metrics() {
         return CacheMetrics.prometheus(sections());
     }
@@ -186,6 +209,16 @@ public final class ConfiguredCaches implements Caches {
     @Override
     public Optional<ActionOutcome> command(List<String> arguments) {
         return Optional.of(new CacheAdministration(sections(), clock.wallMs()).run(arguments));
+    }
+
+    @Override
+    public Optional<CacheReplica> replica() {
+        return Optional.of(new LocalReplica(sections(), outbox));
+    }
+
+    @Override
+    public void headTooLarge(boolean response, String start) {
+        oversized.report(response, start, clock.monotonicNs());
     }
 
     /** Follows the management guide, section 9.3, with identity hashes in place of addresses. */

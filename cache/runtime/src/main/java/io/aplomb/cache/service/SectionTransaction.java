@@ -1,5 +1,6 @@
 package io.aplomb.cache.service;
 
+import io.aplomb.api.cache.SoftPurge;
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.balancer.expr.facts.ConnectionFacts;
 import io.aplomb.balancer.routing.cache.CacheClient;
@@ -174,15 +175,15 @@ final class SectionTransaction implements CacheTransaction {
         Store store = caches.named(name).store();
         HttpHead request = request();
         if (Invalidation.applies(request.methodToken(), response.status())) {
-            store.purge(keyIn(name));
+            store.purgeChanged(keyIn(name));
             Invalidation.referencedTargets(
                             response, request.firstValue(FieldName.HOST), request.pathAndQuery())
-                    .forEach(target -> store.purge(keyOf(target)));
+                    .forEach(target -> store.purgeChanged(keyOf(target)));
         } else if (request.methodToken() == HttpMethod.HEAD
                 && response.status() == 200
                 && answeringCache() == null
                 && isContradicted(store, keyIn(name), response)) {
-            store.softPurge(keyIn(name), lifetime -> lifetime.expired(stream.wallClockUs() / 1000));
+            store.softPurge(keyIn(name), SoftPurge.EXPIRE);
         }
     }
 

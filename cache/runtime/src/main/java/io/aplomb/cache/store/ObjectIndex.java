@@ -88,6 +88,20 @@ final class ObjectIndex {
         return byKey.asMap().values().stream().flatMap(List::stream);
     }
 
+    /**
+     * Returns the objects of the keys that the eviction policy would keep longest, in that order.
+     */
+    List<CachedObject> hottest(int maxKeys) {
+        return byKey.policy()
+                .eviction()
+                .orElseThrow()
+                .hottest(
+                        entries ->
+                                entries.limit(maxKeys)
+                                        .flatMap(entry -> entry.getValue().stream())
+                                        .toList());
+    }
+
     List<CachedObject> tagged(String tag) {
         return List.copyOf(byTag.getOrDefault(tag, Set.of()));
     }

@@ -26,7 +26,9 @@ public enum Statistic {
     PURGED("Objects purged."),
     BANS("Bans added."),
     BANS_REFUSED("Bans that were refused because they were malformed."),
-    BANNED("Objects removed by bans.");
+    BANNED("Objects removed by bans."),
+    INVALIDATIONS_RECEIVED("Purges and bans received from other balancers."),
+    COPIED("Objects copied from other balancers.");
 
     private final String description;
 

@@ -2,12 +2,15 @@ package io.aplomb.cache.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.aplomb.api.cache.CacheInvalidation;
+import io.aplomb.api.cache.CacheInvalidation.Target;
+import io.aplomb.api.cache.SoftPurge;
 import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
 import io.aplomb.cache.ban.Ban;
 import io.aplomb.cache.policy.Invalidator;
-import io.aplomb.cache.rules.Lifetime;
 import io.aplomb.cache.rules.RequestLimits;
+import io.aplomb.cache.rules.Variant;
 import io.aplomb.http.HttpHead;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,17 +18,19 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +56,8 @@ public final class Store implements Invalidator, AutoCloseable {
      */
     public record Limits(long sizeBytes, long maxObjectBytes, int maxVariants) {}
 
+    private record Sharing(String name, InvalidationOutbox outbox) {}
+
     private static final String SLICE = "\nslice ";
 
     final BodyMemory memory;
@@ -66,6 +73,7 @@ public final class Store implements Invalidator, AutoCloseable {
             Arrays.stream(Statistic.values()).map(_ -> new LongAdder()).toList();
     private final AtomicBoolean sweepPending = new AtomicBoolean();
     private final Object sweepLock = new Object();
+    private volatile Sharing sharing = new Sharing("", new InvalidationOutbox());
     private boolean closed;
     private boolean hasSlices;
 
@@ -330,39 +338,133 @@ public final class Store implements Invalidator, AutoCloseable {
 
     // ---- invalidation
 
+    /**
+     * Sends the invalidations that are requested from now on to an outbox, under a cache's name.
+     */
+    public void shareAs(String name, InvalidationOutbox outbox) {
+        sharing = new Sharing(name, outbox);
+    }
+
+    /** Returns whether {@link #shareAs} has been called. */
+    public boolean isShared() {
+        return !sharing.name().isEmpty();
+    }
+
     @Override
-    public synchronized int purge(String key) {
+    public int purge(String key) {
+        return request(Target.KEYS, List.of(key), Optional.empty(), _ -> true);
+    }
+
+    @Override
+    public void purgeChanged(String key) {
+        int _ = request(Target.KEYS, List.of(key), Optional.empty(), count -> count > 0);
+    }
+
+    @Override
+    public int softPurge(String key, SoftPurge change) {
+        return request(Target.KEYS, List.of(key), Optional.of(change), _ -> true);
+    }
+
+    @Override
+    public int purgeTags(Collection<String> tags, boolean soft) {
+        return request(Target.TAGS, tags, expiry(soft), _ -> true);
+    }
+
+    /** Purges the keys that were fetched for any of the URLs. This reads the whole index. */
+    public int purgeUrls(Collection<String> urls, boolean soft) {
+        return request(Target.URLS, urls, expiry(soft), _ -> true);
+    }
+
+    private static Optional<SoftPurge> expiry(boolean soft) {
+        return soft ? Optional.of(SoftPurge.EXPIRE) : Optional.empty();
+    }
+
+    @Override
+    public void ban(Ban ban) {
+        Sharing to = sharing;
+        int _ =
+                to.outbox()
+                        .run(
+                                new CacheInvalidation(
+                                        to.name(), Target.BAN, ban.tokens(), Optional.empty()),
+                                () -> addBan(ban),
+                                _ -> true);
+    }
+
+    private int request(
+            Target target,
+            Collection<String> values,
+            Optional<SoftPurge> soft,
+            IntPredicate isShared) {
+        Sharing to = sharing;
+        var invalidation = new CacheInvalidation(to.name(), target, List.copyOf(values), soft);
+        return to.outbox().run(invalidation, () -> invalidate(invalidation), isShared);
+    }
+
+    /**
+     * Applies an invalidation of another balancer.
+     *
+     * @throws IllegalArgumentException if it is a malformed ban
+     */
+    public void apply(CacheInvalidation invalidation) {
+        int _ = sharing.outbox().run(invalidation, () -> invalidate(invalidation), _ -> false);
+        count(Statistic.INVALIDATIONS_RECEIVED);
+    }
+
+    private int invalidate(CacheInvalidation invalidation) {
+        List<String> values = invalidation.values();
+        SoftPurge soft = invalidation.soft().orElse(null);
+        return switch (invalidation.target()) {
+            case KEYS -> values.stream().mapToInt(key -> removeKey(key, soft)).sum();
+            case URLS -> keysOf(values).stream().mapToInt(key -> removeKey(key, soft)).sum();
+            case TAGS -> removeTagged(values, soft);
+            case BAN -> addBan(Ban.of(values));
+            case ALL -> {
+                clear();
+                yield 0;
+            }
+        };
+    }
+
+    private Set<String> keysOf(List<String> urls) {
+        // Fetches first: one that ends in between is then among the objects.
+        Map<String, String> fetched = new HashMap<>(fetchedUrls());
+        fetched.values().retainAll(urls);
+        Set<String> keys = new HashSet<>(fetched.keySet());
+        objects()
+                .filter(object -> urls.contains(object.url()))
+                .forEach(object -> keys.add(object.key));
+        return keys;
+    }
+
+    private synchronized int removeKey(String key, @Nullable SoftPurge soft) {
         List.copyOf(fillsOf(key)).forEach(Fill::cancel);
-        return purgeSlices(key, false) + countPurged(index.removeIf(key, _ -> true));
+        int slices =
+                hasSlices
+                        ? removeTagged(
+                                List.of(sliceTag(key)), soft == null ? null : SoftPurge.EXPIRE)
+                        : 0;
+        return slices
+                + countPurged(
+                        soft == null
+                                ? index.removeIf(key, _ -> true)
+                                : changeLifetimes(index.peek(key), soft));
     }
 
-    @Override
-    public synchronized int softPurge(String key, UnaryOperator<Lifetime> change) {
-        List.copyOf(fillsOf(key)).forEach(Fill::cancel);
-        return purgeSlices(key, true) + countPurged(changeLifetimes(index.peek(key), change));
-    }
-
-    private int purgeSlices(String key, boolean soft) {
-        return hasSlices ? purgeTags(List.of(sliceTag(key)), soft) : 0;
-    }
-
-    @Override
-    public synchronized int purgeTags(Collection<String> tags, boolean soft) {
+    private synchronized int removeTagged(Collection<String> tags, @Nullable SoftPurge soft) {
         allFills().forEach(fill -> fill.tagsPurged(tags));
         List<CachedObject> tagged =
                 tags.stream().flatMap(tag -> index.tagged(tag).stream()).distinct().toList();
-        if (soft) {
-            return countPurged(
-                    changeLifetimes(tagged, lifetime -> lifetime.expired(clock.wallMs())));
+        if (soft != null) {
+            return countPurged(changeLifetimes(tagged, soft));
         }
         tagged.forEach(object -> index.removeIf(object.key, object::equals));
         return countPurged(tagged);
     }
 
-    private List<CachedObject> changeLifetimes(
-            List<CachedObject> objects, UnaryOperator<Lifetime> change) {
+    private List<CachedObject> changeLifetimes(List<CachedObject> objects, SoftPurge change) {
         for (CachedObject object : objects) {
-            object.lifetime(change.apply(object.lifetime()));
+            object.lifetime(object.lifetime().purged(change, clock.wallMs()));
             if (persistence != null) {
                 persistence.update(object);
             }
@@ -377,11 +479,12 @@ public final class Store implements Invalidator, AutoCloseable {
         return responses;
     }
 
-    @Override
-    public void ban(Ban ban) {
+    /** Returns 0, since a ban removes its objects later. */
+    private int addBan(Ban ban) {
         bans.add(ban, clock.wallMs());
         count(Statistic.BANS);
         sweepSoon();
+        return 0;
     }
 
     @Override
@@ -442,6 +545,44 @@ public final class Store implements Invalidator, AutoCloseable {
             persistence.close();
         }
         index.clear();
+    }
+
+    // ---- copies
+
+    /** Returns whether an object has passed all bans, so that another store may use it. */
+    boolean isCleared(CachedObject object) {
+        return !bans.isBanned(object, null) && object.clearedBan >= bans.newest();
+    }
+
+    /** Adds another store's object, unless there was an invalidation since the outbox's version. */
+    synchronized void addCopy(SavedObject saved, Body body, long version) {
+        // A ban changes the version first, so one that is added after this read applies to the
+        // copy.
+        long clearedBan = bans.newest();
+        String key = saved.name().key();
+        Variant variant = saved.description().variant();
+        if (!closed
+                && sharing.outbox().version().equals(Optional.of(version))
+                && lacks(key, variant.hashCode(), saved.lifetime().originMs())) {
+            hasSlices |= key.contains(SLICE);
+            index.add(
+                    new CachedObject(
+                            saved.name(), saved.description(), saved.lifetime(), body, clearedBan),
+                    old -> old.description().variant().equals(variant),
+                    limits.maxVariants());
+            count(Statistic.COPIED);
+        }
+    }
+
+    /**
+     * Returns whether the store has no object of a variant that is at least as recent as a time.
+     */
+    boolean lacks(String key, int variantHash, long originMs) {
+        return index.peek(key).stream()
+                .noneMatch(
+                        object ->
+                                object.description().variant().hashCode() == variantHash
+                                        && object.lifetime().originMs() >= originMs);
     }
 
     // ---- inspection

@@ -58,6 +58,10 @@ class CacheAdministrationTest {
         assertThat(run("purge h/a")).isEqualTo("c: 3 objects purged");
         assertThat(run("list")).hasLineCount(1).contains("/ab");
         assertThat(run("stat")).containsPattern("c.purged +3 ");
+        assertThat(proxy.caches().statuses())
+                .singleElement()
+                .extracting("name", "objects", "hits", "misses", "invalidated")
+                .containsExactly("c", 1L, 0L, 4L, 3L);
         assertThat(proxy.caches().metrics())
                 .contains(
                         "aplomb_cache_purged_total{cache=\"c\"} 3\n",

@@ -2,6 +2,7 @@ package io.aplomb.cache.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.cache.SoftPurge;
 import io.aplomb.cache.ban.Ban;
 import io.aplomb.cache.store.Statistic;
 import io.aplomb.cache.store.Store;
@@ -310,7 +311,7 @@ class CacheScenariosTest {
 
         switch (kind) {
             case "purge" -> store.purge("http://h/");
-            case "soft purge" -> store.softPurge("http://h/", lifetime -> lifetime);
+            case "soft purge" -> store.softPurge("http://h/", SoftPurge.EXPIRE);
             case "tag" -> store.purgeTags(List.of("t"), false);
             default -> store.ban(Ban.parse("req.url == / && obj.http.xkey ~ t"));
         }

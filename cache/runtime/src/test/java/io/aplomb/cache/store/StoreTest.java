@@ -2,6 +2,7 @@ package io.aplomb.cache.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.cache.SoftPurge;
 import io.aplomb.balancer.routing.cache.BodySource;
 import io.aplomb.base.Clock;
 import io.aplomb.cache.ban.Ban;
@@ -128,7 +129,7 @@ class StoreTest {
     private Predicate<Version> invalidate(int choice, String key, String tag) {
         switch (choice % 6) {
             case 0 -> store.purge(key);
-            case 1 -> store.softPurge(key, lifetime -> lifetime.expired(nowMs));
+            case 1 -> store.softPurge(key, SoftPurge.EXPIRE);
             case 2 -> store.ban(Ban.parse("req.url == " + key));
             case 3 -> store.ban(Ban.parse("obj.http.tag == " + tag));
             default -> store.purgeTags(List.of(tag), choice % 2 == 0);

@@ -211,6 +211,15 @@ class VarnishdRunTest {
     }
 
     @Test
+    void documentation_isPrintedWithoutAProgram() {
+        assertThat(run("-x", "builtin"))
+                .startsWith("0 ")
+                .contains("sub vcl_recv", "sub vcl_backend_response");
+        assertThat(run("-x", "optstring")).startsWith("0 ").contains("a:", "f:", "x:");
+        assertThat(run("-x", "vsl")).startsWith("2 ").contains("-x takes builtin or optstring");
+    }
+
+    @Test
     void start_portInUse_isDiagnosed() {
         assertThat(
                         run(

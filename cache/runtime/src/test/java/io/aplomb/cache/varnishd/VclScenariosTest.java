@@ -13,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
@@ -104,6 +106,43 @@ class VclScenariosTest {
             assertThat(cache.request("h", "PURGE / | xkey: " + "other ".repeat(5000) + "tag009999"))
                     .startsWith("200 1");
         }
+    }
+
+    @Test
+    void shard_backendRecovers_getsNoRequestsAtTheStartOfItsRampUp() throws Exception {
+        String program =
+                program(
+                        "",
+                        """
+                import directors;
+                backend other { .host = "127.0.0.1:1"; }
+                sub vcl_init {
+                    new ring = directors.shard();
+                    ring.add_backend(b, rampup=100y);
+                    ring.add_backend(other);
+                    ring.reconfigure();
+                }
+                sub vcl_recv {
+                    return (synth(200, ring.backend(by=URL, rampup=(req.http.ramp == "true"))));
+                }
+                """);
+        try (RunningCache cache = new RunningCache("-S", "none", "-f", program)) {
+            cache.command("backend.set_health b sick");
+            assertThat(shards(cache, true)).containsExactly("other");
+
+            cache.command("backend.set_health b healthy");
+
+            assertThat(shards(cache, true)).containsExactly("other");
+            assertThat(shards(cache, false)).containsExactlyInAnyOrder("b", "other");
+        }
+    }
+
+    private static Set<String> shards(RunningCache cache, boolean rampUp) throws IOException {
+        Set<String> chosen = new HashSet<>();
+        for (int i = 0; i < 16; i++) {
+            chosen.add(cache.request("h", "GET /" + i + " | ramp: " + rampUp).split(" ", 3)[1]);
+        }
+        return chosen;
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.aplomb.api.platform;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Immutable status of a load balancer process.
@@ -17,13 +18,41 @@ public record ProxyStatus(
         long connections,
         long connectionLimit,
         List<FrontendStatus> frontends,
-        List<BackendStatus> backends) {
+        List<BackendStatus> backends,
+        List<CacheStatus> caches) {
 
     public ProxyStatus {
         configuration = List.copyOf(configuration);
         frontends = List.copyOf(frontends);
         backends = List.copyOf(backends);
+        // An older version does not send it.
+        caches = List.copyOf(Objects.requireNonNullElse(caches, List.of()));
     }
+
+    /**
+     * Status of a cache. The counters start when the cache is created.
+     *
+     * @param objects stored responses, and marks of those that cannot be stored
+     * @param hits requests answered with a fresh object
+     * @param staleHits requests answered with a stale object, during a refresh or in place of an
+     *     error
+     * @param misses lookups that were not answered from the cache
+     * @param passes requests that bypassed the cache
+     * @param invalidated objects removed by purges and bans
+     * @param copied objects copied from other balancers
+     */
+    public record CacheStatus(
+            String name,
+            long sizeBytes,
+            long usedBytes,
+            long objects,
+            long hits,
+            long staleHits,
+            long misses,
+            long passes,
+            long evicted,
+            long invalidated,
+            long copied) {}
 
     /**
      * Traffic statistics of a frontend, backend or server. Rates cover the last second; totals

@@ -6,6 +6,7 @@ import io.aplomb.balancer.state.CapturedErrors;
 import io.aplomb.balancer.state.CapturedErrors.Party;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.http.HeadParser;
+import io.aplomb.http.Violation;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -29,6 +30,11 @@ final class MalformedHeads {
                         String.valueOf(parser.violation()),
                         parser.errorLineOffset(),
                         in.toString(in.readerIndex(), length, StandardCharsets.ISO_8859_1));
+        if (parser.violation() == Violation.HEAD_TOO_LARGE) {
+            stream.proxies()
+                    .caches()
+                    .headTooLarge(server != null, in.toString(StandardCharsets.ISO_8859_1));
+        }
         Instant time =
                 Instant.ofEpochMilli(
                         TimeUnit.MICROSECONDS.toMillis(stream.environment().wallClockUs()));

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.routing.cache;
 
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.base.Clock;
@@ -45,6 +46,9 @@ public interface Caches extends AutoCloseable {
     /** Returns the output of {@code show cache}. */
     String describe();
 
+    /** Returns the status of each cache, in the order of the configuration. */
+    List<ProxyStatus.CacheStatus> statuses();
+
     /** Returns the metrics of the caches in Prometheus's text format. */
     String metrics();
 
@@ -52,6 +56,16 @@ public interface Caches extends AutoCloseable {
      * Runs a subcommand of {@code aplomb cache}, which may block. Returns empty without a cache.
      */
     Optional<ActionOutcome> command(List<String> arguments);
+
+    /**
+     * Reports a head that was refused for its size, which long lists of tags often cause.
+     *
+     * @param start the head as far as it was read
+     */
+    void headTooLarge(boolean response, String start);
+
+    /** Returns the operations for replication between balancers; empty without a cache. */
+    Optional<CacheReplica> replica();
 
     /** Frees the contents that no later configuration has taken over. */
     @Override

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.routing.cache;
 
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.balancer.expr.SampleContext;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,11 @@ enum NoCaches implements Caches {
     }
 
     @Override
+    public List<ProxyStatus.CacheStatus> statuses() {
+        return List.of();
+    }
+
+    @Override
     public String metrics() {
         return "";
     }
@@ -33,6 +39,14 @@ enum NoCaches implements Caches {
     public Optional<ActionOutcome> command(List<String> arguments) {
         return Optional.empty();
     }
+
+    @Override
+    public Optional<CacheReplica> replica() {
+        return Optional.empty();
+    }
+
+    @Override
+    public void headTooLarge(boolean response, String start) {}
 
     @Override
     public void close() {}
