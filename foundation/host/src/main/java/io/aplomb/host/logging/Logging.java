@@ -82,6 +82,10 @@ public final class Logging extends ContextAwareBase implements Configurator {
         }
         // Ratis warns continuously while a node is down; the store logs what is relevant.
         context.getLogger("org.apache.ratis").setLevel(setup.details() ? Level.WARN : Level.ERROR);
+        context.resetTurboFilterList();
+        if (!setup.details()) {
+            context.addTurboFilter(new ClosingStoreFilter());
+        }
         var recent = new RecentLines.BufferAppender();
         recent.setContext(context);
         recent.start();
