@@ -373,7 +373,7 @@ final class ClusterMachines implements MachineOperations {
                                     CommandFailure.because(
                                             "no cluster is set up here",
                                             "  set one up: aplomb cluster setup NAME NODE...",
-                                            "  or join one: aplomb cluster join MEMBER -p TOKEN"));
+                                            "  or join one: aplomb cluster join MEMBER"));
         } catch (IOException damaged) {
             throw CommandFailure.because(String.valueOf(damaged.getMessage()));
         }
@@ -514,7 +514,7 @@ final class ClusterMachines implements MachineOperations {
         if (membership.find(host.name()).isPresent()) {
             throw CommandFailure.because(
                     "node '%s' is already a member of this cluster".formatted(host.name()),
-                    "  if it was reinstalled, run there: aplomb cluster join MEMBER -p TOKEN");
+                    "  if it was reinstalled, run there: aplomb cluster join MEMBER");
         }
         if (kind == Member.Kind.WITNESS && membership.voters() >= MemberRoles.MAX_VOTERS) {
             throw CommandFailure.because(

@@ -24,8 +24,8 @@ import java.util.Set;
  * The command {@code cluster init}, which creates and starts a cluster of this machine alone, and
  * prints the commands with which the other machines join it.
  *
- * <p>Each of them gets a token of its own. A token that admitted several machines could be reused
- * by any local user who saw it in the arguments of {@code cluster join}.
+ * <p>Each of them gets a token that works once. The shell's built-in {@code echo} passes it on
+ * standard input, because every local user can read the arguments of a process.
  */
 final class InitCommand implements Tool {
     private static final String USAGE =
@@ -91,8 +91,8 @@ final class InitCommand implements Tool {
         try {
             for (int i = 0; i < count; i++) {
                 call.print(
-                        "  aplomb cluster join %s -p %s --enable\n"
-                                .formatted(address, tokens.create(MachineCommands.TOKEN_LIFETIME)));
+                        "  echo %s | aplomb cluster join %s -p - --enable\n"
+                                .formatted(tokens.create(MachineCommands.TOKEN_LIFETIME), address));
             }
         } catch (IOException failed) {
             throw CommandFailure.because(String.valueOf(failed.getMessage()));

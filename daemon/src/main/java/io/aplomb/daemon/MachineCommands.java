@@ -73,8 +73,8 @@ final class MachineCommands {
         call.warn(
                 List.of(
                         "This token admits one machine and expires in an hour. On that"
-                                + " machine, run aplomb host auth NAME -p TOKEN or, to join the cluster"
-                                + " of this one, aplomb cluster join NAME -p TOKEN"));
+                                + " machine, run aplomb host auth NAME or, to join the cluster"
+                                + " of this one, aplomb cluster join NAME. Both ask for the token."));
         return 0;
     }
 

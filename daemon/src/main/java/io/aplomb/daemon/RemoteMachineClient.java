@@ -10,11 +10,13 @@ import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.join.EnrolTokens;
 import io.aplomb.cluster.join.KnownHosts;
+import io.aplomb.host.rpc.Caller;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +29,8 @@ import java.util.Optional;
 final class RemoteMachineClient {
     /** Request timeout. It allows a stopping node to move its resources first. */
     private static final Duration TIMEOUT = Duration.ofSeconds(100);
+
+    private static final String STANDARD_INPUT = "-";
 
     private final EnrolClient client;
     private final EnrolTokens tokens;
@@ -41,7 +45,8 @@ final class RemoteMachineClient {
     /**
      * Authenticates a host, unless it is already known and no token is given.
      *
-     * @param explicitToken a token; if none is given or configured, the user is prompted
+     * @param explicitToken a token, or {@code -} for standard input; if none is given or
+     *     configured, the user is prompted
      */
     void authenticate(
             String host, List<String> addresses, Optional<String> explicitToken, ToolCall call)
@@ -61,20 +66,13 @@ final class RemoteMachineClient {
             String host, List<String> addresses, Optional<String> explicitToken, ToolCall call)
             throws CommandFailure {
         try {
-            Optional<String> token = tokens.outgoing(explicitToken, host);
-            if (token.isEmpty()) {
-                token =
-                        call.caller()
-                                .ask(
-                                        "Token of %s (create it there with: aplomb cluster token): "
-                                                .formatted(host),
-                                        true);
-            }
+            Optional<String> token = token(host, explicitToken, call.caller());
             if (token.isEmpty() || token.get().isBlank()) {
                 throw CommandFailure.because(
                         "%s is not known, and there is no token for it".formatted(host),
                         "  create one there: aplomb cluster token",
-                        "  and pass it here: aplomb host auth %s -p TOKEN".formatted(host));
+                        "  and pass it here: echo TOKEN | aplomb host auth %s -p -"
+                                .formatted(host));
             }
             String secret = token.get().strip();
             return StartingDaemon.retry(
@@ -84,6 +82,20 @@ final class RemoteMachineClient {
         } catch (IOException failed) {
             throw failure(host, failed);
         }
+    }
+
+    private Optional<String> token(String host, Optional<String> explicit, Caller caller)
+            throws IOException {
+        boolean fromInput = explicit.equals(Optional.of(STANDARD_INPUT));
+        Optional<String> token = fromInput ? Optional.empty() : tokens.outgoing(explicit, host);
+        if (token.isEmpty()) {
+            String prompt =
+                    "Token of %s (create it there with: aplomb cluster token): ".formatted(host);
+            token = caller.ask(prompt, true);
+        }
+        return token.isEmpty() && fromInput
+                ? Optional.of(new String(caller.readFile(STANDARD_INPUT), StandardCharsets.UTF_8))
+                : token;
     }
 
     /** Removes a host from the known hosts. */

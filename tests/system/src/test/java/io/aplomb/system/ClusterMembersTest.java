@@ -57,12 +57,12 @@ class ClusterMembersTest {
             List<String> joins =
                     lab.runOrFail(n1, "cluster", "init", "members", "addr=" + n1.address())
                             .lines()
-                            .filter(line -> line.startsWith("  aplomb cluster join "))
-                            .map(line -> line.substring("  aplomb ".length()))
+                            .filter(line -> line.matches("  echo \\S+ \\| aplomb cluster join .*"))
+                            .map(line -> line.replace("| aplomb", "| " + Launcher.built()))
                             .toList();
             assertThat(joins).hasSize(2);
-            lab.runOrFail(lab.machine("n2"), joins.getFirst().split(" ", -1));
-            lab.runOrFail(n3, joins.getLast().split(" ", -1));
+            lab.machine("n2").runChecked("sh", "-c", joins.getFirst());
+            n3.runChecked("sh", "-c", joins.getLast());
             String token = lab.runOrFail(n1, "cluster", "token").lines().findFirst().orElseThrow();
             lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
             ProgramResult again = lab.run(n3, "cluster", "join", n1.address(), "-p", token);

@@ -65,7 +65,7 @@ public final class EnrolClient {
                                 host
                                         + " presents a different certificate than before. If it is"
                                         + " a node that was reinstalled or wiped, run there:"
-                                        + " aplomb cluster join MEMBER -p TOKEN --enable."
+                                        + " aplomb cluster join MEMBER --enable."
                                         + " Otherwise run pcs host deauth "
                                         + host
                                         + ", then pcs host auth "

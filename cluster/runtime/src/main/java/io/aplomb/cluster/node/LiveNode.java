@@ -228,7 +228,7 @@ final class LiveNode implements ClusterNode {
             throw new IOException(
                     "this machine is not in a cluster: set one up with 'aplomb cluster"
                             + " setup NAME NODE...', or join one, also after a reinstallation,"
-                            + " with 'aplomb cluster join MEMBER -p TOKEN'");
+                            + " with 'aplomb cluster join MEMBER'");
         }
         ClusterIdentity identity =
                 ClusterIdentity.load(state)

@@ -105,7 +105,7 @@ final class LocalStore {
             throw new IOException(
                     ("%s is missing, so this node has lost committed data and must not"
                                     + " vote. Join again with an empty store: aplomb cluster join"
-                                    + " MEMBER -p TOKEN --force. If there is no other node: aplomb"
+                                    + " MEMBER --force. If there is no other node: aplomb"
                                     + " cluster destroy, then setup")
                             .formatted(files.store()));
         } else if (identity.indexOf('/') >= 0) {

@@ -18,7 +18,7 @@ final class StoreDamagedException extends IOException {
                         + ". This node may have lost acknowledged changes, so it must not vote"
                         + " with this data. To give "
                         + identity.self().name()
-                        + " an empty store, run there: aplomb cluster join MEMBER -p TOKEN --force."
+                        + " an empty store, run there: aplomb cluster join MEMBER --force."
                         + " The other nodes lose no data.");
     }
 }

@@ -319,7 +319,7 @@ class LiveNodeTest {
 
         assertThatThrownBy(() -> start("node1"))
                 .hasMessageContaining("must not vote")
-                .hasMessageContaining("cluster join MEMBER -p TOKEN --force");
+                .hasMessageContaining("cluster join MEMBER --force");
     }
 
     @Test

@@ -172,7 +172,7 @@ class SegmentFileTest {
                 .isInstanceOf(StoreDamagedException.class)
                 .hasMessageContaining("log_10-14")
                 .hasMessageContaining("byte " + starts[4])
-                .hasMessageContaining("aplomb cluster join MEMBER -p TOKEN --force");
+                .hasMessageContaining("aplomb cluster join MEMBER --force");
     }
 
     @Test

@@ -88,7 +88,7 @@ class StoreDiskTest {
             Files.write(segment.file(), bytes);
             assertThatThrownBy(node::open)
                     .isInstanceOf(StoreDamagedException.class)
-                    .hasMessageContaining("aplomb cluster join MEMBER -p TOKEN --force");
+                    .hasMessageContaining("aplomb cluster join MEMBER --force");
             get(cluster.leader().submit("a=5"));
         }
     }
