@@ -14,6 +14,7 @@ import io.aplomb.cluster.pki.CertificateRequest;
 import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.Keys;
+import io.aplomb.host.control.RuntimeDirectory;
 import io.aplomb.host.events.EventHistory;
 import io.aplomb.host.process.StateDirectory;
 import java.io.ByteArrayInputStream;
@@ -58,7 +59,7 @@ final class LocalMachine implements EnrolHandler {
                     "tokens",
                     "enrol.token",
                     "events",
-                    "desks",
+                    RuntimeDirectory.NODE_SUBDIRECTORY,
                     "console",
                     "mon",
                     "documents");

@@ -3,6 +3,7 @@ package io.aplomb.daemon;
 import io.aplomb.api.event.EventSink;
 import io.aplomb.cluster.node.LiveNodeFactory;
 import io.aplomb.cluster.node.NodeSettings;
+import io.aplomb.daemon.acme.AcmeSharing;
 import io.aplomb.daemon.cache.CacheReplication;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.console.ConsoleRpcServices;
@@ -33,6 +34,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     private final CacheReplication caches;
     private final ClusterDaemon cluster;
     private final ControlSocket socket;
+    private final AcmeSharing acme;
 
     /**
      * Opens the sockets and starts the node. The components start with {@link #applyConfiguration}.
@@ -53,7 +55,8 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         this.components =
                 new Components(
                         configuration,
-                        RuntimeDirectory.of(environment).orElse(state.resolve("desks")),
+                        RuntimeDirectory.of(environment)
+                                .orElse(state.resolve(RuntimeDirectory.NODE_SUBDIRECTORY)),
                         environment,
                         vrrp,
                         this);
@@ -80,6 +83,8 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         caches.start(cluster.peers());
         cluster.documents().host(components);
         this.socket = ControlSocket.openHosted(environment, "cluster", new ClusterDaemonService());
+        this.acme = new AcmeSharing(state, cluster.lifecycle()::node, components::acmeBalancer);
+        acme.start();
         LOG.info("the daemon is listening on {}", settings.state().socket());
     }
 
@@ -120,6 +125,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
 
     /** Makes {@link #close} leave the balancers, addresses and resources running. */
     void detach() {
+        acme.close();
         components.detach();
         cluster.lifecycle().detach();
     }
@@ -133,6 +139,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         try (socket;
                 cluster;
                 caches) {
+            acme.close();
             components.releaseAddresses();
             try {
                 cluster.leave();

@@ -105,6 +105,11 @@ final class BalancerComponent implements Component {
         }
     }
 
+    /** Returns the data plane, if it is running. Thread-safe. */
+    Optional<DataPlane> plane() {
+        return Optional.ofNullable(running).map(Running::plane);
+    }
+
     @Override
     public boolean isRunning() {
         return running != null;

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -135,6 +136,14 @@ public final class Components implements ConfigDirectory {
      */
     public void routes(List<Route> routes) {
         balancers.forEach(each -> each.routes(routes));
+    }
+
+    /** Returns the data plane that has ACME certificates, if one is running. Does not block. */
+    public Optional<DataPlane> acmeBalancer() {
+        return balancers.stream()
+                .flatMap(each -> each.plane().stream())
+                .filter(DataPlane::usesAcme)
+                .findFirst();
     }
 
     /** Returns the status of the configured components. Does not block. */

@@ -202,6 +202,40 @@ class ServiceTest {
                 .contains("\"daemons\":", "\"name\":\"console\"", "\"platform\":");
     }
 
+    @Test
+    void dataPlanes_stoppedOrWithAStuckLoop_areRestarted() throws Exception {
+        first.write(
+                "default.vcl",
+                """
+                vcl 4.1;
+                backend default { .host = "127.0.0.1"; .port = "8000"; }
+                sub vcl_deliver { set resp.http.x-hits = obj.hits; }
+                """);
+        first.write(
+                "haproxy.cfg",
+                "global\n    stats socket /run/balancer.sock level admin\n" + BALANCER);
+        first.start();
+        String request = "curl -si -m 200 http://192.168.1.11:6081/";
+        assertThat(second.run(request)).contains("x-hits: 0");
+        assertThat(second.run(request)).contains("x-hits: 1");
+        String cache = first.run("pgrep -x varnishd").strip();
+        String balancer = first.run("pgrep -x haproxy").strip();
+
+        String _ = first.run("kill -STOP " + cache);
+        String _ =
+                first.run(
+                        "echo 'expert-mode on; debug dev loop 60000' | socat - /run/balancer.sock");
+
+        first.awaitLog("was restarted", 2);
+        assertThat(first.daemon().log())
+                .contains(
+                        "data plane %s has not responded".formatted(cache),
+                        "data plane %s has not responded".formatted(balancer));
+        assertThat(second.run(request))
+                .contains(" 200 ", "x-hits: 0", "x-pid: ")
+                .doesNotContain("x-pid: " + balancer + "\r");
+    }
+
     private void assertRefusedFilesChangeNothing(String components) throws IOException {
         assertThat(first.run("aplomb status"))
                 .contains(

@@ -13,6 +13,7 @@ import io.aplomb.balancer.routing.stick.StickTable;
 import io.aplomb.balancer.state.RunningProxies;
 import io.aplomb.balancer.tls.LoadedTlsContexts;
 import io.aplomb.balancer.tls.TlsLoadException;
+import io.aplomb.balancer.tls.acme.CertificateRenewals;
 import io.aplomb.balancer.transport.BindFailure;
 import io.aplomb.balancer.transport.InheritedSockets;
 import io.aplomb.balancer.upstream.check.HealthChecks;
@@ -55,10 +56,15 @@ public final class ProxyServer {
      * @param sockets used in place of new ones where they match
      * @param beforeServing runs when all files and addresses are open, and nothing has been read
      *     from the network
+     * @param underDaemon whether a daemon coordinates the ACME orders
      */
-    public record Startup(InheritedSockets sockets, RouteTable routes, Runnable beforeServing) {
+    public record Startup(
+            InheritedSockets sockets,
+            RouteTable routes,
+            Runnable beforeServing,
+            boolean underDaemon) {
         public static Startup of(InheritedSockets sockets) {
-            return new Startup(sockets, RouteTable.EMPTY, () -> {});
+            return new Startup(sockets, RouteTable.EMPTY, () -> {}, false);
         }
     }
 
@@ -97,7 +103,7 @@ public final class ProxyServer {
         SavedStates saved = SavedStates.read(config, List.of(), nowMs);
         InitialAddresses names = InitialAddresses.resolve(config, null, saved);
         LoadedTlsContexts tls = tlsOf(config);
-        ServerServices services = new ServerServices(config, options, clock);
+        ServerServices services = new ServerServices(config, options, clock, startup.underDaemon());
         services.use(services.tablesFor(config));
         try {
             services.intake().prepare(config.logs().forwards());
@@ -149,6 +155,16 @@ public final class ProxyServer {
     /** Sets the messages about the active configuration that {@code show startup-logs} prints. */
     public void startupLogs(String lines) {
         services.commands().startupLogs(lines);
+    }
+
+    /** Returns the renewals of the ACME certificates. */
+    public CertificateRenewals renewals() {
+        return services.renewals();
+    }
+
+    /** Waits until every event loop has run a task, and returns false if the time is over first. */
+    public boolean awaitLoops(long timeoutMs) {
+        return engine.loops().countResponsive(timeoutMs) == engine.loopCount();
     }
 
     /** Returns a snapshot of all statistics. */

@@ -127,10 +127,11 @@ final class ServerServices
     private final RegexLimitReporter abandonedSearches =
             new RegexLimitReporter(this::nowMs, this::warnGlobally);
 
-    ServerServices(ProxyConfig config, ServerOptions options, Clock clock) {
+    ServerServices(ProxyConfig config, ServerOptions options, Clock clock, boolean underDaemon) {
         this.options = options;
         this.clock = clock;
-        this.renewals = new CertificateRenewals(() -> Instant.ofEpochMilli(clock.wallMs()));
+        this.renewals =
+                new CertificateRenewals(() -> Instant.ofEpochMilli(clock.wallMs()), underDaemon);
         this.hostName = ProgramFacts.readHostName();
         this.serverEvents = new ServerEventEmitter(options.events());
         this.requestEvents = new RequestEventEmitter(options.events());
@@ -268,6 +269,10 @@ final class ServerServices
         if (previous != null) {
             previous.close();
         }
+    }
+
+    CertificateRenewals renewals() {
+        return renewals;
     }
 
     LoadedTlsContexts tls() {

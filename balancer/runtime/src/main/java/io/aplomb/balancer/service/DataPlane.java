@@ -5,6 +5,8 @@ import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.route.Route;
 import io.aplomb.balancer.routing.cache.CacheReplica;
 import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
+import io.aplomb.balancer.tls.acme.AcmeReport;
+import io.aplomb.balancer.tls.acme.AcmeUpdate;
 import io.aplomb.balancer.transport.InheritedSockets;
 import io.aplomb.host.control.ControlOperations;
 import io.aplomb.host.control.ManagedService;
@@ -12,6 +14,8 @@ import io.aplomb.host.control.ProcessStatusReport;
 import io.aplomb.host.logging.LogLine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,6 +137,34 @@ public final class DataPlane implements ManagedService {
      */
     public void routes(List<Route> routes) {
         supervisor.routes(routes);
+    }
+
+    /** Returns whether the configuration has an ACME certificate. Does not block. */
+    public boolean usesAcme() {
+        return !supervisor.acmeIds().isEmpty();
+    }
+
+    /**
+     * Returns the state of the ACME certificates, once its version differs or the time is over. The
+     * data plane is not trusted, so certificates that its configuration lacks are omitted.
+     *
+     * @param timeout at most 10 s
+     */
+    public AcmeReport awaitAcmeReport(long knownVersion, Duration timeout) throws IOException {
+        AcmeReport report =
+                supervisor
+                        .serving()
+                        .call(
+                                WorkerProtocol.ACME_REPORT,
+                                new WorkerProtocol.AwaitChange(knownVersion, timeout.toMillis()));
+        Map<String, AcmeReport.Certificate> configured = new HashMap<>(report.certificates());
+        configured.keySet().retainAll(supervisor.acmeIds());
+        return new AcmeReport(report.version(), configured);
+    }
+
+    /** Passes on the cluster's state of the ACME certificates, and returns when it is applied. */
+    public void updateAcme(AcmeUpdate update) throws IOException {
+        var _ = supervisor.serving().call(WorkerProtocol.ACME_UPDATE, update);
     }
 
     /** Returns why an adopted data plane kept its configuration; empty if it took the new one. */

@@ -2,6 +2,7 @@ package io.aplomb.balancer.service;
 
 import io.aplomb.api.route.Route;
 import io.aplomb.balancer.admin.MasterControl;
+import io.aplomb.balancer.model.AcmeCertificate;
 import io.aplomb.balancer.model.GlobalSettings;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.service.WorkerProtocol.Applied;
@@ -10,6 +11,7 @@ import io.aplomb.balancer.service.cli.ProxyProgram.Reload;
 import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
 import io.aplomb.balancer.service.cli.ProxyProgram.Severity;
 import io.aplomb.balancer.tls.PrivilegedFileSet;
+import io.aplomb.balancer.tls.acme.AcmeReport;
 import io.aplomb.balancer.transport.InheritedSockets;
 import io.aplomb.base.Check;
 import io.aplomb.host.rpc.Operation;
@@ -21,9 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,6 +74,9 @@ final class Supervisor {
 
     /** Why an adopted data plane has kept its configuration and version. */
     private volatile Optional<String> refusal = Optional.empty();
+
+    /** The ids of the ACME certificates in {@link #trusted}. */
+    private volatile Set<String> acmeIds = Set.of();
 
     private boolean restarting;
     private Duration restartDelay = Duration.ZERO;
@@ -245,7 +252,7 @@ final class Supervisor {
 
     private Applied startWorker(Deployment deployment) throws IOException {
         Optional<WorkerProcess> previous = workers.serving();
-        Applied applied = workers.start(deployment, sockets);
+        Applied applied = workers.start(deployment, sockets, restarting);
         startedNs = System.nanoTime();
         if (applied.result().applied()) {
             previous.ifPresent(
@@ -260,6 +267,8 @@ final class Supervisor {
     private void record(Preparation preparation, Deployment deployment) {
         accepted = deployment;
         trusted = preparation.loaded().config();
+        List<AcmeCertificate> ordered = trusted == null ? List.of() : trusted.acmeCertificates();
+        acmeIds = ordered.stream().map(AcmeReport::idOf).collect(Collectors.toUnmodifiableSet());
         watched = preparation.watched();
         renewed = PrivilegedFileSet.EMPTY;
         files.save(deployment);
@@ -272,6 +281,9 @@ final class Supervisor {
     }
 
     private void startWatching() {
+        if (options.master().isEmpty()) {
+            HangDetector.start(() -> ending ? Optional.empty() : workers.serving(), ended);
+        }
         Thread.ofVirtual()
                 .name("data-plane-files")
                 .start(
@@ -422,6 +434,10 @@ final class Supervisor {
     WorkerProcess serving() throws IOException {
         return workers.serving()
                 .orElseThrow(() -> new IOException("the data plane is not running"));
+    }
+
+    Set<String> acmeIds() {
+        return acmeIds;
     }
 
     OptionalLong processId() {

@@ -15,6 +15,7 @@ import io.aplomb.balancer.service.cli.ProxyProgram.StartException;
 import io.aplomb.balancer.service.cli.ProxyRun;
 import io.aplomb.balancer.tls.PrivilegedFileSet;
 import io.aplomb.balancer.tls.StartupFiles;
+import io.aplomb.balancer.tls.acme.AcmeReport;
 import io.aplomb.balancer.transport.BoundSockets;
 import io.aplomb.balancer.transport.InheritedSockets;
 import io.aplomb.base.Check;
@@ -33,6 +34,7 @@ import io.aplomb.linux.ProcessDescriptor;
 import io.netty.channel.epoll.Epoll;
 import io.netty.handler.ssl.OpenSsl;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -77,6 +79,9 @@ final class Worker {
         // The directory for unpacking them is removed once the process serves.
         boolean _ = Epoll.isAvailable();
         boolean _ = OpenSsl.isAvailable();
+        if (WorkerCommand.ownOptions().contains(IdleHeapTrimmer.OPTION)) {
+            IdleHeapTrimmer.start();
+        }
         new Worker().run(listening);
         System.exit(0);
     }
@@ -89,6 +94,11 @@ final class Worker {
                 .on(WorkerProtocol.ROUTES, this::route)
                 .on(WorkerProtocol.FILES, files -> done(() -> StartupFiles.supply(files)))
                 .on(WorkerProtocol.ACCEPT, request -> done(() -> proxy().accept(request.enabled())))
+                .on(WorkerProtocol.PING, _ -> ping())
+                .on(WorkerProtocol.ACME_REPORT, this::acmeReport)
+                .on(
+                        WorkerProtocol.ACME_UPDATE,
+                        update -> done(() -> proxy().server().renewals().update(update)))
                 .on(WorkerProtocol.DRAIN, _ -> leave(ProxyInstance::drain))
                 .on(WorkerProtocol.RETIRE, _ -> leave(proxy -> proxy.server().retire()));
         DescriptorConnection.serve(listening, operations);
@@ -180,7 +190,7 @@ final class Worker {
                             loaded,
                             ProgramVersion.number(),
                             events,
-                            new ProxyServer.Startup(bound, routes, drop));
+                            new ProxyServer.Startup(bound, routes, drop, request.master() == 0));
             if (request.master() != 0) {
                 MasterControl master =
                         new RemoteMaster(
@@ -279,6 +289,24 @@ final class Worker {
             }
         }
         return EMPTY;
+    }
+
+    private Empty ping() throws IOException {
+        if (!proxy().server().awaitLoops(2 * HangDetector.PROBE_TIMEOUT.toMillis())) {
+            throw new IOException("an event loop does not respond");
+        }
+        return EMPTY;
+    }
+
+    private AcmeReport acmeReport(WorkerProtocol.AwaitChange request) throws IOException {
+        try {
+            return proxy().server()
+                    .renewals()
+                    .awaitReport(request.knownVersion(), Duration.ofMillis(request.timeoutMs()));
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the process is shutting down");
+        }
     }
 
     private synchronized Empty leave(Consumer<ProxyInstance> how) {

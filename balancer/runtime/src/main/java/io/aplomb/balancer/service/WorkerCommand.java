@@ -53,6 +53,16 @@ final class WorkerCommand {
     private static final Set<String> END_OF_OPTIONS = Set.of("-jar", "-cp", "-classpath");
     private static final String AOT_CACHE = "-XX:AOTCache=";
 
+    /** The occasion on which a process starts, which determines its JVM options. */
+    enum Launch {
+        /** Under {@code aplomb proxy}, which has the right options and name itself. */
+        STAND_ALONE,
+        /** Under the daemon, while no client waits. The startup cache is not worth its 25 MB. */
+        PLANNED,
+        /** Under the daemon, after a crash. Clients wait, and the startup cache saves a second. */
+        RECOVERY
+    }
+
     private WorkerCommand() {}
 
     /** Returns why no data plane process can be started on this machine; empty if one can. */
@@ -81,19 +91,22 @@ final class WorkerCommand {
     /**
      * Returns the arguments.
      *
-     * @param standAlone whether this process was started as {@code aplomb proxy}, and so has the
-     *     right JVM options and name
      * @param temporary the directory in which the process unpacks native libraries
      * @throws IOException if the data plane's user may have replaced the program
      */
-    static List<String> arguments(Deployment deployment, boolean standAlone, Path temporary)
+    static List<String> arguments(Deployment deployment, Launch launch, Path temporary)
             throws IOException {
         Optional<PathTrustCheck> check = Preparation.trustCheck(deployment.confinement().uid());
         if (check.isPresent() && !buildOnDisk().equals(OWN_BUILD)) {
             var _ = check.get().resolve(classPath().getFirst());
         }
         List<String> command = new ArrayList<>(List.of(java().toString()));
-        command.addAll(standAlone ? ownOptions() : daemonOptions(deployment));
+        command.addAll(
+                switch (launch) {
+                    case STAND_ALONE -> ownOptions();
+                    case PLANNED -> daemonOptions(deployment, Optional.empty());
+                    case RECOVERY -> daemonOptions(deployment, startupCache());
+                });
         command.addAll(REQUIRED);
         command.add("-Djava.io.tmpdir=" + temporary);
         command.addAll(
@@ -101,15 +114,19 @@ final class WorkerCommand {
         return command.stream().map(each -> new String(each.getBytes(UTF_8), ISO_8859_1)).toList();
     }
 
-    private static List<String> daemonOptions(Deployment deployment) {
+    private static List<String> daemonOptions(Deployment deployment, Optional<Path> cache) {
         List<String> options = new ArrayList<>(List.of("-Xms16m"));
         ownOptions().stream()
                 .filter(each -> SHARED_OPTION.matcher(each).lookingAt())
                 .forEach(options::add);
-        startupCache().ifPresent(cache -> options.add(AOT_CACHE + cache));
+        cache.ifPresent(
+                file ->
+                        options.addAll(
+                                List.of(AOT_CACHE + file, "-Xlog:aot=off", "-Xlog:cds=off")));
         String extra = deployment.setup().environment().getOrDefault("APLOMB_JAVA_OPTS", "");
         if (!COLLECTOR_CHOICE.matcher(extra).find()) {
             options.addAll(COLLECTOR);
+            options.addAll(List.of(IdleHeapTrimmer.OPTION, "-XX:MaxHeapFreeRatio=50"));
         }
         Stream.of(extra.split("\\s+")).filter(each -> !each.isEmpty()).forEach(options::add);
         options.add("-Daplomb.name=" + deployment.kind().processName());
@@ -122,7 +139,8 @@ final class WorkerCommand {
                 .filter(Files::exists);
     }
 
-    private static List<String> ownOptions() {
+    /** Returns the JVM options of this process. */
+    static List<String> ownOptions() {
         return ProcessTable.find(Math.toIntExact(ProcessHandle.current().pid())).stream()
                 .flatMap(self -> self.commandLine().stream().skip(1))
                 .takeWhile(each -> each.startsWith("-") && !END_OF_OPTIONS.contains(each))

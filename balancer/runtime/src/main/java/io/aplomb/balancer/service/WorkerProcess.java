@@ -69,10 +69,11 @@ final class WorkerProcess implements RpcClient {
 
     /** Starts a confined process, which waits for {@link WorkerProtocol#START} on the socket. */
     static WorkerProcess spawn(
-            Deployment deployment, boolean standAlone, Path socket, Path temporary)
+            Deployment deployment, WorkerCommand.Launch launch, Path socket, Path temporary)
             throws IOException {
         String build = WorkerCommand.buildOnDisk();
-        List<String> arguments = WorkerCommand.arguments(deployment, standAlone, temporary);
+        List<String> arguments = WorkerCommand.arguments(deployment, launch, temporary);
+        boolean standAlone = launch == WorkerCommand.Launch.STAND_ALONE;
         List<Landlock.Rule> runtime = WorkerCommand.rules(deployment.setup(), temporary);
         List<String> environment = ChildEnvironment.entries();
         Set<Integer> inherited = standAlone ? deployment.confinement().descriptors() : Set.of();
@@ -225,6 +226,11 @@ final class WorkerProcess implements RpcClient {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
             }
         }
+    }
+
+    /** Sends SIGKILL, without waiting for the exit. */
+    void kill() {
+        signal(ChildProcess.SIGKILL);
     }
 
     private void signal(int signal) {

@@ -4,6 +4,8 @@ import io.aplomb.balancer.engine.RouteTable;
 import io.aplomb.balancer.service.cli.ProxyProgram.Reload;
 import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
 import io.aplomb.balancer.tls.PrivilegedFileSet;
+import io.aplomb.balancer.tls.acme.AcmeReport;
+import io.aplomb.balancer.tls.acme.AcmeUpdate;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import java.util.List;
@@ -44,7 +46,21 @@ final class WorkerProtocol {
     static final Operation<Empty, Empty> RETIRE =
             new Operation<>("retire", Empty.class, Empty.class);
 
+    /** Returns when every event loop has run a task. */
+    static final Operation<Empty, Empty> PING = new Operation<>("ping", Empty.class, Empty.class);
+
+    /** Returns the state of the ACME certificates, at once or when it has changed. */
+    static final Operation<AwaitChange, AcmeReport> ACME_REPORT =
+            new Operation<>("acme-report", AwaitChange.class, AcmeReport.class);
+
+    /** Passes on the cluster's state of the ACME certificates. */
+    static final Operation<AcmeUpdate, Empty> ACME_UPDATE =
+            new Operation<>("acme-update", AcmeUpdate.class, Empty.class);
+
     private WorkerProtocol() {}
+
+    /** The request to wait for another version than the known one, for at most a time. */
+    record AwaitChange(long knownVersion, long timeoutMs) {}
 
     /**
      * The request to start.

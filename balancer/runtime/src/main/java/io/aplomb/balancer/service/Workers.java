@@ -4,6 +4,7 @@ import static io.aplomb.host.rpc.Operation.EMPTY;
 
 import io.aplomb.api.route.Route;
 import io.aplomb.balancer.engine.RouteTable;
+import io.aplomb.balancer.service.WorkerCommand.Launch;
 import io.aplomb.balancer.service.WorkerProtocol.Applied;
 import io.aplomb.balancer.tls.PrivilegedFileSet;
 import io.aplomb.balancer.transport.SocketTransfer;
@@ -103,13 +104,19 @@ final class Workers {
         }
     }
 
-    /** Starts a process. If it serves, the previous one finishes its connections. */
-    Applied start(Deployment deployment, ListeningSockets sockets) throws IOException {
+    /**
+     * Starts a process. If it serves, the previous one finishes its connections.
+     *
+     * @param recovery whether it replaces a process that has died
+     */
+    Applied start(Deployment deployment, ListeningSockets sockets, boolean recovery)
+            throws IOException {
+        Launch underDaemon = recovery ? Launch.RECOVERY : Launch.PLANNED;
+        Launch launch = options.master().isPresent() ? Launch.STAND_ALONE : underDaemon;
         Path temporary = TemporaryDirectory.create("aplomb-libraries-");
         try {
             WorkerProcess worker =
-                    WorkerProcess.spawn(
-                            deployment, options.master().isPresent(), files.newSocket(), temporary);
+                    WorkerProcess.spawn(deployment, launch, files.newSocket(), temporary);
             all.add(worker);
             save();
             if (options.master().isEmpty()) {

@@ -8,8 +8,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.PrivateKey;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,12 +34,11 @@ public final class AlpnChallenges {
 
     /**
      * Serves a certificate to clients that request this domain with the challenge's ALPN protocol.
+     *
+     * @param pem the certificate and its key
      */
-    public void add(String domain, X509Certificate certificate, PrivateKey key)
-            throws IOException, GeneralSecurityException {
-        Site.Plan plan =
-                new Site.Plan(
-                        new PemBundle(List.of(certificate), key, List.of()), SETTINGS, Trust.NONE);
+    public void add(String domain, String pem) throws IOException, GeneralSecurityException {
+        Site.Plan plan = new Site.Plan(PemBundle.parse(pem).checked(domain), SETTINGS, Trust.NONE);
         byDomain.put(domain, new Site(plan, TlsTuning.DEFAULT, null));
     }
 

@@ -18,6 +18,7 @@ import io.aplomb.base.SourcePosition;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.AtomicFile.Mode;
 import io.aplomb.host.file.AtomicFile.Option;
+import io.aplomb.host.security.Pem;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
@@ -389,6 +390,27 @@ public final class LoadedTlsContexts implements TlsContexts {
                 Option.FOLLOW_LINK,
                 Option.NO_DIRECTORY_SYNC);
         change(now -> now.withCertificate(file, renewed));
+    }
+
+    /**
+     * Returns whether PEM text holds another certificate for the same domains that should replace
+     * the loaded one, because that is a placeholder, lacks a domain, or is not more recent.
+     */
+    public boolean isSupersededBy(AcmeCertificate wanted, String pem)
+            throws GeneralSecurityException {
+        X509Certificate offered = Pem.certificate(pem);
+        if (!wanted.domains().stream().allMatch(name -> CertificateNames.covers(offered, name))) {
+            throw new GeneralSecurityException("it does not cover " + wanted.domains());
+        }
+        PemBundle loaded = files.certificates().get(wanted.file());
+        if (loaded == null
+                || validity(wanted.file()) == null
+                || !covers(wanted.file(), wanted.domains())) {
+            return true;
+        }
+        X509Certificate own = loaded.certificates().getFirst();
+        return !offered.equals(own)
+                && !offered.getNotBefore().toInstant().isBefore(own.getNotBefore().toInstant());
     }
 
     /** The validity period of a certificate. */

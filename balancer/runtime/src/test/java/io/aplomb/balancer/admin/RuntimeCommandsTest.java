@@ -51,7 +51,7 @@ class RuntimeCommandsTest {
                                 () -> {
                                     throw new AssertionError("no TLS here");
                                 }),
-                        new CertificateRenewals(InstantSource.system()),
+                        new CertificateRenewals(InstantSource.system(), false),
                         _ -> "",
                         new Rings(),
                         new DebugContext(

@@ -15,6 +15,7 @@ import io.aplomb.balancer.model.TlsClient;
 import io.aplomb.balancer.model.TlsServer;
 import io.aplomb.balancer.transport.TlsContexts;
 import io.aplomb.base.SourcePosition;
+import io.aplomb.host.security.Pem;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -121,7 +122,7 @@ final class LoadedTlsContextsTest {
         LoadedTlsContexts contexts =
                 LoadedTlsContexts.load(List.of(bind), List.of(target(authority)));
         TestCertificate proof = TestCertificate.root("proof");
-        contexts.challenges().add("new.test", proof.certificate(), proof.key());
+        contexts.challenges().add("new.test", Pem.of(List.of(proof.certificate()), proof.key()));
         SslHandler near =
                 contexts.connectingTo(authority, ByteBufAllocator.DEFAULT, "server", "new.test");
         EmbeddedChannel clientEnd = new EmbeddedChannel(near);

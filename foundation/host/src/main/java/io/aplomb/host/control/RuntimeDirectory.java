@@ -21,8 +21,8 @@ public final class RuntimeDirectory {
     /** The value that disables control sockets. */
     public static final String OFF = "off";
 
-    /** The name {@code run} is already used for agents. */
-    private static final String NODE_SUBDIRECTORY = "desks";
+    /** The name of the directory inside a node's state directory; {@code run} is for agents. */
+    public static final String NODE_SUBDIRECTORY = "control";
 
     private static final String NAME = "aplomb";
     private static final Path SYSTEM_DIRECTORY = Path.of("/run/aplomb");
@@ -32,8 +32,8 @@ public final class RuntimeDirectory {
 
     /**
      * Returns the runtime directory for an environment: the value of {@value #VARIABLE}, else
-     * {@code desks} in the node's state directory, else the system-wide directory for root and a
-     * per-user one for others.
+     * {@value #NODE_SUBDIRECTORY} in the node's state directory, else the system-wide directory for
+     * root and a per-user one for others.
      *
      * @return empty if control sockets are disabled
      */

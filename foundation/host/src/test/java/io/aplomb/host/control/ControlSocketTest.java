@@ -164,7 +164,7 @@ class ControlSocketTest {
     void directory_dependsOnTheEnvironment() {
         assertThat(RuntimeDirectory.of(Map.of("APLOMB_RUN", "off"))).isEmpty();
         assertThat(RuntimeDirectory.of(Map.of("APLOMB_STATE", "/srv/n1")))
-                .contains(Path.of("/srv/n1/desks"));
+                .contains(Path.of("/srv/n1/control"));
         assertThat(RuntimeDirectory.of(Map.of("APLOMB_STATE", "/srv/n1", "APLOMB_RUN", "/srv/run")))
                 .contains(Path.of("/srv/run"));
     }

@@ -1,6 +1,5 @@
 package io.aplomb.balancer.tls.acme;
 
-import io.aplomb.balancer.expr.pattern.BadPatternException;
 import io.aplomb.balancer.model.AcmeAuthority;
 import io.aplomb.balancer.model.AcmeAuthority.KeyKind;
 import io.aplomb.balancer.model.AcmeCertificate;
@@ -20,6 +19,7 @@ import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.shredzone.acme4j.Account;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
@@ -57,9 +57,11 @@ final class CertificateOrder {
     private final AcmeCertificate wanted;
     private final AcmeAuthority authority;
     private final ChallengeResponses responses;
+    private final SharedOrder shared;
 
-    CertificateOrder(AcmeCertificate wanted, ChallengeResponses responses) {
+    CertificateOrder(AcmeCertificate wanted, ChallengeResponses responses, SharedOrder shared) {
         this.responses = responses;
+        this.shared = shared;
         this.wanted = wanted;
         this.authority = wanted.authority();
     }
@@ -188,7 +190,7 @@ final class CertificateOrder {
      * 8555 section 8.3).
      */
     private void completeHttpChallenge(Authorization name)
-            throws AcmeException, InterruptedException {
+            throws AcmeException, InterruptedException, IOException, GeneralSecurityException {
         String domain = name.getIdentifier().getDomain();
         Http01Challenge challenge =
                 name.findChallenge(Http01Challenge.class)
@@ -196,13 +198,7 @@ final class CertificateOrder {
                                 () -> new AcmeException("http-01 is not offered for " + domain));
         String token = challenge.getToken();
         String thumbprint = challenge.getAuthorization().substring(token.length() + 1);
-        try {
-            responses.publish(token, thumbprint);
-        } catch (BadPatternException impossible) {
-            throw new AcmeException(
-                    "cannot add the token to the map: " + impossible.reason(), impossible);
-        }
-        validate(name, challenge);
+        validate(name, challenge, new AcmeReport.Challenge(token, thumbprint));
     }
 
     /**
@@ -219,15 +215,19 @@ final class CertificateOrder {
                                         new AcmeException(
                                                 "tls-alpn-01 is not offered for " + domain));
         KeyPair keys = newKeys(new KeyKind.Rsa(CHALLENGE_KEY_BITS));
-        responses.publish(
-                domain, challenge.createCertificate(keys, name.getIdentifier()), keys.getPrivate());
-        validate(name, challenge);
+        String pem =
+                Pem.of(
+                        List.of(challenge.createCertificate(keys, name.getIdentifier())),
+                        keys.getPrivate());
+        validate(name, challenge, new AcmeReport.Challenge(domain, pem));
     }
 
-    private void validate(Authorization name, Challenge challenge)
-            throws AcmeException, InterruptedException {
+    private void validate(Authorization name, Challenge challenge, AcmeReport.Challenge response)
+            throws AcmeException, InterruptedException, IOException, GeneralSecurityException {
         Status found;
         try {
+            responses.publish(authority.challenge(), response);
+            shared.publish(response);
             challenge.trigger();
             found = await(name, Status.VALID);
         } finally {

@@ -3,12 +3,15 @@ package io.aplomb.balancer.tls.acme;
 import io.aplomb.balancer.model.AcmeCertificate;
 import io.aplomb.balancer.tls.LoadedTlsContexts;
 import io.aplomb.balancer.tls.LoadedTlsContexts.Validity;
+import io.aplomb.balancer.tls.acme.AcmeReport.Challenge;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeRateLimitedException;
@@ -24,6 +27,8 @@ final class CertificateRenewal {
     private static final Duration LONGEST_WAIT = Duration.ofHours(1);
 
     private final ChallengeResponses responses;
+    private final ChallengeResponses responsesForOthers;
+    private final SharedOrder shared;
     private final InstantSource clock;
     private final Semaphore orderPermits;
     private final Thread thread;
@@ -31,6 +36,12 @@ final class CertificateRenewal {
     private LoadedTlsContexts contexts;
     private RenewalPlan plan;
     private boolean running;
+
+    /** The challenges in {@link #responsesForOthers}. */
+    private List<Challenge> answered = List.of();
+
+    /** The cluster's certificate when it was last examined. */
+    private @Nullable String stored;
 
     /**
      * Creates a renewal that has not started yet.
@@ -41,13 +52,17 @@ final class CertificateRenewal {
             AcmeCertificate certificate,
             LoadedTlsContexts contexts,
             InstantSource clock,
-            Semaphore orderPermits) {
+            Semaphore orderPermits,
+            SharedOrder shared) {
         this.certificate = certificate;
         this.contexts = contexts;
         this.clock = clock;
         this.orderPermits = orderPermits;
         this.responses =
                 new ChallengeResponses(certificate.authority().tokens(), contexts.challenges());
+        this.responsesForOthers =
+                new ChallengeResponses(certificate.authority().tokens(), contexts.challenges());
+        this.shared = shared;
         this.plan = firstPlan(contexts);
         this.thread = Thread.ofVirtual().name("acme " + certificate.file()).unstarted(this::run);
     }
@@ -73,7 +88,9 @@ final class CertificateRenewal {
                                 .directory()
                                 .equals(certificate.authority().directory())
                         && firstPlan(newer).until().equals(plan.until())
-                        && responses.moveTo(wanted.authority().tokens(), newer.challenges());
+                        && responses.moveTo(wanted.authority().tokens(), newer.challenges())
+                        && responsesForOthers.moveTo(
+                                wanted.authority().tokens(), newer.challenges());
         if (compatible) {
             certificate = wanted;
             contexts = newer;
@@ -87,6 +104,7 @@ final class CertificateRenewal {
 
     void stop() {
         thread.interrupt();
+        responsesForOthers.withdraw();
     }
 
     synchronized State state() {
@@ -99,6 +117,52 @@ final class CertificateRenewal {
     synchronized void renewNow() {
         plan = plan.dueNow();
         notifyAll();
+    }
+
+    String id() {
+        return AcmeReport.idOf(certificate);
+    }
+
+    synchronized AcmeReport.Certificate report() {
+        return shared.report(answered.stream().map(Challenge::id).collect(Collectors.toSet()));
+    }
+
+    /** Installs the cluster's certificate if it is newer, and answers the others' challenges. */
+    synchronized void update(AcmeUpdate.Certificate update) {
+        String pem = update.stored();
+        try {
+            if (!answered.equals(update.challenges())) {
+                answer(update.challenges());
+            }
+            if (pem != null && !pem.equals(stored)) {
+                stored = pem;
+                adopt(pem);
+            }
+        } catch (IOException | GeneralSecurityException | RuntimeException failed) {
+            LOG.warn(
+                    "{}: the cluster's certificate or challenge cannot be used: {}",
+                    certificate.file(),
+                    reason(failed));
+        }
+        shared.update(update);
+    }
+
+    private synchronized void answer(List<Challenge> challenges)
+            throws IOException, GeneralSecurityException {
+        responsesForOthers.withdraw();
+        answered = challenges;
+        shared.answersChanged();
+        for (Challenge challenge : challenges) {
+            responsesForOthers.publish(certificate.authority().challenge(), challenge);
+        }
+    }
+
+    private synchronized void adopt(String pem) throws IOException, GeneralSecurityException {
+        if (contexts.isSupersededBy(certificate, pem)) {
+            install(pem);
+            shared.supersede();
+            LOG.info("{}: the cluster's certificate is in use", certificate.file());
+        }
     }
 
     private RenewalPlan firstPlan(LoadedTlsContexts loaded) {
@@ -120,8 +184,12 @@ final class CertificateRenewal {
                 awaitDue();
                 orderPermits.acquire();
                 try {
-                    attempt();
+                    shared.begin();
+                    if (isStillDue()) {
+                        attempt();
+                    }
                 } finally {
+                    shared.end();
                     orderPermits.release();
                 }
             }
@@ -139,11 +207,19 @@ final class CertificateRenewal {
         running = true;
     }
 
+    /** Returns false if the cluster's certificate has arrived in the meantime. */
+    private synchronized boolean isStillDue() {
+        running = !plan.due().isAfter(clock.instant());
+        return running;
+    }
+
     private void attempt() throws InterruptedException {
         String file = certificate.file();
         try {
             LOG.info("{}: asking {} for a certificate", file, certificate.authority().name());
-            install(new CertificateOrder(certificate, responses).place());
+            String pem = new CertificateOrder(certificate, responses, shared).place();
+            install(pem);
+            shared.offer(pem);
             LOG.info("{}: a new certificate is in use", file);
         } catch (AcmeException | IOException | GeneralSecurityException | RuntimeException failed) {
             Instant retryAfter =

@@ -7,8 +7,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Obtains and renews the ACME certificates of the active configuration. Thread-safe. */
@@ -22,11 +25,21 @@ public final class CertificateRenewals implements AutoCloseable {
                     + "scheduled date (UTC)\tscheduled in\n";
 
     private final InstantSource clock;
+    private final boolean underDaemon;
+    private final Object changes = new Object();
     private final Semaphore orderPermits = new Semaphore(MAX_ORDERS);
     private volatile List<CertificateRenewal> renewals = List.of();
 
-    /** Creates an idle instance; renewals start with {@link #use}. */
-    public CertificateRenewals(InstantSource clock) {
+    /** Guarded by {@link #changes}. Its initial value distinguishes processes. */
+    private long version = System.nanoTime();
+
+    /**
+     * Creates an idle instance; renewals start with {@link #use}.
+     *
+     * @param underDaemon whether orders wait for permission through {@link #update}
+     */
+    public CertificateRenewals(InstantSource clock, boolean underDaemon) {
+        this.underDaemon = underDaemon;
         this.clock = clock;
     }
 
@@ -44,6 +57,7 @@ public final class CertificateRenewals implements AutoCloseable {
         }
         renewals = List.copyOf(next);
         stop(previous);
+        changed();
     }
 
     private CertificateRenewal reuseOrStart(
@@ -53,9 +67,49 @@ public final class CertificateRenewals implements AutoCloseable {
                 return previous.remove(i);
             }
         }
-        CertificateRenewal renewal = new CertificateRenewal(wanted, contexts, clock, orderPermits);
+        CertificateRenewal renewal =
+                new CertificateRenewal(
+                        wanted,
+                        contexts,
+                        clock,
+                        orderPermits,
+                        new SharedOrder(underDaemon, this::changed));
         renewal.start();
         return renewal;
+    }
+
+    private void changed() {
+        synchronized (changes) {
+            version++;
+            changes.notifyAll();
+        }
+    }
+
+    /** Returns the state of the certificates, once its version differs or the time is over. */
+    public AcmeReport awaitReport(long knownVersion, Duration timeout) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + timeout.toNanos();
+        long current;
+        synchronized (changes) {
+            while (version == knownVersion && deadlineNs - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(changes, deadlineNs - System.nanoTime());
+            }
+            current = version;
+        }
+        Map<String, AcmeReport.Certificate> certificates = new HashMap<>();
+        for (CertificateRenewal renewal : renewals) {
+            certificates.put(renewal.id(), renewal.report());
+        }
+        return new AcmeReport(current, certificates);
+    }
+
+    /** Applies the cluster's state of the certificates. */
+    public synchronized void update(AcmeUpdate update) {
+        for (CertificateRenewal renewal : renewals) {
+            AcmeUpdate.Certificate state = update.certificates().get(renewal.id());
+            if (state != null) {
+                renewal.update(state);
+            }
+        }
     }
 
     /** Returns the output of {@code acme status} in the format of HAProxy 3.2. */

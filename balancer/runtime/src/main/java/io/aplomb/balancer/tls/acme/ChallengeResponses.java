@@ -2,18 +2,18 @@ package io.aplomb.balancer.tls.acme;
 
 import io.aplomb.balancer.expr.pattern.BadPatternException;
 import io.aplomb.balancer.expr.pattern.PatternSet;
+import io.aplomb.balancer.model.AcmeAuthority;
 import io.aplomb.balancer.tls.AlpnChallenges;
+import io.aplomb.balancer.tls.acme.AcmeReport.Challenge;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.PrivateKey;
-import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Challenge responses that the listeners serve to the authority for one order. They survive
+ * Challenge responses that the listeners serve to the authority for one certificate. They survive
  * configuration reloads. Thread-safe.
  */
 final class ChallengeResponses {
@@ -28,17 +28,26 @@ final class ChallengeResponses {
         this.challenges = challenges;
     }
 
-    /** Publishes the response to an HTTP-01 challenge. */
-    synchronized void publish(String token, String thumbprint) throws BadPatternException {
-        tokens.add(token, thumbprint);
-        thumbprintsByToken.put(token, thumbprint);
+    /** Publishes the response to a challenge. */
+    synchronized void publish(AcmeAuthority.Challenge kind, Challenge challenge)
+            throws IOException, GeneralSecurityException {
+        switch (kind) {
+            case HTTP_01 -> addToken(challenge.name(), challenge.response());
+            case TLS_ALPN_01 -> {
+                challenges.add(challenge.name(), challenge.response());
+                domains.add(challenge.name());
+            }
+        }
     }
 
-    /** Publishes the validation certificate for a TLS-ALPN-01 challenge. */
-    synchronized void publish(String domain, X509Certificate certificate, PrivateKey key)
-            throws IOException, GeneralSecurityException {
-        challenges.add(domain, certificate, key);
-        domains.add(domain);
+    private synchronized void addToken(String token, String thumbprint) throws IOException {
+        try {
+            tokens.add(token, thumbprint);
+            thumbprintsByToken.put(token, thumbprint);
+        } catch (BadPatternException rejected) {
+            throw new IOException(
+                    "cannot add the token to the map: " + rejected.reason(), rejected);
+        }
     }
 
     /** Removes all published responses once validation has finished. */
