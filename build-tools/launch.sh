@@ -13,10 +13,12 @@ jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=
 usual_collector='-XX:+UseSerialGC'
 proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX:GCTimeRatio=4'
 
-# The daemon is small rather than fast (tests/bench/footprint). It does without the optimizing compiler, and returns freed
-# memory. It maps the start-up cache at a fixed address, as its watchdog and data planes then do, so that they share its pages.
+# The daemon is small rather than fast (tests/bench/footprint/README.md). It does without the optimizing compiler and the
+# start-up cache, and returns freed memory. It maps the JDK's class archive at a fixed address, as its watchdog and data planes
+# then do, so that they share its pages. The store's buffers come in chunks of 128 kB rather than 4 MB.
 daemon_options='-XX:TieredStopAtLevel=1 -XX:TrimNativeHeapInterval=10000 -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40
-  -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0'
+  -XX:NewRatio=5 -XX:CompileThresholdScaling=3 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
+  -Dorg.apache.ratis.thirdparty.io.netty.allocator.maxOrder=4'
 
 # launch NAME PROGRAM JAVA_HOME JAR ARGUMENT...: replaces this shell with java, which therefore keeps the file descriptors
 # and the process ID. NAME is the name by which the launcher was called, and selects the command of a drop-in replacement.
@@ -37,7 +39,7 @@ launch() {
     *:proxy | *:cache) jvm_options="$jvm_options $proxy_collector" ;;
     *) jvm_options="$jvm_options $usual_collector" ;;
   esac
-  [ "${1:-}" != daemon ] || jvm_options="$jvm_options $daemon_options"
+  [ "${1:-}" != daemon ] || jvm_options="$jvm_options $daemon_options" cache=
   # `proxy -m MEGABYTES`: JVM limits can only be set at start-up. Half goes to the heap, half to direct buffers.
   if [ "${1:-}" = proxy ]; then
     before=

@@ -21,6 +21,8 @@ install_program() {
   "$jdk/bin/jlink" --add-modules "$modules" --include-locales en,fr --strip-java-debug-attributes --no-header-files \
     --no-man-pages --output "$home/runtime"
   chmod -R u+w "$home/runtime"
+  # The JDK's class archive, which jlink omits. The daemon and its processes share it.
+  "$home/runtime/bin/java" -XX:+UseCompactObjectHeaders -Xshare:dump >/dev/null
   install -m 755 "$here/files/aplomb" "$home/aplomb"
   install -m 644 "$root/build-tools/launch.sh" "$home/launch.sh"
   ln -s ../lib/aplomb/aplomb "$tree/bin/aplomb"

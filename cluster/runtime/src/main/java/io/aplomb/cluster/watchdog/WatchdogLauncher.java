@@ -1,9 +1,7 @@
 package io.aplomb.cluster.watchdog;
 
 import io.aplomb.linux.Descriptors;
-import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
-import io.aplomb.linux.RunningProcess;
 import io.aplomb.linux.SystemCallException;
 import java.io.File;
 import java.io.IOException;
@@ -29,30 +27,37 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
     static final String THIS_BUILD = identifyBuild();
 
     private static final Logger LOG = LoggerFactory.getLogger(WatchdogLauncher.class);
-    private static final String AOT_CACHE_OPTION = "-XX:AOTCache=";
+
+    /**
+     * Makes glibc map the compiler's blocks of 32 kB separately, and so return them when they are
+     * freed (mallopt(3)). Free space inside its arenas stays resident, because it is locked.
+     */
+    private static final String MALLOC_SETTING = "MALLOC_MMAP_THRESHOLD_=16384";
 
     /**
      * Options for a small JVM: a serial collector, one compiler thread, no performance counters and
-     * a small heap, which grows only with very many resources. It starts at 16 MB, because the JVM
-     * exits if the objects of an AOT cache do not fit.
+     * a small heap, which grows only with very many resources. The startup cache is not used: it is
+     * trained on the balancer, and would add 25 MB without saving time.
      */
     private static final List<String> JVM_OPTIONS =
             List.of(
                     "-Xms16m",
                     "-Xmx64m",
                     // keeps young collections at a millisecond or two
-                    "-Xmn5m",
+                    "-Xmn4m",
                     "-Xss512k",
                     "-XX:+UseSerialGC",
-                    // must match the launcher, or its AOT cache is incompatible
+                    // selects the same class archive of the JDK as the launcher
                     "-XX:+UseCompactObjectHeaders",
                     "-XX:TieredStopAtLevel=1",
                     "-XX:CICompilerCount=1",
+                    // Most code that is hot during start-up is not needed again.
+                    "-XX:CompileThresholdScaling=5",
                     // A code cache that fills up causes full collections.
                     "-XX:ReservedCodeCacheSize=32m",
                     "-XX:SweeperThreshold=50",
                     "-XX:-UsePerfData",
-                    // An AOT cache that is not relocated shares its pages with the daemon's.
+                    // An archive that is not relocated shares its pages with the daemon's.
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:ArchiveRelocationMode=0",
                     "-XX:+ExitOnOutOfMemoryError",
@@ -79,7 +84,7 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
     /** Starts a process in the namespaces of the calling thread, without waiting for it. */
     WatchdogConnection spawn() throws IOException {
         List<String> command = commandLine();
-        List<String> variables = new ArrayList<>();
+        List<String> variables = new ArrayList<>(List.of(MALLOC_SETTING));
         MachineActions.ENVIRONMENT.forEach((name, value) -> variables.add(name + '=' + value));
         int nullFd = Descriptors.openReadWrite("/dev/null");
         int pid;
@@ -112,15 +117,6 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
         List<String> arguments = new ArrayList<>();
         arguments.add(Files.readSymbolicLink(Path.of("/proc/self/exe")).toString());
         arguments.addAll(JVM_OPTIONS);
-        ProcessTable.find((int) ProcessHandle.current().pid())
-                .map(RunningProcess::commandLine)
-                .orElse(List.of())
-                .stream()
-                .filter(argument -> argument.startsWith(AOT_CACHE_OPTION))
-                .findFirst()
-                .ifPresent(
-                        cache ->
-                                arguments.addAll(List.of(cache, "-Xlog:aot=off", "-Xlog:cds=off")));
         arguments.add("-cp");
         arguments.add(System.getProperty("java.class.path"));
         arguments.add(program.mainClass().getName());
