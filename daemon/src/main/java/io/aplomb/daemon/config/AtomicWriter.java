@@ -26,7 +26,7 @@ interface AtomicWriter {
                     Option.KEEP_MODE,
                     Option.KEEP_OWNER);
         } catch (FileSystemException refused) {
-            // The EBUSY of rename(2) does not tell the user what to do.
+            // The EBUSY of rename(2) does not suggest a remedy.
             if (refused.getOtherFile() == null
                     || !String.valueOf(refused.getReason()).contains("busy")) {
                 throw refused;

@@ -73,7 +73,7 @@ record LocalDocuments(
                 new Document(new DocumentName(name, file.name()), file.language(), current), state);
     }
 
-    /** Returns the store, after it has been told about new and edited files. */
+    /** Returns the store, after new and edited files have been reported to it. */
     private DocumentStore reconciled() throws IOException {
         DocumentStore store = stores.run();
         if (!files.isBusy()) {

@@ -80,7 +80,7 @@ public final class ConsoleServer implements Closeable {
     }
 
     /**
-     * Returns the lines that tell the operator how to reach the console.
+     * Returns the lines that explain how to reach the console.
      *
      * @param withLogin whether to include the link that logs in, which must not go to a log
      */

@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
  * The virtual IPs of keepalived.conf, which run in the watchdog process. The file is validated in
  * the daemon first, so that an invalid one costs that process nothing.
  *
- * @param hasNode tells whether a cluster node is running
+ * @param hasNode returns whether a cluster node is running
  */
 record VirtualIpComponent(
         VrrpSupervisor vrrp, BooleanSupplier hasNode, Map<String, String> environment)

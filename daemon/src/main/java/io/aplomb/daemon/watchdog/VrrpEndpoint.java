@@ -139,7 +139,7 @@ final class VrrpEndpoint implements HostedService {
         };
     }
 
-    /** Closes the connections, which tells the daemon that VRRP has failed. */
+    /** Closes the connections, which signals to the daemon that VRRP has failed. */
     private void disconnectAll() {
         for (SocketChannel daemon : daemons) {
             try {

@@ -115,7 +115,7 @@ public final class VrrpSupervisor {
     /**
      * Starts the virtual IPs of a valid file, or reloads it.
      *
-     * @param hasNode tells whether a node is running, which provides the watchdog process
+     * @param hasNode returns whether a node is running, which provides the watchdog process
      */
     public synchronized ActionOutcome apply(Path file, BooleanSupplier hasNode) throws IOException {
         adopt();

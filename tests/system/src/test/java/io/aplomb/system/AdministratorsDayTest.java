@@ -261,10 +261,10 @@ class AdministratorsDayTest {
     }
 
     /** Starts a local process and returns its log. */
-    private Path launch(String... words) throws IOException {
+    private Path launch(String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(Launcher.built().toString()));
-        command.addAll(List.of(words));
-        Path log = directory.resolve(words[0] + ".log");
+        command.addAll(List.of(arguments));
+        Path log = directory.resolve(arguments[0] + ".log");
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("APLOMB_STATE", directory.resolve("state").toString());
         builder.environment().put("APLOMB_RUN", directory.resolve("run").toString());

@@ -34,8 +34,8 @@ final class SupervisorMain {
         }
     }
 
-    private static Object run(DataPlane plane, String[] words) throws IOException {
-        switch (words[0]) {
+    private static Object run(DataPlane plane, String[] command) throws IOException {
+        switch (command[0]) {
             case "pid" -> {
                 return plane.processId().orElse(0);
             }
@@ -43,7 +43,7 @@ final class SupervisorMain {
                 return plane.reload();
             }
             case "check" -> {
-                return plane.check(Path.of(words[1]), Files.readAllBytes(Path.of(words[2])));
+                return plane.check(Path.of(command[1]), Files.readAllBytes(Path.of(command[2])));
             }
             case "status" -> {
                 return plane.status();
@@ -54,8 +54,8 @@ final class SupervisorMain {
                                     new Route(
                                             "db",
                                             Route.Role.PROMOTED,
-                                            words[1],
-                                            Long.parseLong(words[2]))));
+                                            command[1],
+                                            Long.parseLong(command[2]))));
             case "detach" -> plane.detach();
             default -> plane.stop();
         }

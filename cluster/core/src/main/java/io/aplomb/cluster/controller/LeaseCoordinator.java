@@ -53,7 +53,7 @@ final class LeaseCoordinator {
         this.incarnation = incarnation;
     }
 
-    /** Returns the resources that the watchdog was last told to leave alone. */
+    /** Returns the resources that were last sent to the watchdog as unguarded. */
     Set<String> unguarded() {
         return configuration.unguarded();
     }

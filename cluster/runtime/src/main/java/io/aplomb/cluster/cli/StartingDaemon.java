@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /**
  * Retries a connection to a daemon that may have been started a moment ago. Without systemd, a
- * script cannot easily tell when a daemon is ready.
+ * script cannot easily detect when a daemon is ready.
  */
 public final class StartingDaemon {
     private static final Duration LIMIT = Duration.ofSeconds(10);

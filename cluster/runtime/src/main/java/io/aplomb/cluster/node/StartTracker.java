@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Tells the lease watchdog which resources are being started or promoted, so that it does not
+ * Reports to the lease watchdog which resources are being started or promoted, so that it does not
  * announce that they are stopped while an operation could still activate them. Thread-safe.
  */
 final class StartTracker {

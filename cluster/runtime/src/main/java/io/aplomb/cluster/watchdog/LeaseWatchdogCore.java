@@ -282,7 +282,7 @@ final class LeaseWatchdogCore {
         return !mayRun() && round.isAny(Stage.FAILED);
     }
 
-    /** Tells the lease protocol that the stop which its phase demands has ended. */
+    /** Notifies the lease protocol that the stop which its phase demands has ended. */
     private void reportStop() {
         boolean complete = round.guarded().isEmpty();
         boolean due =

@@ -288,7 +288,7 @@ public final class LeaseWatchdogProcess {
         }
     }
 
-    /** Tells the core the state of the lease, with the time at which that state was read. */
+    /** Passes the state of the lease to the core, with the time at which that state was read. */
     private HeartbeatService.Snapshot updateLease(HeartbeatService service) {
         HeartbeatService.Snapshot snapshot = service.snapshot();
         LeaseConfiguration configuration = snapshot.configuration();

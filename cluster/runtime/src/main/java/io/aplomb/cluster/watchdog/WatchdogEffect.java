@@ -23,7 +23,7 @@ sealed interface WatchdogEffect {
     record KillDaemon(int pid) implements WatchdogEffect {}
 
     /**
-     * Tells the lease protocol that the stop which its phase demands has ended.
+     * Notifies the lease protocol that the stop which its phase demands has ended.
      *
      * @param complete whether no guarded resource is left
      */

@@ -8,9 +8,9 @@ import java.util.function.IntPredicate;
  * The program that runs as the watchdog process, as the daemon sees it.
  *
  * @param mainClass a class whose main method calls {@link LeaseWatchdogProcess#run}
- * @param shared tells whether a {@link HostedService} is running in the process with that PID, and
- *     must not block. Such a process is killed only if it hangs. It outlives the lease, and is not
- *     replaced for being of another build.
+ * @param shared returns whether a {@link HostedService} is running in the process with that PID,
+ *     and must not block. Such a process is killed only if it hangs. It outlives the lease, and is
+ *     not replaced for being of another build.
  */
 public record WatchdogProgram(Class<?> mainClass, IntPredicate shared) {
     /** A process that holds only the lease. */

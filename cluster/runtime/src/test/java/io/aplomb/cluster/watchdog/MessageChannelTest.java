@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests how the daemon tells its own delays from those of the watchdog. */
+/** Tests how the daemon distinguishes its own delays from those of the watchdog. */
 class MessageChannelTest {
 
     @Test

@@ -1,4 +1,4 @@
-/** Routes, which tell the load balancers on which nodes the cluster's resources serve. */
+/** Routes, which give the load balancers the nodes on which the cluster's resources serve. */
 @NullMarked
 package io.aplomb.api.route;
 

@@ -34,21 +34,21 @@ final class CommandSummary {
 
     /** Returns the command line with values masked. */
     static String of(String program, List<String> arguments) {
-        List<String> words = new ArrayList<>(List.of(program));
+        List<String> shown = new ArrayList<>(List.of(program));
         boolean valueFollows = false;
         for (String argument : arguments) {
             var option = VALUE_OPTION.matcher(argument);
             boolean setsValue = program.equals("crm_attribute") && option.lookingAt();
             if (valueFollows) {
-                words.add(MASK);
+                shown.add(MASK);
             } else if (setsValue && option.end() < argument.length()) {
-                words.add(option.group() + " " + MASK);
+                shown.add(option.group() + " " + MASK);
             } else {
-                words.add(masked(argument));
+                shown.add(masked(argument));
             }
             valueFollows = !valueFollows && setsValue && option.end() == argument.length();
         }
-        return String.join(" ", words);
+        return String.join(" ", shown);
     }
 
     private static String masked(String argument) {

@@ -25,9 +25,9 @@ final class CommandSummaryTest {
                     crm_attribute -n db --update=1234 | crm_attribute -n db --update ***
                     """)
     void values_areMaskedUnlessHarmless(String command, String expected) {
-        List<String> words = List.of(command.split(" "));
+        List<String> arguments = List.of(command.split(" "));
 
-        assertThat(CommandSummary.of(words.getFirst(), words.subList(1, words.size())))
+        assertThat(CommandSummary.of(arguments.getFirst(), arguments.subList(1, arguments.size())))
                 .isEqualTo(expected);
     }
 }
