@@ -35,10 +35,10 @@ class SharedAcmeTest {
                 stats socket /run/balancer.sock level admin
             acme http
                 directory https://192.168.1.11:14000/dir
-                account-key /var/lib/acme/account.key
+                account-key /var/lib/acme/http-account.key
             acme alpn
                 directory https://192.168.1.11:14000/dir
-                account-key /var/lib/acme/account.key
+                account-key /var/lib/acme/alpn-account.key
                 challenge tls-alpn-01
             crt-store
                 load crt /var/lib/acme/http.pem acme http domains one.http.test,two.http.test
