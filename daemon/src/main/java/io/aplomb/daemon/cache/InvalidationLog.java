@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * memory, and in a file with one JSON entry per line. Thread-safe.
  */
 final class InvalidationLog {
-    /** Bounds the entries of one origin, at about 10,000 purges. The oldest are dropped. */
+    /** Bounds the entries of one origin, at about 7,000 purges. The oldest are dropped. */
     static final long MAX_BYTES = 2 << 20;
 
     /** A read ends with the entry that exceeds this size. */
