@@ -80,9 +80,9 @@ final class ProxyText {
 
     private static String algorithm(VirtualServer server) {
         return switch (server.scheduler()) {
-            case RR, WRR -> "roundrobin";
-            case LC, WLC, SED, NQ -> "leastconn";
-            case SH, DH, LBLC, LBLCR -> "source";
+            case RR, WRR, FO, OVF -> "roundrobin";
+            case LC, WLC, SED, NQ, TWOS -> "leastconn";
+            case SH, DH, MH, LBLC, LBLCR -> "source";
         };
     }
 
@@ -92,7 +92,7 @@ final class ProxyText {
         }
         return switch (server.scheduler()) {
             case RR, LC, DH -> 1;
-            case WRR, WLC, SED, NQ, SH, LBLC, LBLCR ->
+            case WRR, WLC, SED, NQ, SH, MH, FO, OVF, TWOS, LBLC, LBLCR ->
                     largest <= MAX_WEIGHT ? weight : Math.max(1, weight * MAX_WEIGHT / largest);
         };
     }

@@ -71,6 +71,11 @@ public final class SocketAddresses {
         return result;
     }
 
+    /** Encodes an address that needs no scope, with a port. */
+    public static byte[] inetWithPort(IpAddress address, int port) {
+        return ByteBuffer.wrap(inet(address, 0)).putShort(Short.BYTES, (short) port).array();
+    }
+
     /** Encodes the kernel's {@code sockaddr_nl} with the given rtnetlink(7) multicast groups. */
     public static byte[] netlink(int groups) {
         byte[] result = new byte[NETLINK_BYTES];

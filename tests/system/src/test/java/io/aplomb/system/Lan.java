@@ -118,7 +118,7 @@ final class Lan implements AutoCloseable {
         return Files.createDirectories(directory.resolve(machine + "-tmp"));
     }
 
-    /** Runs the real keepalived on a machine. */
+    /** Runs the VRRP part of the real keepalived on a machine. */
     LabProcess keepalived(int machine, String configuration) throws IOException {
         Path file = Files.writeString(configuration(machine), configuration);
         return start(

@@ -241,7 +241,7 @@ class ServiceTest {
                 .contains(
                         components,
                         "console.conf:1:8: error",
-                        "keepalived.conf:2:12: error",
+                        "keepalived.conf:1:15: error",
                         "site.cfg:11:11",
                         "default.vcl:2:3")
                 .doesNotContain("PROBE");

@@ -11,6 +11,7 @@ import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,18 @@ class VirtualIpKeepalivedTest {
                  }\
                 """;
         bothRoles(ADDRESS, router(150, options), router(100, options), router(50, options));
+    }
+
+    @Test
+    void addressListedTwice_isAdvertisedAsKeepalivedExpects() throws Exception {
+        try (Lan lan = new Lan(directory, 2)) {
+            List<String> twice = List.of(ADDRESS + "/24", ADDRESS + "/24 label eth0:1");
+            LabProcess _ = lan.keepalived(2, VirtualIp.instance("VI_1", "eth0", 100, FAST, twice));
+            lan.awaitOnlyHolder(2, 2, ADDRESS);
+            LabProcess _ = lan.aplomb(1, VirtualIp.instance("VI_1", "eth0", 150, FAST, twice));
+            lan.awaitOnlyHolder(1, 2, ADDRESS);
+            lan.awaitLog(1, "warning: '" + ADDRESS + "' is listed twice");
+        }
     }
 
     @Test

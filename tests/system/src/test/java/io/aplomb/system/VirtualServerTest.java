@@ -153,16 +153,78 @@ class VirtualServerTest {
     }
 
     @Test
-    void featureUnsupportedByTheKernel_isRefusedByName() throws Exception {
+    void featureUnsupportedByTheKernel_isRefusedByName_ifRequested() throws Exception {
         try (Lan lan = network()) {
-            LabProcess aplomb = director(lan, service("lb_algo wlc", 1));
+            LabProcess aplomb =
+                    lan.aplomb(DIRECTOR, service("lb_algo wlc", 1), "--lvs-fallback", "refuse");
             lan.awaitExit(aplomb, 1);
-            lan.awaitLog(DIRECTOR, "lb_algo wlc: nftables does not count the connections");
-            LabProcess direct =
-                    director(lan, service("lb_algo rr", 1).replace("lb_kind NAT", "lb_kind DR"));
-            lan.awaitExit(direct, 1);
-            lan.awaitLog(DIRECTOR, "load the kernel module ip_vs");
+            lan.awaitLog(DIRECTOR, "error: lb_algo wlc: nftables does not count the connections");
         }
+    }
+
+    @Test
+    void featureUnsupportedByTheKernel_isApproximatedOrLeftOut_withAWarning() throws Exception {
+        try (Lan lan = network()) {
+            LabProcess _ = serve(lan, 3);
+            LabProcess _ = serve(lan, 4);
+            String direct =
+                    service("lb_algo rr", 1)
+                            .replace("lb_kind NAT", "lb_kind DR")
+                            .replace(SERVICE, "192.168.1.101");
+            LabProcess _ = director(lan, service("lb_algo wlc", 2, 1) + direct);
+            lan.await("an answer", () -> !request(lan, 1).getFirst().isEmpty());
+            assertThat(request(lan, 3)).containsExactlyInAnyOrder("3", "3", "4");
+            assertThat(lan.log(DIRECTOR))
+                    .content()
+                    .contains(
+                            "warning: lb_algo wlc",
+                            "so lb_algo wrr is used",
+                            "so 192.168.1.101:7070 is not served");
+        }
+    }
+
+    @Test
+    void smtpPingAndUdpChecks_followTheServers() throws Exception {
+        try (Lan lan = network()) {
+            Path replies =
+                    Files.writeString(
+                            directory.resolve("smtp"),
+                            "printf '220 hi\\r\\n'; read -r _; printf '250 ok\\r\\n'; read -r _");
+            LabProcess smtp =
+                    lan.start(
+                            3,
+                            "smtp",
+                            "socat",
+                            "TCP4-LISTEN:25,reuseaddr,fork",
+                            "EXEC:sh " + replies);
+            LabProcess udp = lan.start(3, "udp", "socat", "-u", "UDP4-RECV:53", "/dev/null");
+            List<String> checks =
+                    List.of(
+                            "SMTP_CHECK { connect_port 25 }",
+                            "UDP_CHECK { connect_port 53\nconnect_timeout 0.5 }",
+                            "PING_CHECK { connect_timeout 0.5 }",
+                            "PING_CHECK { connect_ip fd00::12\nconnect_timeout 0.5 }");
+            StringBuilder text =
+                    new StringBuilder(
+                            "virtual_server 192.168.1.100 25 {\nlb_algo rr\nprotocol TCP\nalpha\nretry 0\ndelay_loop 0.2\n");
+            for (int i = 1; i <= checks.size(); i++) {
+                text.append("real_server 192.168.2.13 %d { %s }%n".formatted(i, checks.get(i - 1)));
+            }
+            LabProcess _ = director(lan, text + "}\n");
+            lan.await("all are up", () -> checkedServersUp(lan) == checks.size());
+            smtp.kill();
+            udp.kill();
+            lan.await("only those that are pinged are up", () -> checkedServersUp(lan) == 2);
+            String _ = lan.ip(3, "link set eth1 down");
+            String _ = lan.ip(CLIENT, "address del fd00::12/64 dev eth0");
+            lan.awaitLog(DIRECTOR, "[192.168.2.13]:tcp:3 removed from");
+            lan.awaitLog(DIRECTOR, "[192.168.2.13]:tcp:4 removed from");
+        }
+    }
+
+    private static long checkedServersUp(Lan lan) throws IOException {
+        return lan.countLogLines(DIRECTOR, " added to ")
+                - lan.countLogLines(DIRECTOR, " removed from ");
     }
 
     /** The kernel treats all packets from one port as one connection. */

@@ -123,8 +123,16 @@ public final class Guest implements AutoCloseable {
         Process _ = qemu.destroyForcibly().onExit().join();
     }
 
+    /**
+     * Returns the statically linked busybox that guests start with. Skips the test if it is
+     * missing.
+     */
+    public static Path busybox() {
+        return RequiredTool.unpacked(KERNEL.resolve("busybox"));
+    }
+
     private static List<String> qemuCommand(Path directory) {
-        Path _ = RequiredTool.unpacked(KERNEL.resolve("busybox"));
+        Path _ = busybox();
         Path share = directory.resolve("share");
         return List.of(
                 RequiredTool.path("qemu-system-x86_64").toString(),

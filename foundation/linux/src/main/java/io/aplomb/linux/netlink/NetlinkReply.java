@@ -60,6 +60,11 @@ public record NetlinkReply(int type, int sequence, Body body) {
             this.bytes = ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder());
         }
 
+        /** Returns a copy of the payload. */
+        byte[] toArray() {
+            return bytes.array().clone();
+        }
+
         /** Returns the length in bytes. */
         public int length() {
             return bytes.limit();

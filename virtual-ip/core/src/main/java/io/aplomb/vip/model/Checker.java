@@ -1,9 +1,11 @@
 package io.aplomb.vip.model;
 
+import io.aplomb.base.Bytes;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.net.IpAddress;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Health check of a real server. */
@@ -31,6 +33,9 @@ public sealed interface Checker {
             case Misc misc ->
                     new Misc(misc.script, misc.timeoutNs, misc.dynamic, alphaTiming, misc.position);
             case Dns dns -> new Dns(dns.target, dns.type, dns.name, alphaTiming, dns.position);
+            case Smtp smtp -> new Smtp(smtp.target, smtp.heloName, alphaTiming, smtp.position);
+            case Ping ping -> new Ping(ping.target, alphaTiming, ping.position);
+            case Udp udp -> new Udp(udp.target, udp.payload, udp.reply, alphaTiming, udp.position);
         };
     }
 
@@ -71,7 +76,8 @@ public sealed interface Checker {
      * @param virtualHost null to use the address
      * @param digest MD5 of the body in lower-case hexadecimal, or null for any
      * @param statuses accepted status codes; 200-299 by default
-     * @param pattern regular expression to search for in the body, or null
+     * @param pattern PCRE2 expression to search for in the body, with its options as a prefix, or
+     *     null
      * @param patternMustNotMatch {@code regex_no_match}
      * @param fromOffset first byte of the body at which the pattern may match
      * @param toOffset last such byte, or -1 for no limit
@@ -81,7 +87,7 @@ public sealed interface Checker {
             @Nullable String virtualHost,
             @Nullable String digest,
             List<StatusRange> statuses,
-            @Nullable Pattern pattern,
+            @Nullable String pattern,
             boolean patternMustNotMatch,
             long fromOffset,
             long toOffset) {
@@ -112,6 +118,48 @@ public sealed interface Checker {
     record Dns(Target target, DnsType type, String name, Timing timing, SourcePosition position)
             implements Checker {}
 
+    /** {@code SMTP_CHECK}: succeeds if the server greets with 220 and answers HELO with 250. */
+    record Smtp(Target target, String heloName, Timing timing, SourcePosition position)
+            implements Checker {}
+
+    /** {@code PING_CHECK}: succeeds if an ICMP echo request is answered. */
+    record Ping(Target target, Timing timing, SourcePosition position) implements Checker {}
+
+    /**
+     * {@code UDP_CHECK}: sends a datagram, and fails on an ICMP error.
+     *
+     * @param payload null for random bytes
+     * @param reply null if the check also succeeds without a reply
+     */
+    record Udp(
+            Target target,
+            @Nullable Bytes payload,
+            @Nullable ExpectedReply reply,
+            Timing timing,
+            SourcePosition position)
+            implements Checker {}
+
+    /**
+     * Reply that {@code UDP_CHECK} requires.
+     *
+     * @param digits its first bytes in lower-case hexadecimal, where {@code x} stands for any digit
+     */
+    record ExpectedReply(String digits, int minBytes, int maxBytes) {
+        /**
+         * Returns whether a reply has a valid length and agrees with the digits as far as both go.
+         */
+        public boolean matches(byte[] reply) {
+            String actual = HexFormat.of().formatHex(reply);
+            return reply.length >= minBytes
+                    && reply.length <= maxBytes
+                    && IntStream.range(0, Math.min(actual.length(), digits.length()))
+                            .allMatch(
+                                    i ->
+                                            digits.charAt(i) == 'x'
+                                                    || digits.charAt(i) == actual.charAt(i));
+        }
+    }
+
     /** Query types with their numeric codes (RFC 1035 section 3.2.2, RFC 3596). */
     enum DnsType {
         A(1),
@@ -139,17 +187,13 @@ public sealed interface Checker {
      * @param address the real server's address by default
      * @param port the real server's port by default
      * @param bindAddress null for any
-     * @param bindInterface null for any
      * @param bindPort 0 for any
-     * @param mark firewall mark for the packets, or 0 for none
      */
     record Target(
             IpAddress address,
             int port,
             @Nullable IpAddress bindAddress,
-            @Nullable String bindInterface,
             int bindPort,
-            long mark,
             long connectTimeoutNs) {}
 
     /**

@@ -41,6 +41,7 @@ public record Instance(
         List<VirtualAddress> addresses,
         List<VirtualAddress> excludedAddresses,
         List<VirtualRoute> routes,
+        List<VirtualRule> rules,
         Transport transport,
         @Nullable IpAddress sourceAddress,
         boolean trackSource,
@@ -59,6 +60,7 @@ public record Instance(
         addresses = List.copyOf(addresses);
         excludedAddresses = List.copyOf(excludedAddresses);
         routes = List.copyOf(routes);
+        rules = List.copyOf(rules);
     }
 
     /** Returns a copy with other tracked items. */
@@ -76,6 +78,7 @@ public record Instance(
                 addresses,
                 excludedAddresses,
                 routes,
+                rules,
                 transport,
                 sourceAddress,
                 trackSource,

@@ -48,11 +48,24 @@ public record VirtualServer(
      * succeeded.
      */
     public VirtualServer withInitiallyDown(Predicate<RealServer> filter) {
+        return with(
+                scheduler,
+                realServers.stream()
+                        .map(real -> filter.test(real) ? real.initiallyDown() : real)
+                        .toList());
+    }
+
+    /** Returns a copy with another scheduler. */
+    public VirtualServer withScheduler(Scheduler other) {
+        return with(other, realServers);
+    }
+
+    private VirtualServer with(Scheduler otherScheduler, List<RealServer> otherServers) {
         return new VirtualServer(
                 name,
                 services,
                 protocol,
-                scheduler,
+                otherScheduler,
                 schedulerFlags,
                 forwarding,
                 onePacket,
@@ -63,9 +76,7 @@ public record VirtualServer(
                 omega,
                 suspendWithoutAddress,
                 mail,
-                realServers.stream()
-                        .map(real -> filter.test(real) ? real.initiallyDown() : real)
-                        .toList(),
+                otherServers,
                 position);
     }
 
@@ -97,10 +108,14 @@ public record VirtualServer(
         SH,
         DH,
         SED,
-        NQ
+        NQ,
+        MH,
+        FO,
+        OVF,
+        TWOS
     }
 
-    /** Scheduler options. {@code port} and {@code fallback} apply to SH. */
+    /** Scheduler options. {@code port} and {@code fallback} apply to SH and MH. */
     public record SchedulerFlags(boolean port, boolean fallback) {}
 
     /** Method of forwarding packets to a real server. */

@@ -15,6 +15,7 @@ import java.util.Set;
  */
 public record VrrpConfig(
         GlobalDefinitions global,
+        StaticNetwork statics,
         List<TrackScript> scripts,
         List<TrackFile> trackFiles,
         List<TrackProcess> trackProcesses,
@@ -35,6 +36,7 @@ public record VrrpConfig(
     public VrrpConfig withoutScripts(Set<String> names) {
         return new VrrpConfig(
                 global,
+                statics,
                 scripts.stream().filter(script -> !names.contains(script.name())).toList(),
                 trackFiles,
                 trackProcesses,

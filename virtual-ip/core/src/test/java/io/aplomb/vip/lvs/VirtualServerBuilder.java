@@ -149,7 +149,7 @@ public final class VirtualServerBuilder {
         IpAddress address = IpAddress.v4(ip("10.1.0.1").lowBits() + index);
         Checker check =
                 new Checker.Tcp(
-                        new Checker.Target(address, 80, null, null, 0, 0, 1_000_000_000L),
+                        new Checker.Target(address, 80, null, 0, 1_000_000_000L),
                         timing(1, alpha),
                         HERE);
         return new RealServer(

@@ -107,7 +107,7 @@ public final class EmbeddedVrrp {
         boolean _ = ended.join();
     }
 
-    /** The proxy of {@code --lvs-fallback}. By default, a file that needs it is refused. */
+    /** The proxy of {@code --lvs-fallback}. The default policy does not use it. */
     private static final class NoFallback implements ServerTables {
         @Override
         public void serve(List<Served> all) throws IOException {

@@ -123,7 +123,7 @@ record VrrpArguments(
         private final List<Path> pidFiles = new ArrayList<>();
         private boolean check;
         private Optional<String> configId = Optional.empty();
-        private EngineSelection.Fallback lvsFallback = EngineSelection.Fallback.REFUSE;
+        private EngineSelection.Fallback lvsFallback = EngineSelection.Fallback.NEAREST;
         private Optional<String> language = Optional.empty();
         private boolean show;
         private boolean json;
@@ -262,9 +262,11 @@ record VrrpArguments(
 
         private static EngineSelection.Fallback fallback(String arg) throws UsageException {
             return switch (arg) {
+                case "nearest" -> EngineSelection.Fallback.NEAREST;
                 case "proxy" -> EngineSelection.Fallback.PROXY;
                 case "refuse" -> EngineSelection.Fallback.REFUSE;
-                default -> throw new UsageException("--lvs-fallback takes proxy or refuse");
+                default ->
+                        throw new UsageException("--lvs-fallback takes nearest, proxy or refuse");
             };
         }
 

@@ -2,6 +2,7 @@ package io.aplomb.vip.cli;
 
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.host.process.ProcessSignals;
+import io.aplomb.vip.node.GlobalScripts;
 import io.aplomb.vip.node.VrrpNode;
 import io.aplomb.vip.virtualserver.Layer4Node;
 import java.io.IOException;
@@ -30,6 +31,7 @@ final class VrrpController {
 
     private final VrrpNode node;
     private final Layer4Node layer4;
+    private final GlobalScripts scripts;
     private final VrrpLoader loader;
     private final ProcessSignals requests;
     private final VrrpReports reports;
@@ -40,11 +42,13 @@ final class VrrpController {
     VrrpController(
             VrrpNode node,
             Layer4Node layer4,
+            GlobalScripts scripts,
             VrrpLoader loader,
             ProcessSignals requests,
             VrrpReports reports) {
         this.node = node;
         this.layer4 = layer4;
+        this.scripts = scripts;
         this.loader = loader;
         this.requests = requests;
         this.reports = reports;
@@ -131,6 +135,7 @@ final class VrrpController {
             return new ActionOutcome(false, findings);
         }
         try {
+            scripts.reload(loaded.config().get().global());
             layer4.reload(loaded.config().get(), loaded.layer4());
             node.reload(loaded.config().get());
             LOG.info("configuration reloaded");

@@ -106,6 +106,7 @@ final class VrrpLoader {
         Layer4Plan layer4 = layer4(config);
         layer4.refusals()
                 .forEach(refusal -> findings.add(new Finding(Severity.ERROR, refusal.text())));
+        layer4.warnings().forEach(text -> findings.add(new Finding(Severity.WARNING, text)));
         if (!layer4.refusals().isEmpty()) {
             return new Loaded(Optional.empty(), layer4, findings);
         }
@@ -118,7 +119,7 @@ final class VrrpLoader {
     }
 
     /** Plans the virtual servers, probing the kernel only if there are any. */
-    private Layer4Plan layer4(VrrpConfig config) {
+    Layer4Plan layer4(VrrpConfig config) {
         return config.virtualServers().isEmpty()
                 ? Layer4Plan.EMPTY
                 : Layer4Plan.of(

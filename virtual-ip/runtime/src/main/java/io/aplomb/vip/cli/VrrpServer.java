@@ -8,8 +8,10 @@ import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.PidFile;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.vip.model.VrrpConfig;
+import io.aplomb.vip.node.GlobalScripts;
 import io.aplomb.vip.node.VrrpNode;
 import io.aplomb.vip.virtualserver.Layer4Node;
+import io.aplomb.vip.virtualserver.Layer4Plan;
 import io.aplomb.vip.virtualserver.ServerTables;
 import java.io.Closeable;
 import java.io.IOException;
@@ -52,11 +54,13 @@ record VrrpServer(
         // Start the virtual servers before the addresses are added, and stop them after the
         // addresses are removed.
         try (EventJournal events = EventJournal.open(environment, "vrrp");
+                GlobalScripts scripts = GlobalScripts.start(config.global());
                 Layer4Node layer4 =
-                        Layer4Node.start(config, loaded.layer4(), proxyFallback, events);
+                        Layer4Node.start(config, layer4Plan(loaded), proxyFallback, events);
                 VrrpNode node = VrrpNode.start(config, arguments.watchedProxy(), events)) {
             VrrpReports reports = new VrrpReports(node, layer4, temporaryDirectory());
-            VrrpController controller = new VrrpController(node, layer4, loader, requests, reports);
+            VrrpController controller =
+                    new VrrpController(node, layer4, scripts, loader, requests, reports);
             ProcessRegistry.register(environment, "vrrp", List.of(arguments.file()));
             VrrpManagedService service = new VrrpManagedService(node, controller, arguments.file());
             try (var _ = openSocket(reports);
@@ -78,6 +82,12 @@ record VrrpServer(
                 return stopRequested;
             }
         }
+    }
+
+    /** Plans again after a startup script, which may have loaded kernel modules. */
+    private Layer4Plan layer4Plan(VrrpLoader.Loaded loaded) {
+        VrrpConfig config = loaded.config().orElseThrow();
+        return config.global().startupScript() == null ? loaded.layer4() : loader.layer4(config);
     }
 
     /** Returns the directory for dump files, the same one that keepalived uses. */

@@ -30,8 +30,8 @@ public final class VrrpUsage {
           --watch-proxy SOCKET   release the addresses while the `aplomb proxy` with that `stats
                                  socket` is down
           --signum=WHAT          print the signal number for STOP, RELOAD, DATA or STATS and exit
-          --lvs-fallback proxy   virtual servers that this kernel cannot balance are served by the
-                                 TCP proxy instead of being refused
+          --lvs-fallback HOW     for virtual servers that this kernel cannot balance: nearest (the
+                                 default: warn, and do what it can), proxy (the TCP proxy) or refuse
           --lang en|fr           language of advice (default: from LANGUAGE, LC_MESSAGES, LANG)
           -S, --log-facility WHO 0..7, local0..local7, user or daemon (the default): in the
                                  background it logs to syslog, in the foreground only with -S

@@ -6,14 +6,15 @@ import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.netlink.RouteKey;
+import io.aplomb.linux.netlink.Rule;
 import java.io.Closeable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Helper process that removes the virtual addresses and routes as soon as this process dies, for
- * any reason.
+ * Helper process that removes the virtual addresses, routes and rules as soon as this process dies,
+ * for any reason.
  *
  * <p>It is a shell that reads the held addresses and routes from a pipe. Only this process has the
  * write end, so end of file signals its death. The shell runs in its own session and is not
@@ -28,8 +29,10 @@ final class AddressCleanupProcess implements Closeable {
     /**
      * Shell script that reads {@code + ARGUMENTS}, {@code - ARGUMENTS} and {@code done} lines from
      * standard input, where the arguments form an {@code ip} removal command. At end of file it
-     * runs the remaining commands in one {@code ip -batch}. It closes its output, because a reader
-     * of a daemonizing process's output would otherwise wait for the helper to exit.
+     * runs the remaining commands in one {@code ip -batch}, and then one by one if that fails:
+     * busybox has no batch mode, and a batch cannot select the address family of a rule. It closes
+     * its output, because a reader of a daemonizing process's output would otherwise wait for the
+     * helper to exit.
      */
     private static final String SCRIPT =
             """
@@ -51,7 +54,9 @@ final class AddressCleanupProcess implements Closeable {
                 done) exit 0 ;;
               esac
             done
-            printf '%s' "$held" | ip -force -batch -
+            printf '%s' "$held" | ip -force -batch - && exit
+            set -f
+            printf '%s' "$held" | while read -r removal; do ip $removal; done
             """;
 
     private static final List<String> ENVIRONMENT =
@@ -67,10 +72,15 @@ final class AddressCleanupProcess implements Closeable {
     }
 
     static AddressCleanupProcess start() throws SystemCallException {
+        return start("/bin/sh");
+    }
+
+    static AddressCleanupProcess start(String shell) throws SystemCallException {
         Descriptors.Pipe pipe = Descriptors.pipe();
         try {
-            List<String> arguments = List.of("aplomb-guard", "-c", SCRIPT);
-            int pid = Processes.spawnIsolated("/bin/sh", arguments, ENVIRONMENT, pipe.readFd());
+            // busybox selects its function by the first argument.
+            List<String> arguments = List.of("sh", "-c", SCRIPT, "aplomb-guard");
+            int pid = Processes.spawnIsolated(shell, arguments, ENVIRONMENT, pipe.readFd());
             return new AddressCleanupProcess(pid, pipe.writeFd());
         } catch (SystemCallException e) {
             Descriptors.close(pipe.writeFd());
@@ -92,6 +102,16 @@ final class AddressCleanupProcess implements Closeable {
     /** Registers a route for removal. */
     void register(RouteKey route) {
         send("+ " + removal(route));
+    }
+
+    /** Registers a rule for removal. */
+    void register(Rule rule) {
+        send("+ " + rule.deleteCommand());
+    }
+
+    /** Unregisters a rule. */
+    void unregister(Rule rule) {
+        send("- " + rule.deleteCommand());
     }
 
     /** Unregisters an address. */

@@ -14,6 +14,7 @@ import java.util.List;
  *     interface has no address until its router is Master
  * @param group the multicast destination if there are no peers, such as 224.0.0.18 or ff02::12
  * @param peers the unicast peers, or empty for multicast
+ * @param unicastTtl the TTL or hop limit of unicast adverts
  */
 record AdvertPath(
         String device,
@@ -22,7 +23,8 @@ record AdvertPath(
         IpAddress source,
         boolean borrowed,
         IpAddress group,
-        List<IpAddress> peers) {
+        List<IpAddress> peers,
+        int unicastTtl) {
 
     private static final long LINK_LOCAL = 0xfe80_0000_0000_0000L;
     private static final long LINK_LOCAL_MASK = 0xffc0_0000_0000_0000L;

@@ -16,8 +16,8 @@ import java.util.Optional;
 
 /**
  * Raw sockets that send and receive the adverts of one virtual router: IP protocol 112 on one
- * interface with TTL 255, by multicast or unicast (RFC 9568 section 5.1). A kernel filter passes
- * only the router's VRID.
+ * interface, by multicast or unicast (RFC 9568 section 5.1). A kernel filter passes only the
+ * router's VRID.
  *
  * <p>The sending socket is bound to the source address and receives nothing; the receiving socket
  * joins the group. Not thread-safe. Requires CAP_NET_RAW.
@@ -111,13 +111,14 @@ final class AdvertSocket implements Closeable {
             sender.bind(SocketAddresses.inet(path.source(), path.scope()));
             if (path.v6()) {
                 sender.option(IPPROTO_IPV6, IPV6_TCLASS, TOS_CONTROL);
-                sender.option(IPPROTO_IPV6, IPV6_UNICAST_HOPS, TTL);
+                sender.option(IPPROTO_IPV6, IPV6_UNICAST_HOPS, path.unicastTtl());
                 sender.option(IPPROTO_IPV6, IPV6_MULTICAST_HOPS, TTL);
                 sender.option(IPPROTO_IPV6, IPV6_MULTICAST_LOOP, 0);
                 sender.option(IPPROTO_IPV6, IPV6_MULTICAST_IF, path.linkIndex());
             } else {
                 sender.option(IPPROTO_IP, IP_TOS, TOS_CONTROL);
-                sender.option(IPPROTO_IP, IP_TTL, TTL);
+                // The kernel rejects 0.
+                sender.option(IPPROTO_IP, IP_TTL, Math.max(1, path.unicastTtl()));
                 sender.option(IPPROTO_IP, IP_MULTICAST_TTL, TTL);
                 sender.option(IPPROTO_IP, IP_MULTICAST_LOOP, 0);
                 sender.option(IPPROTO_IP, IP_MULTICAST_IF, membershipV4(path));

@@ -64,7 +64,8 @@ final class CrashAdvertProcess implements Closeable {
         try (RawSocket socket = AdvertSocket.openConnectedSender(path, destination)) {
             Descriptors.Pipe pipe = Descriptors.pipe();
             try {
-                List<String> arguments = List.of("aplomb-last-word", "-c", SCRIPT);
+                // busybox selects its function by the first argument.
+                List<String> arguments = List.of("sh", "-c", SCRIPT, "aplomb-last-word");
                 int pid =
                         Processes.spawnIsolated(
                                 "/bin/sh", arguments, ENVIRONMENT, pipe.readFd(), socket.fd());

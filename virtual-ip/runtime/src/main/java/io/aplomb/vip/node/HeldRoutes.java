@@ -29,6 +29,9 @@ final class HeldRoutes implements Closeable {
      */
     static final int PROTOCOL = 0xab;
 
+    /** Marks static routes and rules, which the machine may depend on. They survive a crash. */
+    static final int STATIC_PROTOCOL = 0xac;
+
     private static final Logger LOG = LoggerFactory.getLogger(HeldRoutes.class);
 
     private final Routes routes;
@@ -61,7 +64,8 @@ final class HeldRoutes implements Closeable {
 
     /** Removes routes left by a predecessor that could not clean up. */
     List<RouteKey> removeLeftovers() throws SystemCallException {
-        List<RouteKey> left = routes.list(PROTOCOL);
+        List<RouteKey> left = new ArrayList<>(routes.list(PROTOCOL));
+        left.addAll(routes.list(STATIC_PROTOCOL));
         for (RouteKey key : left) {
             routes.remove(key);
         }
@@ -96,7 +100,7 @@ final class HeldRoutes implements Closeable {
     private void add(String owner, Held held) {
         Route route = held.wanted.route();
         try {
-            if (!held.installed) {
+            if (!held.installed && route.key().protocol() == PROTOCOL) {
                 cleanup.register(route.key());
             }
             boolean added = routes.add(route, held.wanted.append());

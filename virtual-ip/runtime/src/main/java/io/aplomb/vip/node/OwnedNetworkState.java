@@ -5,6 +5,7 @@ import io.aplomb.linux.netlink.InterfaceAddress;
 import io.aplomb.linux.netlink.Network;
 import io.aplomb.linux.netlink.RouteKey;
 import io.aplomb.linux.netlink.Routes;
+import io.aplomb.linux.netlink.Rules;
 import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.VrrpConfig;
 import java.io.Closeable;
@@ -12,10 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Kernel network state that the local Masters own: addresses, routes and the {@code no_accept}
- * filter. Not thread-safe.
+ * Kernel network state that the local Masters own: addresses, routes, rules and the {@code
+ * no_accept} filter. Not thread-safe.
  */
-record OwnedNetworkState(HeldAddresses addresses, HeldRoutes routes, AcceptFilter filter)
+record OwnedNetworkState(
+        HeldAddresses addresses, HeldRoutes routes, HeldRules rules, AcceptFilter filter)
         implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnedNetworkState.class);
@@ -36,11 +38,16 @@ record OwnedNetworkState(HeldAddresses addresses, HeldRoutes routes, AcceptFilte
         for (RouteKey leftover : routes.removeLeftovers()) {
             LOG.warn("{}: left by a process that was killed; removed", leftover);
         }
+        HeldRules rules = new HeldRules(Rules.open(), cleanup);
+        int leftRules = rules.removeLeftovers();
+        if (leftRules > 0) {
+            LOG.warn("{} rules left by a process that was killed; removed", leftRules);
+        }
         AcceptFilter filter = new AcceptFilter(config.global().nftablesTable());
         if (!config.instances().stream().allMatch(Instance::accept)) {
             filter.prepare();
         }
-        return new OwnedNetworkState(addresses, routes, filter);
+        return new OwnedNetworkState(addresses, routes, rules, filter);
     }
 
     /** Renews the address lifetimes and restores missing addresses and routes. */
@@ -51,11 +58,13 @@ record OwnedNetworkState(HeldAddresses addresses, HeldRoutes routes, AcceptFilte
             LOG.error("cannot renew the virtual addresses: {}", e.getMessage());
         }
         routes.renew();
+        rules.renew();
     }
 
     /** Removes all routes, addresses and filter rules. */
     @Override
     public void close() {
+        rules.close();
         routes.close();
         addresses.close();
         filter.close();

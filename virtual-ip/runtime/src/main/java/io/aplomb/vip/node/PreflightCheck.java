@@ -3,8 +3,10 @@ package io.aplomb.vip.node;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Severity;
 import io.aplomb.base.SourcePosition;
+import io.aplomb.vip.model.GlobalDefinitions;
 import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.Notifications;
+import io.aplomb.vip.model.NotifyFifo;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.model.SyncGroup;
 import io.aplomb.vip.model.Track;
@@ -54,6 +56,7 @@ public final class PreflightCheck {
         VrrpConfig rest = config.withoutScripts(preflight.checks());
         preflight.notifications();
         config.instances().forEach(preflight::interfaces);
+        preflight.staticInterfaces();
         return new Result(rest, preflight.findings);
     }
 
@@ -73,11 +76,25 @@ public final class PreflightCheck {
         return unusable;
     }
 
+    private Stream<Script> globalScripts() {
+        GlobalDefinitions global = config.global();
+        return Stream.concat(
+                Stream.of(global.startupScript(), global.shutdownScript())
+                        .filter(Objects::nonNull)
+                        .map(GlobalDefinitions.LimitedScript::script),
+                Stream.of(global.notifyFifo(), global.vrrpNotifyFifo(), global.lvsNotifyFifo())
+                        .filter(Objects::nonNull)
+                        .map(NotifyFifo::reader)
+                        .filter(Objects::nonNull));
+    }
+
     private void notifications() {
-        Stream.concat(
-                        config.instances().stream().map(Instance::notifications),
-                        config.syncGroups().stream().map(SyncGroup::notifications))
-                .flatMap(PreflightCheck::scripts)
+        Stream<Script> notified =
+                Stream.concat(
+                                config.instances().stream().map(Instance::notifications),
+                                config.syncGroups().stream().map(SyncGroup::notifications))
+                        .flatMap(PreflightCheck::scripts);
+        Stream.concat(notified, globalScripts())
                 .distinct()
                 .forEach(
                         script ->
@@ -117,6 +134,20 @@ public final class PreflightCheck {
                         track.position(),
                         "there is no interface %s; it counts as down until it appears"
                                 .formatted(track.name()));
+            }
+        }
+    }
+
+    private void staticInterfaces() {
+        for (var address : config.statics().addresses()) {
+            String name =
+                    Objects.requireNonNullElse(
+                            address.interfaceName(), config.global().defaultInterface());
+            if (isMissing(name)) {
+                warn(
+                        address.position(),
+                        "there is no interface %s; the address is added when it appears"
+                                .formatted(name));
             }
         }
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Conversion of an instance's {@code virtual_routes} to kernel routes. */
+/** Conversion of configured routes to kernel routes. */
 final class RoutePlan {
 
     private RoutePlan() {}
@@ -22,12 +22,16 @@ final class RoutePlan {
      *
      * @param own the instance's interface, or null if it does not exist
      * @param links all interfaces by name
+     * @param protocol the number that marks the routes
      */
     static List<DesiredRoute> of(
-            List<VirtualRoute> configured, @Nullable Link own, Map<String, Link> links) {
+            List<VirtualRoute> configured,
+            @Nullable Link own,
+            Map<String, Link> links,
+            int protocol) {
         List<DesiredRoute> wanted = new ArrayList<>();
         for (VirtualRoute route : configured) {
-            route(route, own, links)
+            route(route, own, links, protocol)
                     .map(each -> new DesiredRoute(each, route.append(), route.tracked()))
                     .ifPresent(wanted::add);
         }
@@ -35,7 +39,7 @@ final class RoutePlan {
     }
 
     private static Optional<Route> route(
-            VirtualRoute configured, @Nullable Link own, Map<String, Link> links) {
+            VirtualRoute configured, @Nullable Link own, Map<String, Link> links, int protocol) {
         List<Route.Hop> hops = new ArrayList<>();
         for (VirtualRoute.Hop hop : configured.hops()) {
             boolean kernelChoosesLink = hop.interfaceName() == null && hop.gateway() != null;
@@ -53,7 +57,7 @@ final class RoutePlan {
                         configured.table(),
                         configured.tos(),
                         configured.metric(),
-                        HeldRoutes.PROTOCOL);
+                        protocol);
         AddressScope scope = configured.scope();
         // The default scope is global, as in keepalived, unlike in ip-route(8).
         int number = scope == null ? 0 : scope.number();

@@ -6,6 +6,7 @@ import io.aplomb.linux.netlink.InterfaceAddress;
 import io.aplomb.linux.netlink.Link;
 import io.aplomb.linux.netlink.Network;
 import io.aplomb.vip.model.Instance;
+import io.aplomb.vip.model.Transport;
 import io.aplomb.vip.model.VirtualMac;
 import io.aplomb.vip.report.RouterReport;
 import io.aplomb.vip.vrrp.router.State;
@@ -208,7 +209,10 @@ final class RunningRouter {
                 delivery instanceof Delivery.Multicast(IpAddress group) ? group : IpAddress.v4(0),
                 delivery instanceof Delivery.Unicast unicast
                         ? unicast.peers().stream().map(Delivery.Peer::address).toList()
-                        : List.of());
+                        : List.of(),
+                instance.transport() instanceof Transport.Unicast configured
+                        ? configured.ttl()
+                        : 0);
     }
 
     /** Sends an advert to every destination, even if some are unreachable. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,9 +91,23 @@ public final class ScriptRunner {
      */
     public Outcome run(Script script, long limitNs, String... moreArguments)
             throws InterruptedException {
+        return run(script, limitNs, UnaryOperator.identity(), moreArguments);
+    }
+
+    /** Runs a script until it exits, or until the thread is interrupted, which sends it SIGTERM. */
+    Outcome runUnlimited(Script script, String... moreArguments) throws InterruptedException {
+        return run(script, Long.MAX_VALUE / 2, ProcessRunner::stopWithSigterm, moreArguments);
+    }
+
+    private Outcome run(
+            Script script,
+            long limitNs,
+            UnaryOperator<ProcessRunner> options,
+            String... moreArguments)
+            throws InterruptedException {
         try {
             ProcessRunner.Result result =
-                    new ProcessRunner(commandLine(script, moreArguments))
+                    options.apply(new ProcessRunner(commandLine(script, moreArguments)))
                             .addEnvironment(Map.of("PATH", ScriptPolicy.PATH))
                             .run(limitNs, TimeUnit.NANOSECONDS);
             return result.timedOut()

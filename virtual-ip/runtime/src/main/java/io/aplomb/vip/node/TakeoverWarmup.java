@@ -52,7 +52,7 @@ final class TakeoverWarmup {
         RunningRouter router = new RunningRouter(planned);
         effects.apply(router, new Effect.AddAddresses(List.of(), true));
         effects.apply(router, new Effect.Announce(List.of(), 1));
-        var _ = RoutePlan.of(planned.instance().routes(), null, Map.of());
+        var _ = RoutePlan.of(planned.instance().routes(), null, Map.of(), HeldRoutes.PROTOCOL);
         exerciseKernelCalls(planned.config().v6());
     }
 

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -132,8 +133,8 @@ final class VrrpEffectExecutor implements Closeable {
     }
 
     /**
-     * Installs the router's routes if it is Master, and removes them otherwise. Routes are added
-     * after the addresses and removed before them.
+     * Installs the router's routes and rules if it is Master, and removes them otherwise. Routes
+     * are added after the addresses and removed before them.
      */
     void routes(RunningRouter router) {
         boolean master = router.router().state() == State.MASTER;
@@ -145,8 +146,15 @@ final class VrrpEffectExecutor implements Closeable {
                                 ? RoutePlan.of(
                                         router.instance().routes(),
                                         router.addressLink().orElse(null),
-                                        links)
+                                        links,
+                                        HeldRoutes.PROTOCOL)
                                 : List.of());
+        networkState
+                .rules()
+                .set(
+                        router.name(),
+                        master ? router.instance().rules() : List.of(),
+                        HeldRoutes.PROTOCOL);
     }
 
     void routeGone(RouteKey route) {
@@ -251,6 +259,12 @@ final class VrrpEffectExecutor implements Closeable {
         var instance = router.instance();
         return Stream.concat(instance.addresses().stream(), instance.excludedAddresses().stream())
                 .filter(configured -> configured.address().equals(address.address()))
+                .filter(
+                        configured ->
+                                address.device()
+                                        .equals(
+                                                Objects.requireNonNullElse(
+                                                        configured.interfaceName(), "")))
                 .findFirst()
                 .map(AddressPlan::options)
                 .orElse(AddressOptions.GLOBAL);

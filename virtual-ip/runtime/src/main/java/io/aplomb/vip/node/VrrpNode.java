@@ -29,6 +29,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,6 +65,12 @@ public final class VrrpNode implements Closeable {
     private final VrrpEffectExecutor effects;
     private final TakeoverWarmup warmup;
     private final Routers routers;
+    private final StaticNetworkState statics;
+    private final SecondaryPromotion promotion = new SecondaryPromotion();
+
+    /** The end of {@code vrrp_startup_delay}. */
+    private final long startAtNs;
+
     private final Optional<Path> proxy;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -74,6 +81,9 @@ public final class VrrpNode implements Closeable {
     private VrrpConfig config;
     private boolean stopping;
     private long renewAtNs;
+
+    /** The plan whose routers wait for {@link #startAtNs}, or null once they have started. */
+    private @Nullable RouterPlan delayed;
 
     private VrrpNode(
             VrrpConfig config,
@@ -98,6 +108,10 @@ public final class VrrpNode implements Closeable {
                         networkState, frames, notifier, new RouterEventEmitter(timeline));
         this.warmup = new TakeoverWarmup(networkState, frames);
         this.routers = new Routers(effects);
+        this.statics = new StaticNetworkState(network, networkState);
+        this.startAtNs = now() + config.global().startupDelayNs();
+        statics.adoptLeftovers(config);
+        statics.update(config, network.links());
         this.trackers = createTrackers(config, runner, Map.of());
     }
 
@@ -285,6 +299,8 @@ public final class VrrpNode implements Closeable {
         } finally {
             routers.close();
             effects.close();
+            statics.close();
+            promotion.close();
             routers.removeVirtualLinks(network);
             events.close();
             network.close();
@@ -320,11 +336,23 @@ public final class VrrpNode implements Closeable {
         rescanNetwork();
         // Apply the initial tracking results before the routers start.
         runQueuedTasks();
-        routers.activate(plan, now());
-        rescanNetwork();
+        if (now() - startAtNs < 0) {
+            LOG.info(
+                    "vrrp_startup_delay: the instances start in {} ms",
+                    TimeUnit.NANOSECONDS.toMillis(startAtNs - now()));
+            delayed = plan;
+            return;
+        }
+        activate(plan);
         if (!first && next.global().writeStatesOnReload()) {
             routers.writeStates();
         }
+    }
+
+    private void activate(RouterPlan plan) throws SystemCallException {
+        delayed = null;
+        routers.activate(plan, now());
+        rescanNetwork();
     }
 
     private void setRealTimePriority() {
@@ -340,6 +368,9 @@ public final class VrrpNode implements Closeable {
         List<Integer> descriptors = new ArrayList<>(routers.descriptors());
         descriptors.add(events.fd());
         long dueNs = Math.min(routers.nextTimerNs(), renewAtNs);
+        if (delayed != null) {
+            dueNs = Math.min(dueNs, startAtNs);
+        }
         List<Integer> ready = poller.await(descriptors, Math.max(0, dueNs - now()));
         // Process adverts before timers, so that a timely advert prevents a takeover.
         routers.receive(ready, now());
@@ -347,6 +378,9 @@ public final class VrrpNode implements Closeable {
             onNetworkEvents(events.take());
         }
         runQueuedTasks();
+        if (delayed != null && now() - startAtNs >= 0) {
+            activate(delayed);
+        }
         routers.expire(now());
         if (now() - renewAtNs >= 0) {
             effects.renew();
@@ -392,7 +426,9 @@ public final class VrrpNode implements Closeable {
             links = network.links();
         }
         effects.updateLinks(links);
+        statics.update(config, links);
         routers.updateNetwork(links, network.addresses(), now());
+        promotion.update(routers.all(), links);
     }
 
     private static long now() {

@@ -8,7 +8,9 @@ import io.aplomb.vip.model.Checker.Page;
 import io.aplomb.vip.model.Checker.Target;
 import java.io.IOException;
 import java.net.Socket;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import javax.net.ssl.SNIHostName;
 import org.jspecify.annotations.Nullable;
 
@@ -16,16 +18,22 @@ import org.jspecify.annotations.Nullable;
  * {@code HTTP_GET} and {@code SSL_GET}: succeeds if every page returns the expected response. One
  * run requests all pages and stops at the first failure.
  */
-record HttpCheck(Checker.Http config) implements RealServerCheck {
+record HttpCheck(Checker.Http config, List<Optional<PagePattern>> patterns)
+        implements RealServerCheck {
 
     private static final int HTTP_PORT = 80;
     private static final int TLS_PORT = 443;
 
+    HttpCheck(Checker.Http config) {
+        this(config, config.pages().stream().map(PagePattern::of).toList());
+    }
+
     @Override
     public Result run() throws IOException {
-        for (Page page : config.pages()) {
+        for (int i = 0; i < config.pages().size(); i++) {
+            Page page = config.pages().get(i);
             PageResponse response = get(page);
-            Result result = response.evaluate(page);
+            Result result = response.evaluate(page, patterns.get(i));
             if (!result.success()) {
                 return Result.failed("%s: %s".formatted(page.path(), result.text()));
             }

@@ -55,10 +55,22 @@ final class IpvsTables implements ServerTables {
         if (!started) {
             loadExisting();
         }
+        SystemCallException refused = null;
         for (Served served : all) {
             for (IpvsEntry entry : IpvsPlan.entries(served.server(), served.pool())) {
-                serve(entry);
+                try {
+                    serve(entry);
+                } catch (SystemCallException e) {
+                    // The other services must not suffer, for example from a missing scheduler
+                    // module.
+                    refused =
+                            new SystemCallException(
+                                    served.server().name() + ": " + e.call(), e.errno());
+                }
             }
+        }
+        if (refused != null) {
+            throw refused;
         }
     }
 
@@ -93,18 +105,20 @@ final class IpvsTables implements ServerTables {
             IpvsDestination destination = destination(target);
             Endpoint endpoint = Endpoint.of(destination);
             wanted.add(endpoint);
-            IpvsDestination before = known.put(endpoint, destination);
+            IpvsDestination before = known.get(endpoint);
             if (before == null) {
                 kernel.add(service, destination);
             } else if (!before.equals(destination)) {
                 kernel.change(service, destination);
             }
+            known.put(endpoint, destination);
         }
         for (Endpoint endpoint : List.copyOf(known.keySet())) {
             if (!wanted.contains(endpoint)) {
-                IpvsDestination removed = known.remove(endpoint);
+                IpvsDestination removed = known.get(endpoint);
                 if (removed != null) {
                     kernel.remove(service, removed);
+                    known.remove(endpoint);
                 }
             }
         }

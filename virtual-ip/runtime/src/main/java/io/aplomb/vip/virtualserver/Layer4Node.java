@@ -29,7 +29,7 @@ public final class Layer4Node implements Closeable {
      * @param plan a plan without refusals
      * @param proxy serves what the kernel cannot; the node takes ownership
      * @param events receives the state changes of real servers
-     * @throws IOException if the kernel or the proxy rejects the configuration
+     * @throws IOException if an engine cannot be opened
      */
     public static Layer4Node start(
             VrrpConfig config, Layer4Plan plan, ServerTables proxy, EventSink events)
@@ -42,7 +42,7 @@ public final class Layer4Node implements Closeable {
      * Applies a new configuration. Connections are kept, but nftables loses its persistence
      * entries. A real server that is down stays down until its checks succeed.
      *
-     * @throws IOException if the kernel rejects it; the virtual servers then stay as they are,
+     * @throws IOException if an engine cannot be opened; the virtual servers then stay as they are,
      *     without checks, until the next reload
      */
     public synchronized void reload(VrrpConfig config, Layer4Plan plan) throws IOException {

@@ -1,5 +1,6 @@
 package io.aplomb.vip.virtualserver;
 
+import io.aplomb.base.Diagnostic;
 import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.ipvs.Ipvs;
 import io.aplomb.linux.nftables.Batch;
@@ -14,8 +15,8 @@ import io.aplomb.vip.model.VirtualServer;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -27,14 +28,17 @@ import org.slf4j.LoggerFactory;
  * @param inKernel virtual servers by kernel engine
  * @param byProxy virtual servers for the TCP proxy
  * @param refusals the unsupported settings that prevent startup, if any
+ * @param warnings the messages about settings and virtual servers that are left out
  */
 public record Layer4Plan(
         Map<Engine, List<VirtualServer>> inKernel,
         List<VirtualServer> byProxy,
-        List<UnsupportedSetting> refusals) {
+        List<UnsupportedSetting> refusals,
+        List<String> warnings) {
 
     /** The plan for a configuration without virtual servers. */
-    public static final Layer4Plan EMPTY = new Layer4Plan(Map.of(), List.of(), List.of());
+    public static final Layer4Plan EMPTY =
+            new Layer4Plan(Map.of(), List.of(), List.of(), List.of());
 
     private static final Logger LOG = LoggerFactory.getLogger(Layer4Plan.class);
 
@@ -45,6 +49,7 @@ public record Layer4Plan(
         inKernel = Map.copyOf(inKernel);
         byProxy = List.copyOf(byProxy);
         refusals = List.copyOf(refusals);
+        warnings = List.copyOf(warnings);
     }
 
     /**
@@ -57,50 +62,67 @@ public record Layer4Plan(
         Map<Engine, List<VirtualServer>> inKernel = new EnumMap<>(Engine.class);
         List<VirtualServer> byProxy = new ArrayList<>();
         List<UnsupportedSetting> refusals = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         for (VirtualServer server : servers) {
-            refusals.addAll(unsupportedCheckSettings(server));
+            warnings.addAll(unusablePatterns(server));
             switch (EngineSelection.of(server, engines, fallback)) {
                 case EngineSelection.Kernel(Engine engine) ->
                         inKernel.computeIfAbsent(engine, _ -> new ArrayList<>()).add(server);
                 case EngineSelection.Proxy() -> byProxy.add(server);
-                case EngineSelection.Refused(List<UnsupportedSetting> reasons) ->
+                case EngineSelection.Approximated(
+                                VirtualServer nearest,
+                                List<UnsupportedSetting> ignored) -> {
+                    inKernel.computeIfAbsent(Engine.NFTABLES, _ -> new ArrayList<>()).add(nearest);
+                    String instead =
+                            "lb_algo "
+                                    + nearest.scheduler().name().toLowerCase(Locale.ROOT)
+                                    + " is used";
+                    ignored.forEach(
+                            setting ->
+                                    warnings.add(
+                                            setting.warning(
+                                                    setting.directive().startsWith("lb_algo")
+                                                            ? instead
+                                                            : "it is ignored")));
+                }
+                case EngineSelection.Refused(List<UnsupportedSetting> reasons)
+                        when fallback == EngineSelection.Fallback.REFUSE ->
                         refusals.addAll(reasons);
+                case EngineSelection.Refused(List<UnsupportedSetting> reasons) ->
+                        reasons.forEach(
+                                setting ->
+                                        warnings.add(
+                                                setting.warning(server.name() + " is not served")));
             }
         }
-        return new Layer4Plan(inKernel, byProxy, refusals);
+        return new Layer4Plan(inKernel, byProxy, refusals, warnings);
     }
 
-    /** Returns the unsupported settings of a server's health checks. */
-    private static List<UnsupportedSetting> unsupportedCheckSettings(VirtualServer server) {
-        Set<UnsupportedSetting> refusals = new HashSet<>();
+    /**
+     * Returns a warning for each regular expression of a server's checks that cannot be compiled.
+     */
+    private static List<String> unusablePatterns(VirtualServer server) {
+        List<String> warnings = new ArrayList<>();
         for (RealServer real : server.realServers()) {
             for (Checker checker : real.checkers()) {
-                Checker.Target target =
-                        switch (checker) {
-                            case Checker.Tcp tcp -> tcp.target();
-                            case Checker.Http http -> http.target();
-                            case Checker.Dns dns -> dns.target();
-                            case Checker.Misc _ -> null;
-                        };
-                if (target != null && target.bindInterface() != null) {
-                    refusals.add(
-                            new UnsupportedSetting(
-                                    checker.position(),
-                                    "bind_if",
-                                    "binding checks to an interface is not supported yet",
-                                    "write bindto with an address of the interface"));
-                }
-                if (target != null && target.mark() != 0) {
-                    refusals.add(
-                            new UnsupportedSetting(
-                                    checker.position(),
-                                    "fwmark",
-                                    "marking check packets is not supported yet",
-                                    "mark them in the packet filter, by bindto's address"));
+                if (checker instanceof Checker.Http http) {
+                    http.pages()
+                            .forEach(
+                                    page ->
+                                            PagePattern.problem(page)
+                                                    .ifPresent(
+                                                            problem ->
+                                                                    warnings.add(
+                                                                            Diagnostic.warning(
+                                                                                            http
+                                                                                                    .position(),
+                                                                                            "the regex is ignored: "
+                                                                                                    + problem)
+                                                                                    .render())));
                 }
             }
         }
-        return List.copyOf(refusals);
+        return warnings;
     }
 
     /**

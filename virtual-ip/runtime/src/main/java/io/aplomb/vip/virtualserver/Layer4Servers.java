@@ -24,7 +24,9 @@ import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
@@ -52,6 +54,10 @@ final class Layer4Servers implements Closeable {
 
     private final List<Group> groups = new ArrayList<>();
     private final List<Thread> checks = new ArrayList<>();
+
+    /** The groups whose last update failed, with the reasons. */
+    private final Map<Group, String> failures = new IdentityHashMap<>();
+
     private final EventSink events;
     private final ScriptRunner runner;
     private final ServerNotifier notifier;
@@ -81,8 +87,7 @@ final class Layer4Servers implements Closeable {
      * @param dead the predecessor's {@link #dead} servers, which stay down until their checks
      *     succeed
      * @param events the timeline
-     * @throws IOException if the kernel rejects the configuration, such as EPERM without
-     *     CAP_NET_ADMIN
+     * @throws IOException if an engine cannot be opened
      */
     static Layer4Servers start(
             VrrpConfig config,
@@ -104,6 +109,7 @@ final class Layer4Servers implements Closeable {
             node.close();
             throw e;
         }
+        node.report(node::startRetrying);
         node.checks.forEach(Thread::start);
         return node;
     }
@@ -114,8 +120,7 @@ final class Layer4Servers implements Closeable {
                 .toList();
     }
 
-    private void add(String engineName, ServerTables tables, List<VirtualServer> servers)
-            throws IOException {
+    private void add(String engineName, ServerTables tables, List<VirtualServer> servers) {
         List<VirtualServerState> states = servers.stream().map(VirtualServerState::new).toList();
         Group group = new Group(engineName, tables, states);
         groups.add(group);
@@ -126,7 +131,7 @@ final class Layer4Servers implements Closeable {
             warnOfForwarding(state.config());
             createChecks(group, state);
         }
-        group.tables().serve(group.served());
+        updateTables(group);
         for (int i = 0; i < first.size(); i++) {
             notifyEffects(states.get(i), first.get(i));
         }
@@ -215,6 +220,9 @@ final class Layer4Servers implements Closeable {
             case Checker.Tcp tcp -> new TcpCheck(tcp);
             case Checker.Http http -> new HttpCheck(http);
             case Checker.Dns dns -> new DnsCheck(dns);
+            case Checker.Smtp smtp -> new SmtpCheck(smtp);
+            case Checker.Ping ping -> new PingCheck(ping);
+            case Checker.Udp udp -> new UdpCheck(udp);
             case Checker.Misc misc -> new MiscCheck(misc, runner);
         };
     }
@@ -255,14 +263,29 @@ final class Layer4Servers implements Closeable {
         notifyEffects(state, effects);
     }
 
-    /** Updates the kernel's tables, retrying until that succeeds. */
+    /** Updates the kernel's tables. A failure is retried, and does not affect the virtual IPs. */
     private void updateTables(Group group) {
         try {
             group.tables().serve(group.served());
+            failures.remove(group);
         } catch (IOException e) {
-            LOG.error("the kernel's tables could not be changed: {}", e.getMessage());
-            var _ = thread.schedule(() -> updateTables(group), RETRY_S, TimeUnit.SECONDS);
+            String reason = String.valueOf(e.getMessage());
+            if (!reason.equals(failures.put(group, reason))) {
+                LOG.error(
+                        "{} rejects a virtual server, which is retried: {}",
+                        group.engine(),
+                        reason);
+            }
         }
+    }
+
+    private void startRetrying() {
+        var _ =
+                thread.scheduleWithFixedDelay(
+                        () -> List.copyOf(failures.keySet()).forEach(this::updateTables),
+                        RETRY_S,
+                        RETRY_S,
+                        TimeUnit.SECONDS);
     }
 
     private void notifyEffects(VirtualServerState state, List<PoolEffect> effects) {

@@ -65,6 +65,9 @@ interface RealServerCheck {
             case Checker.Http http -> http.tls() ? "SSL_GET" : "HTTP_GET";
             case Checker.Misc _ -> "MISC_CHECK";
             case Checker.Dns _ -> "DNS_CHECK";
+            case Checker.Smtp _ -> "SMTP_CHECK";
+            case Checker.Ping _ -> "PING_CHECK";
+            case Checker.Udp _ -> "UDP_CHECK";
         };
     }
 }

@@ -19,7 +19,7 @@ public interface ServerTables extends Closeable {
      * Applies the given pools, changing only what differs. Every call passes the same virtual
      * servers.
      *
-     * @throws IOException if the change is rejected, in which case nothing has changed
+     * @throws IOException if a change is rejected; a later call completes what is missing
      */
     void serve(List<Served> all) throws IOException;
 

@@ -152,7 +152,8 @@ class AdvertSocketTest {
                             ip(source),
                             false,
                             group,
-                            unicast ? List.of(ip(peer)) : List.of()));
+                            unicast ? List.of(ip(peer)) : List.of(),
+                            255));
         }
     }
 

@@ -148,7 +148,7 @@ class ResignOnCrashTest {
             throws Exception {
         try (Network network = Network.open()) {
             int link = network.link(device).orElseThrow().index();
-            return new AdvertPath(device, link, ROUTER, source, false, GROUP, peers);
+            return new AdvertPath(device, link, ROUTER, source, false, GROUP, peers, 255);
         }
     }
 

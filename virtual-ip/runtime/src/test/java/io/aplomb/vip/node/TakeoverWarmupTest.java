@@ -8,6 +8,7 @@ import io.aplomb.linux.FrameSocket;
 import io.aplomb.linux.netlink.Network;
 import io.aplomb.linux.netlink.NetworkEvents;
 import io.aplomb.linux.netlink.Routes;
+import io.aplomb.linux.netlink.Rules;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.SystemTest;
 import io.aplomb.vip.vrrp.router.Effect;
@@ -73,6 +74,7 @@ class TakeoverWarmupTest {
         return new OwnedNetworkState(
                 new HeldAddresses(network, cleanup),
                 new HeldRoutes(Routes.open(), cleanup),
+                new HeldRules(Rules.open(), cleanup),
                 new AcceptFilter("aplomb"));
     }
 

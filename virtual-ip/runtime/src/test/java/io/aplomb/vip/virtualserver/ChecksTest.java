@@ -1,9 +1,11 @@
 package io.aplomb.vip.virtualserver;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.aplomb.base.Bytes;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.model.Checker;
@@ -21,11 +23,12 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -72,12 +75,73 @@ class ChecksTest {
             assertThat(http(port, page("/good", DIGEST, null)).success()).isTrue();
             assertThat(http(port, page("/good", "0".repeat(32), null)).text())
                     .isEqualTo("/good: digest " + DIGEST);
-            assertThat(http(port, page("/good", null, Pattern.compile("w.rks"))).success())
-                    .isTrue();
-            assertThat(http(port, page("/good", null, Pattern.compile("breaks"))).text())
+            assertThat(http(port, page("/good", null, "w.rks")).success()).isTrue();
+            assertThat(http(port, page("/good", null, "breaks")).text())
                     .isEqualTo("/good: the pattern is not in the body");
         } finally {
             server.stop(0);
+        }
+    }
+
+    @Test
+    void http_patternHasTheSyntaxOfPcre2() {
+        Page recursive = page("/", null, "(?U)^(\\((?1)*\\))$");
+        assertThat(
+                        PagePattern.of(recursive)
+                                .orElseThrow()
+                                .evaluate(Bytes.of("(()())".getBytes(US_ASCII)))
+                                .success())
+                .isTrue();
+        assertThat(
+                        PagePattern.of(recursive)
+                                .orElseThrow()
+                                .evaluate(Bytes.of("(()()".getBytes(US_ASCII)))
+                                .success())
+                .isFalse();
+        assertThat(PagePattern.problem(page("/", null, "(a")))
+                .get()
+                .asString()
+                .contains("parenthesis");
+    }
+
+    @Test
+    void smtp_checksTheGreetingAndTheAnswerToHelo() throws Exception {
+        assertThat(smtp("220-first\r\n220 last\r\n250 hello\r\n221 bye\r\n"))
+                .isEqualTo("answered HELO <- HELO lb\r\nQUIT\r\n");
+        assertThat(smtp("554 no service\r\n")).isEqualTo("greeted with 554 no service <- ");
+        assertThat(smtp("220 hello\r\n421 busy\r\n"))
+                .isEqualTo("answered HELO with 421 busy <- HELO lb\r\n");
+    }
+
+    @Test
+    void udp_checksTheReply_ifOneIsRequired() throws Exception {
+        assertThat(udpEcho(new Checker.ExpectedReply("axcdff", 0, 255)).success()).isTrue();
+        assertThat(udpEcho(new Checker.ExpectedReply("abce", 0, 255)).success()).isFalse();
+        assertThat(udpEcho(new Checker.ExpectedReply("", 3, 255)).success()).isFalse();
+        assertThat(udpEcho(new Checker.ExpectedReply("", 0, 1)).success()).isFalse();
+    }
+
+    @Test
+    void udp_silenceSucceeds_unlessAReplyIsRequired() throws Exception {
+        try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            Target brief =
+                    new Target(IpAddress.LOOPBACK_V4, silent.getLocalPort(), null, 0, 10_000_000);
+            assertThat(
+                            new UdpCheck(new Checker.Udp(brief, null, null, TIMING, HERE))
+                                    .run()
+                                    .success())
+                    .isTrue();
+            assertThat(
+                            new UdpCheck(
+                                            new Checker.Udp(
+                                                    brief,
+                                                    null,
+                                                    new Checker.ExpectedReply("", 0, 255),
+                                                    TIMING,
+                                                    HERE))
+                                    .run()
+                                    .text())
+                    .isEqualTo("no reply");
         }
     }
 
@@ -109,6 +173,49 @@ class ChecksTest {
         Result dynamic = misc("exit 12", true);
         assertThat(dynamic.success()).isTrue();
         assertThat(dynamic.status()).hasValue(12);
+    }
+
+    /** Returns the result against a server with these replies, and what the server has received. */
+    private static String smtp(String replies) throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            FutureTask<Result> check =
+                    new FutureTask<>(
+                            new SmtpCheck(
+                                            new Checker.Smtp(
+                                                    target(server.getLocalPort()),
+                                                    "lb",
+                                                    TIMING,
+                                                    HERE))
+                                    ::run);
+            Thread _ = Thread.ofVirtual().start(check);
+            try (Socket client = server.accept()) {
+                client.getOutputStream().write(replies.getBytes(US_ASCII));
+                String received = new String(client.getInputStream().readAllBytes(), US_ASCII);
+                return check.get().text() + " <- " + received;
+            }
+        }
+    }
+
+    /** Returns the result against a server that echoes the payload ABCD. */
+    private static Result udpEcho(Checker.ExpectedReply expected) throws Exception {
+        try (DatagramSocket server = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            Bytes payload = Bytes.of(HexFormat.of().parseHex("abcd"));
+            FutureTask<Result> check =
+                    new FutureTask<>(
+                            new UdpCheck(
+                                            new Checker.Udp(
+                                                    target(server.getLocalPort()),
+                                                    payload,
+                                                    expected,
+                                                    TIMING,
+                                                    HERE))
+                                    ::run);
+            Thread _ = Thread.ofVirtual().start(check);
+            DatagramPacket packet = new DatagramPacket(new byte[512], 512);
+            server.receive(packet);
+            server.send(packet);
+            return check.get();
+        }
     }
 
     private static Result misc(String program, boolean dynamic) throws Exception {
@@ -152,7 +259,7 @@ class ChecksTest {
                 target(port), false, false, version, false, List.of(page), TIMING, HERE);
     }
 
-    private static Page page(String path, @Nullable String digest, @Nullable Pattern pattern) {
+    private static Page page(String path, @Nullable String digest, @Nullable String pattern) {
         List<StatusRange> statuses =
                 digest == null ? List.of(new StatusRange(200, 299)) : List.of();
         return new Page(path, null, digest, statuses, pattern, false, 0, -1);
@@ -163,6 +270,6 @@ class ChecksTest {
     }
 
     private static Target target(int port) {
-        return new Target(IpAddress.LOOPBACK_V4, port, null, null, 0, 0, 60_000_000_000L);
+        return new Target(IpAddress.LOOPBACK_V4, port, null, 0, 60_000_000_000L);
     }
 }

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Parser for the entries of {@code virtual_ipaddress}: {@code ADDRESS[/BITS] [OPTION ...]}. */
+/**
+ * Parser for the entries of {@code virtual_ipaddress} and {@code static_ipaddress}: {@code
+ * ADDRESS[/BITS] [OPTION ...]}.
+ */
 final class AddressReader {
 
     /** The kernel's limit on label length. */
@@ -33,6 +36,7 @@ final class AddressReader {
         private long preferredSeconds;
         private Flags flags = Flags.NONE;
         private boolean tracked = true;
+        private @Nullable ConfigToken trackGroup;
 
         Draft(IpAddress address, int prefixBits) {
             this.address = address;
@@ -59,6 +63,7 @@ final class AddressReader {
         options.on("mngtmpaddr", (_, draft) -> draft.flags = with(draft.flags, 2));
         options.on("noprefixroute", (_, draft) -> draft.flags = with(draft.flags, 3));
         options.on("autojoin", (_, draft) -> draft.flags = with(draft.flags, 4));
+        options.on("track_group", (line, draft) -> draft.trackGroup = line.take("a group"));
         options.on("no_track", (_, draft) -> draft.tracked = false);
         options.on(
                 "preferred_lft",
@@ -75,30 +80,42 @@ final class AddressReader {
 
     /** Parses a block of addresses. */
     void read(Line line, List<VirtualAddress> into) throws InvalidLineException {
-        blocks.items(line.block(), this::item, into);
+        read(line, into, StaticDraft.Tracker.NONE);
     }
 
-    private void item(Line line, List<VirtualAddress> into) throws InvalidLineException {
+    void read(Line line, List<VirtualAddress> into, StaticDraft.Tracker tracker)
+            throws InvalidLineException {
+        blocks.items(line.block(), (item, list) -> item(item, list, tracker), into);
+    }
+
+    private void item(Line line, List<VirtualAddress> into, StaticDraft.Tracker tracker)
+            throws InvalidLineException {
         ConfigToken word = line.take("an address");
         Draft draft = address(line, word);
         while (line.hasNext()) {
             ConfigToken option = line.take("an option");
-            if (!blocks.checkKeyword(Scope.ADDRESS, option)) {
-                // The option's arguments are unknown too, so the rest of the line cannot be
-                // parsed.
-                throw new InvalidLineException();
+            if (option.is("label")) {
+                // keepalived drops the address for an invalid label, and only the option otherwise.
+                label(line, draft);
+            } else if (blocks.checkKeyword(Scope.ADDRESS, option)) {
+                line.option(options.named(option.text()), draft);
             }
-            options.named(option.text()).read(line, draft);
         }
-        boolean duplicate =
-                into.stream()
-                        .anyMatch(
-                                other ->
-                                        other.address().equals(draft.address)
-                                                && Objects.equals(
-                                                        other.interfaceName(), draft.device));
-        if (duplicate) {
-            throw line.error(word, "'%s' is listed twice".formatted(draft.address));
+        if (into.stream()
+                .anyMatch(
+                        other ->
+                                other.address().equals(draft.address)
+                                        && Objects.equals(other.interfaceName(), draft.device))) {
+            // It stays in the list: keepalived advertises it twice, and its peers compare the
+            // counts.
+            line.warning(
+                    word,
+                    "'%s' is listed twice; the options of the first entry apply"
+                            .formatted(draft.address),
+                    "remove one, on all machines");
+        }
+        if (draft.trackGroup != null) {
+            tracker.track(line, draft.trackGroup, draft.device);
         }
         into.add(
                 new VirtualAddress(
@@ -120,7 +137,7 @@ final class AddressReader {
         String text = slash < 0 ? word.text() : word.text().substring(0, slash);
         IpAddress address = IpAddress.parse(text);
         if (address == null) {
-            throw line.error(
+            throw line.invalid(
                     word,
                     "'%s' is not an IP address".formatted(text),
                     "write one address per line: ADDRESS[/BITS] [dev INTERFACE] [label NAME]");
@@ -130,12 +147,13 @@ final class AddressReader {
         }
         int bits = prefixBits(word.text().substring(slash + 1), address.widthBits());
         if (bits < 0) {
-            throw line.error(
+            line.warning(
                     word,
-                    "'%s' is not a prefix length".formatted(word.text().substring(slash + 1)),
+                    "'%s' is not a prefix length; %d is used"
+                            .formatted(word.text().substring(slash + 1), address.widthBits()),
                     "write 0 to %d after the slash".formatted(address.widthBits()));
         }
-        return new Draft(address, bits);
+        return new Draft(address, bits < 0 ? address.widthBits() : bits);
     }
 
     private static int prefixBits(String text, int max) {
@@ -160,7 +178,7 @@ final class AddressReader {
             return;
         }
         if (draft.address.v6()) {
-            throw line.error(word, "IPv6 has no broadcast address");
+            throw line.invalid(word, "IPv6 has no broadcast address");
         }
         long hosts = (1L << (32 - draft.prefixBits)) - 1;
         long network = draft.address.low() & ~hosts;
@@ -176,7 +194,7 @@ final class AddressReader {
             throws InvalidLineException {
         IpAddress address = line.address(word);
         if (address.v6() != reference.v6()) {
-            throw line.error(
+            throw line.invalid(
                     word,
                     "'%s' is not %s"
                             .formatted(word.text(), AddressClassifier.name(reference.v6())));
@@ -187,7 +205,8 @@ final class AddressReader {
     private static void label(Line line, Draft draft) throws InvalidLineException {
         ConfigToken word = line.take("a label");
         if (word.text().length() > MAX_LABEL_CHARS) {
-            throw line.error(word, "a label has at most %d characters".formatted(MAX_LABEL_CHARS));
+            throw line.invalid(
+                    word, "a label has at most %d characters".formatted(MAX_LABEL_CHARS));
         }
         draft.label = word.text();
     }

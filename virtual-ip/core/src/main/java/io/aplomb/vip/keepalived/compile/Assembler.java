@@ -51,6 +51,7 @@ final class Assembler {
                         .map(draft -> draft.build(diagnostics))
                         .filter(Objects::nonNull)
                         .toList();
+        drafts.statics.trackInterfaces(drafts, diagnostics);
         TrackResolver tracks = new TrackResolver(drafts, scripts, files, processes, diagnostics);
         Map<String, GroupDraft> groupOf = groupMembers();
         List<Instance> instances = instances(tracks, groupOf);
@@ -58,6 +59,7 @@ final class Assembler {
         VrrpConfig config =
                 new VrrpConfig(
                         new GlobalAssembler(drafts.global, options, diagnostics).assemble(),
+                        drafts.statics.build(),
                         scripts,
                         files,
                         processes,
@@ -68,12 +70,21 @@ final class Assembler {
         return config;
     }
 
-    /** Maps each instance to its sync group and reports invalid members. */
+    /** Maps each instance to its sync group and removes invalid members. */
     private Map<String, GroupDraft> groupMembers() {
         Map<String, GroupDraft> groupOf = new HashMap<>();
         for (GroupDraft group : drafts.groups.values()) {
+            List<ConfigToken> listed = List.copyOf(group.members);
+            group.members.clear();
+            for (ConfigToken member : listed) {
+                if (join(member, group, groupOf)) {
+                    group.members.add(member);
+                }
+            }
             if (group.members.isEmpty()) {
-                error(group.name, "vrrp_sync_group '%s' has no members".formatted(group.name));
+                warn(
+                        group.name,
+                        "vrrp_sync_group '%s' has no members and is ignored".formatted(group.name));
             }
             if (group.members.size() == 1) {
                 diagnostics.warning(
@@ -81,20 +92,28 @@ final class Assembler {
                         group.name.width(),
                         "vrrp_sync_group '%s' has one member only".formatted(group.name));
             }
-            for (ConfigToken member : group.members) {
-                if (!drafts.instances.containsKey(member.text())) {
-                    TrackResolver.reportUndeclared(
-                            member, "vrrp_instance", drafts.instances.keySet(), diagnostics);
-                }
-                GroupDraft other = groupOf.put(member.text(), group);
-                if (other != null) {
-                    error(
-                            member,
-                            "'%s' is already in the group '%s'".formatted(member, other.name));
-                }
-            }
         }
+        drafts.groups.values().removeIf(group -> group.members.isEmpty());
         return groupOf;
+    }
+
+    /**
+     * Assigns an instance to a group. Warns and returns false if it is unknown or already in one.
+     */
+    private boolean join(ConfigToken member, GroupDraft group, Map<String, GroupDraft> groupOf) {
+        if (!drafts.instances.containsKey(member.text())) {
+            TrackResolver.reportUndeclared(
+                    member, "vrrp_instance", drafts.instances.keySet(), diagnostics);
+            return false;
+        }
+        GroupDraft other = groupOf.putIfAbsent(member.text(), group);
+        if (other != null) {
+            warn(
+                    member,
+                    "'%s' is already in the group '%s' and is ignored here"
+                            .formatted(member, other.name));
+        }
+        return other == null;
     }
 
     private List<Instance> instances(TrackResolver tracks, Map<String, GroupDraft> groupOf) {
@@ -161,7 +180,7 @@ final class Assembler {
                 : drafts.scripts.values().iterator().next().name;
     }
 
-    private void error(ConfigToken at, String message) {
-        diagnostics.error(at.position(), at.width(), message);
+    private void warn(ConfigToken at, String message) {
+        diagnostics.warning(at.position(), at.width(), message);
     }
 }

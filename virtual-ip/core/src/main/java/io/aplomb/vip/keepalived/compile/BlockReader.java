@@ -60,7 +60,7 @@ final class BlockReader {
             handler.read(line, draft);
             line.end();
         } catch (InvalidLineException refusal) {
-            line.report(refusal);
+            line.report(refusal, "the line is ignored");
         }
     }
 
@@ -104,17 +104,18 @@ final class BlockReader {
     }
 
     private void reportUnknown(Scope scope, ConfigToken word) {
-        String message = "'%s' is not one of the %s".formatted(word.text(), scope.title());
+        String message =
+                "'%s' is not one of the %s and is ignored".formatted(word.text(), scope.title());
         Optional<String> near = table.nearest(scope, word.text());
         List<Scope> elsewhere = table.scopesOf(word.text());
         if (near.isEmpty() && elsewhere.isEmpty()) {
-            diagnostics.error(word.position(), word.width(), message);
+            diagnostics.warning(word.position(), word.width(), message);
             return;
         }
         String advice =
                 elsewhere.isEmpty()
                         ? "did you mean '" + near.orElseThrow() + "'?"
                         : "it is one of the " + elsewhere.getFirst().title();
-        diagnostics.error(word.position(), word.width(), message, advice);
+        diagnostics.warning(word.position(), word.width(), message, advice);
     }
 }

@@ -1,15 +1,20 @@
 package io.aplomb.vip.keepalived.compile;
 
+import io.aplomb.base.Bytes;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.vip.keepalived.keyword.Scope;
+import io.aplomb.vip.keepalived.syntax.Block;
 import io.aplomb.vip.model.Checker;
+import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Map;
 
 /** Parser for the health check blocks, such as {@code TCP_CHECK} and {@code HTTP_GET}. */
 final class CheckerDirectives {
 
     private static final double MAX_SECONDS = 86_400;
+    private static final int MAX_DATAGRAM_BYTES = 65_535;
 
     private final BlockReader blocks;
     private final UrlBlockReader pages;
@@ -20,6 +25,8 @@ final class CheckerDirectives {
     private final Registry<CheckerDraft> http = new Registry<>(Scope.HTTP_GET);
     private final Registry<CheckerDraft> misc = new Registry<>(Scope.MISC_CHECK);
     private final Registry<CheckerDraft> dns = new Registry<>(Scope.DNS_CHECK);
+    private final Registry<CheckerDraft> smtp = new Registry<>(Scope.SMTP_CHECK);
+    private final Registry<CheckerDraft> udp = new Registry<>(Scope.UDP_CHECK);
 
     CheckerDirectives(BlockReader blocks) {
         this.blocks = blocks;
@@ -28,14 +35,24 @@ final class CheckerDirectives {
         http();
         misc();
         dns();
+        smtp();
+        udp();
     }
 
     Map<Scope, Registry<CheckerDraft>> registries() {
         return Map.of(
-                Scope.CHECKER, common,
-                Scope.HTTP_GET, http,
-                Scope.MISC_CHECK, misc,
-                Scope.DNS_CHECK, dns);
+                Scope.CHECKER,
+                common,
+                Scope.HTTP_GET,
+                http,
+                Scope.MISC_CHECK,
+                misc,
+                Scope.DNS_CHECK,
+                dns,
+                Scope.SMTP_CHECK,
+                smtp,
+                Scope.UDP_CHECK,
+                udp);
     }
 
     UrlBlockReader pages() {
@@ -44,20 +61,25 @@ final class CheckerDirectives {
 
     void register(Registry<RealServerDraft> registry) {
         for (CheckerDraft.Kind kind : CheckerDraft.Kind.values()) {
-            registry.on(kind.name(), (line, server) -> server.checkers.add(read(line, kind)));
+            registry.on(
+                    kind.name(),
+                    (line, server) -> server.checkers.addAll(read(line, kind).expandHosts()));
         }
     }
 
-    private CheckerDraft read(Line line, CheckerDraft.Kind kind) throws InvalidLineException {
+    private CheckerDraft read(Line line, CheckerDraft.Kind kind) {
         CheckerDraft draft = new CheckerDraft(kind, line.position());
+        Block block = line.optionalBlock();
         switch (kind) {
-            case TCP_CHECK -> blocks.read(line, common, draft);
-            case HTTP_GET, SSL_GET -> blocks.read(line.block(), http, common, draft);
-            case DNS_CHECK -> blocks.read(line.block(), dns, common, draft);
-            case MISC_CHECK -> blocks.read(line, misc, draft);
+            case TCP_CHECK, PING_CHECK -> blocks.read(block, common, draft);
+            case HTTP_GET, SSL_GET -> blocks.read(block, http, common, draft);
+            case DNS_CHECK -> blocks.read(block, dns, common, draft);
+            case SMTP_CHECK -> blocks.read(block, smtp, common, draft);
+            case UDP_CHECK -> blocks.read(block, udp, common, draft);
+            case MISC_CHECK -> blocks.read(block, misc, draft);
         }
         if (draft.serverName && kind == CheckerDraft.Kind.HTTP_GET) {
-            throw line.error(line.keyword(), "enable_sni is only valid in SSL_GET");
+            line.warning(line.keyword(), "enable_sni is ignored outside SSL_GET", "remove it");
         }
         return draft;
     }
@@ -68,12 +90,11 @@ final class CheckerDirectives {
                 "connect_port",
                 (line, draft) -> draft.connectPort = (int) line.integer("a port", 1, 65_535));
         common.on("bindto", (line, draft) -> draft.bindAddress = line.address("an address"));
-        common.on(
-                "bind_if", (line, draft) -> draft.bindInterface = line.take("an interface").text());
+
         common.on(
                 "bind_port",
                 (line, draft) -> draft.bindPort = (int) line.integer("a port", 1, 65_535));
-        common.on("fwmark", (line, draft) -> draft.mark = line.integer("a mark", 0, 0xFFFF_FFFFL));
+
         TimingDraft.register(common, draft -> draft.timing, true);
         TimingDraft.registerLogging(common, draft -> draft.timing);
     }
@@ -89,7 +110,7 @@ final class CheckerDirectives {
                                 case "1.0C", "1.0c" -> Checker.HttpVersion.HTTP_1_0_CLOSE;
                                 case "1.1" -> Checker.HttpVersion.HTTP_1_1;
                                 default ->
-                                        throw line.error(
+                                        throw line.invalid(
                                                 word,
                                                 "unknown version '%s'".formatted(word.text()),
                                                 "expected 1.0, 1.0C, 1.1");
@@ -118,5 +139,53 @@ final class CheckerDirectives {
                 "type",
                 (line, draft) -> draft.dnsType = line.constant(Checker.DnsType.class, "type"));
         dns.on("name", (line, draft) -> draft.dnsName = line.take("a name").text());
+    }
+
+    private void smtp() {
+        smtp.on("helo_name", (line, draft) -> draft.heloName = line.take("a name").text());
+        smtp.on(
+                "host",
+                (line, draft) -> {
+                    CheckerDraft host = new CheckerDraft(draft.kind, line.position());
+                    blocks.read(line, common, host);
+                    draft.hosts.add(host);
+                });
+    }
+
+    private void udp() {
+        udp.on(
+                "payload",
+                (line, draft) ->
+                        draft.payload =
+                                Bytes.of(HexFormat.of().parseHex(hexDigits(line, "[0-9a-f]+"))));
+        udp.on("require_reply", (line, draft) -> draft.replyDigits = hexDigits(line, "[0-9a-fx]+"));
+        udp.on(
+                "min_reply_length",
+                (line, draft) ->
+                        draft.minReplyBytes = (int) line.integer("bytes", 0, MAX_DATAGRAM_BYTES));
+        udp.on(
+                "max_reply_length",
+                (line, draft) ->
+                        draft.maxReplyBytes = (int) line.integer("bytes", 0, MAX_DATAGRAM_BYTES));
+    }
+
+    /**
+     * Returns the rest of the line as pairs of lower-case digits. The last digit of a word of odd
+     * length is a byte of its own.
+     */
+    private static String hexDigits(Line line, String validWord) throws InvalidLineException {
+        StringBuilder digits = new StringBuilder();
+        for (ConfigToken token : line.rest()) {
+            for (String word : token.text().toLowerCase(Locale.ROOT).strip().split("\\s+", -1)) {
+                if (!word.matches(validWord)) {
+                    throw line.invalid(token, "'%s' is not hexadecimal".formatted(token));
+                }
+                digits.append(word);
+                if (word.length() % 2 != 0) {
+                    digits.insert(digits.length() - 1, '0');
+                }
+            }
+        }
+        return digits.toString();
     }
 }

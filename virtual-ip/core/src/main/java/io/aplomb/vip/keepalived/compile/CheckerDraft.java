@@ -1,13 +1,15 @@
 package io.aplomb.vip.keepalived.compile;
 
+import io.aplomb.base.Bytes;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.model.Checker;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.model.ScriptUser;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Parsed health check, before defaults are applied. */
@@ -19,19 +21,21 @@ final class CheckerDraft {
         HTTP_GET,
         SSL_GET,
         MISC_CHECK,
-        DNS_CHECK
+        DNS_CHECK,
+        SMTP_CHECK,
+        PING_CHECK,
+        UDP_CHECK
     }
 
     final Kind kind;
     final SourcePosition position;
-    final TimingDraft timing = new TimingDraft();
+    TimingDraft timing = new TimingDraft();
 
     @Nullable IpAddress connectAddress;
     @Nullable Integer connectPort;
     @Nullable IpAddress bindAddress;
-    @Nullable String bindInterface;
+
     int bindPort;
-    long mark;
 
     Checker.HttpVersion httpVersion = Checker.HttpVersion.HTTP_1_0;
     boolean fastRecovery;
@@ -47,9 +51,42 @@ final class CheckerDraft {
     Checker.DnsType dnsType = Checker.DnsType.SOA;
     String dnsName = ".";
 
+    /** keepalived's default, which mail servers may be configured to recognize. */
+    String heloName = "smtpchecker.keepalived.org";
+
+    /** The {@code host} blocks of {@code SMTP_CHECK}. */
+    final List<CheckerDraft> hosts = new ArrayList<>();
+
+    @Nullable Bytes payload;
+
+    /** Hexadecimal digits of {@code require_reply}, or null without that keyword. */
+    @Nullable String replyDigits;
+
+    int minReplyBytes;
+    int maxReplyBytes = 255;
+
     CheckerDraft(Kind kind, SourcePosition position) {
         this.kind = kind;
         this.position = position;
+    }
+
+    /** Returns one check for each {@code host} block, or this check if it has none. */
+    List<CheckerDraft> expandHosts() {
+        for (CheckerDraft host : hosts) {
+            host.timing = host.timing.inheritFrom(timing);
+            host.heloName = heloName;
+            host.connectAddress =
+                    host.connectAddress == null ? connectAddress : host.connectAddress;
+            host.connectPort = host.connectPort == null ? connectPort : host.connectPort;
+            host.bindAddress = host.bindAddress == null ? bindAddress : host.bindAddress;
+        }
+        return hosts.isEmpty() ? List.of(this) : hosts;
+    }
+
+    Checker.@Nullable ExpectedReply expectedReply() {
+        return replyDigits == null
+                ? null
+                : new Checker.ExpectedReply(replyDigits, minReplyBytes, maxReplyBytes);
     }
 
     /** Parsed {@code url} block. */
@@ -58,13 +95,10 @@ final class CheckerDraft {
         @Nullable String virtualHost;
         @Nullable String digest;
         final List<Checker.StatusRange> statuses = new ArrayList<>();
-        @Nullable RegexDraft regex;
+        @Nullable String regex;
         boolean mustNotMatch;
-        int regexFlags;
+        final Set<String> regexOptions = new TreeSet<>();
         long fromOffset;
         long toOffset = -1;
     }
-
-    /** Regular expression with its source token. */
-    record RegexDraft(String text, ConfigToken word) {}
 }

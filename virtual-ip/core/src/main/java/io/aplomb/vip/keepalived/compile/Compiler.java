@@ -5,11 +5,14 @@ import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import io.aplomb.vip.keepalived.LoadOptions;
+import io.aplomb.vip.keepalived.keyword.KeywordTable;
 import io.aplomb.vip.keepalived.keyword.Scope;
 import io.aplomb.vip.keepalived.syntax.Block;
+import io.aplomb.vip.keepalived.syntax.Statement;
 import io.aplomb.vip.model.VirtualServer;
 import io.aplomb.vip.model.VrrpConfig;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -25,6 +28,7 @@ final class Compiler {
     private final BlockReader blocks;
     private final Directives directives;
     private final Registry<Drafts> top = new Registry<>(Scope.TOP);
+    private final Registry<List<ConfigToken>> trackGroup = new Registry<>(Scope.TRACK_GROUP);
 
     Compiler(KeepalivedFiles files, LoadOptions options, Diagnostics diagnostics) {
         this.files = files;
@@ -33,6 +37,7 @@ final class Compiler {
         this.blocks = new BlockReader(diagnostics);
         this.directives = new Directives(blocks, files);
         tracked();
+        statics();
         routers();
         servers();
         top.on(
@@ -47,6 +52,10 @@ final class Compiler {
         return top;
     }
 
+    Registry<?> trackGroup() {
+        return trackGroup;
+    }
+
     Directives directives() {
         return directives;
     }
@@ -54,7 +63,66 @@ final class Compiler {
     VrrpConfig compile(Block root) {
         Drafts drafts = new Drafts();
         blocks.read(root, top, drafts);
-        return new Assembler(drafts, files, options, diagnostics).assemble();
+        VrrpConfig config = new Assembler(drafts, files, options, diagnostics).assemble();
+        if (config.instances().isEmpty()
+                && config.virtualServers().isEmpty()
+                && config.statics().isEmpty()) {
+            rejectOtherLanguage(root);
+        }
+        return config;
+    }
+
+    /**
+     * Rejects a file that defines nothing and has unknown keywords, since it is probably the wrong
+     * file.
+     */
+    private void rejectOtherLanguage(Block root) {
+        root.statements().stream()
+                .map(Statement::keyword)
+                .filter(word -> KeywordTable.standard().find(Scope.TOP, word.text()).isEmpty())
+                .findFirst()
+                .ifPresent(
+                        word ->
+                                diagnostics.error(
+                                        word.position(),
+                                        word.width(),
+                                        "without the unknown keywords, there is nothing to run"));
+    }
+
+    private void statics() {
+        top.on(
+                "static_ipaddress",
+                (line, drafts) ->
+                        directives
+                                .addresses()
+                                .read(
+                                        line,
+                                        drafts.statics.addresses,
+                                        drafts.statics.tracker(true)));
+        top.on(
+                "static_routes",
+                (line, drafts) ->
+                        directives
+                                .routes()
+                                .read(line, drafts.statics.routes, drafts.statics.tracker(false)));
+        top.on(
+                "static_rules",
+                (line, drafts) ->
+                        directives
+                                .rules()
+                                .read(line, drafts.statics.rules, drafts.statics.tracker(false)));
+        top.on(
+                "track_group",
+                (line, drafts) ->
+                        named(
+                                line,
+                                drafts.statics.trackGroups,
+                                _ -> new ArrayList<>(),
+                                trackGroup));
+        trackGroup.on(
+                "group",
+                (line, members) ->
+                        blocks.items(line.block(), (item, to) -> to.addAll(item.rest()), members));
     }
 
     private void tracked() {

@@ -12,6 +12,7 @@ final class Directives {
     private final Registry<GroupDraft> groups;
     private final AddressReader addresses;
     private final RouteReader routes;
+    private final RuleReader rules;
     private final InstanceDirectives instances;
     private final VirtualServerDirectives servers;
 
@@ -19,8 +20,10 @@ final class Directives {
         global = new GlobalDirectives(blocks);
         groups = GroupDraft.registry(blocks);
         addresses = new AddressReader(blocks);
-        routes = new RouteReader(blocks, new RouteTables(systemFiles));
-        instances = new InstanceDirectives(blocks, addresses, routes);
+        RouteTables tables = new RouteTables(systemFiles);
+        routes = new RouteReader(blocks, tables);
+        rules = new RuleReader(blocks, tables);
+        instances = new InstanceDirectives(blocks, addresses, routes, rules);
         servers = new VirtualServerDirectives(blocks);
     }
 
@@ -50,6 +53,10 @@ final class Directives {
 
     RouteReader routes() {
         return routes;
+    }
+
+    RuleReader rules() {
+        return rules;
     }
 
     InstanceDirectives instances() {

@@ -15,6 +15,7 @@ import java.util.Map;
 final class Drafts {
 
     final GlobalDraft global = new GlobalDraft();
+    final StaticDraft statics = new StaticDraft();
     final Map<String, TrackScriptDraft> scripts = new LinkedHashMap<>();
     final Map<String, TrackFileDraft> files = new LinkedHashMap<>();
     final Map<String, TrackProcessDraft> processes = new LinkedHashMap<>();
@@ -23,11 +24,13 @@ final class Drafts {
     final Map<String, List<VirtualServer.Service>> serverGroups = new LinkedHashMap<>();
     final List<VirtualServerDraft> virtualServers = new ArrayList<>();
 
-    /** Stores a draft under its name, or reports an error if the name is taken. */
+    /** Stores a draft under its name, or warns if the name is taken. */
     static <T> void put(Map<String, T> drafts, ConfigToken name, T draft, Diagnostics diagnostics) {
         if (drafts.putIfAbsent(name.text(), draft) != null) {
-            diagnostics.error(
-                    name.position(), name.width(), "'%s' is defined twice".formatted(name.text()));
+            diagnostics.warning(
+                    name.position(),
+                    name.width(),
+                    "'%s' is defined twice; this block is ignored".formatted(name.text()));
         }
     }
 }

@@ -109,10 +109,10 @@ final class GlobalAssembler {
         if (fifo.path == null || position == null) {
             Script reader = fifo.reader;
             if (reader != null) {
-                diagnostics.error(
+                diagnostics.warning(
                         reader.position(),
                         0,
-                        "%s_script without %s".formatted(keyword, keyword),
+                        "%s_script is ignored without %s".formatted(keyword, keyword),
                         "write %s PATH".formatted(keyword));
             }
             return null;
@@ -129,8 +129,13 @@ final class GlobalAssembler {
         for (FifoDraft fifo :
                 List.of(draft.notifyFifo, draft.vrrpNotifyFifo, draft.lvsNotifyFifo)) {
             if (fifo.path != null && fifo.position != null && !seen.add(fifo.path)) {
-                diagnostics.error(
-                        fifo.position, 0, "two FIFOs have the same path '%s'".formatted(fifo.path));
+                diagnostics.warning(
+                        fifo.position,
+                        0,
+                        "two FIFOs have the same path '%s'; this one is ignored"
+                                .formatted(fifo.path));
+                fifo.path = null;
+                fifo.reader = null;
             }
         }
     }

@@ -169,7 +169,7 @@ final class GlobalDirectives {
         ConfigToken word = line.take("a multicast address");
         IpAddress address = line.address(word);
         if (address.v6() != v6 || !AddressClassifier.isMulticast(address)) {
-            throw line.error(
+            throw line.invalid(
                     word,
                     "'%s' is not an %s multicast address"
                             .formatted(word.text(), v6 ? "IPv6" : "IPv4"));

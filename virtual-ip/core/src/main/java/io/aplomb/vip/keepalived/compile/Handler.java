@@ -13,8 +13,8 @@ interface Handler<D> {
     /**
      * Parses the arguments. The keyword has already been consumed.
      *
-     * @throws InvalidLineException if the statement is invalid; the draft may then be partly
-     *     modified, which is harmless because the whole configuration is rejected
+     * @throws InvalidLineException if the statement is invalid; it is then ignored, so the draft
+     *     must remain consistent
      */
     void read(Line line, D draft) throws InvalidLineException;
 }

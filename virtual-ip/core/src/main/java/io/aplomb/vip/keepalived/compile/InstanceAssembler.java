@@ -11,12 +11,13 @@ import io.aplomb.vip.model.Transport;
 import io.aplomb.vip.model.VirtualAddress;
 import io.aplomb.vip.model.VirtualMac;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the model of one {@code vrrp_instance}. Rejects settings that the protocol forbids, unless
- * keepalived corrects them, in which case it applies the same correction and warns.
+ * Builds the model of one {@code vrrp_instance}. Corrects settings that the protocol forbids as
+ * keepalived does, with a warning. Only what keepalived cannot run is an error.
  */
 final class InstanceAssembler {
 
@@ -42,6 +43,7 @@ final class InstanceAssembler {
         this.strict = Objects.requireNonNullElse(draft.strict, global.strict);
         this.v6 = family();
         this.version = version();
+        dropOtherFamily();
     }
 
     Instance assemble(Tracking tracking) {
@@ -60,6 +62,7 @@ final class InstanceAssembler {
                 draft.addresses,
                 draft.excluded,
                 draft.routes,
+                draft.rules,
                 transport(),
                 draft.source,
                 draft.trackSource,
@@ -105,7 +108,7 @@ final class InstanceAssembler {
     }
 
     private void checkRequired() {
-        if (draft.virtualRouterId == null) {
+        if (draft.routerId == 0) {
             error(draft.name, "the instance has no virtual_router_id", "write one of 1..255");
         }
         if (draft.interfaceWord == null && (draft.peers.isEmpty() || draft.source == null)) {
@@ -125,37 +128,50 @@ final class InstanceAssembler {
         }
     }
 
-    private void checkAddresses() {
-        for (VirtualAddress address : draft.addresses) {
+    /** Removes the settings whose address family is not that of the instance. */
+    private void dropOtherFamily() {
+        String otherFamily = "'%s' is not %s like the instance, and is ignored";
+        String family = AddressClassifier.name(v6);
+        for (VirtualAddress address : List.copyOf(draft.addresses)) {
             if (address.address().v6() != v6) {
-                diagnostics.error(
+                diagnostics.warning(
                         address.position(),
                         address.text().length(),
-                        "'%s' is not %s, unlike the first address"
-                                .formatted(address.text(), AddressClassifier.name(v6)),
+                        otherFamily.formatted(address.text(), family),
                         "move it to virtual_ipaddress_excluded, or to an instance of its own");
+                draft.addresses.remove(address);
             }
         }
+        String advice = "write an address of the family of the virtual addresses";
+        for (Transport.Peer peer : List.copyOf(draft.peers)) {
+            if (peer.address().v6() != v6 && draft.unicastWord != null) {
+                warn(draft.unicastWord, otherFamily.formatted(peer.address(), family), advice);
+                draft.peers.remove(peer);
+            }
+        }
+        if (draft.source != null && draft.source.v6() != v6 && draft.sourceWord != null) {
+            warn(draft.sourceWord, otherFamily.formatted(draft.source, family), advice);
+            draft.source = null;
+        }
+        if (draft.group != null && draft.group.v6() != v6 && draft.groupWord != null) {
+            warn(draft.groupWord, otherFamily.formatted(draft.group, family), advice);
+            draft.group = null;
+        }
+    }
+
+    private void checkAddresses() {
         if (v6
                 && strict
                 && !draft.addresses.isEmpty()
                 && !AddressClassifier.isLinkLocal(draft.addresses.getFirst().address())) {
             VirtualAddress first = draft.addresses.getFirst();
-            diagnostics.error(
+            diagnostics.warning(
                     first.position(),
                     first.text().length(),
                     "the first IPv6 address must be link-local (RFC 9568 section 5.2.9)");
         }
         if (draft.nativeV6 && !v6) {
-            error(draft.name, "native_ipv6 with IPv4 addresses", "remove native_ipv6");
-        }
-        IpAddress source = draft.source;
-        if (source != null && source.v6() != v6 && draft.sourceWord != null) {
-            error(
-                    draft.sourceWord,
-                    "'%s' is not %s, unlike the virtual addresses"
-                            .formatted(source, AddressClassifier.name(v6)),
-                    "write a source address of the same family");
+            warn(draft.name, "native_ipv6 is ignored with IPv4 addresses", "remove native_ipv6");
         }
     }
 
@@ -201,9 +217,9 @@ final class InstanceAssembler {
             return null;
         }
         if (draft.authType == null || draft.authPassword == null) {
-            error(
+            warn(
                     at,
-                    "authentication requires a type and a password",
+                    "authentication requires a type and a password: the block is ignored",
                     "write auth_type PASS and auth_pass PASSWORD");
             return null;
         }
@@ -223,15 +239,7 @@ final class InstanceAssembler {
 
     private Transport transport() {
         ConfigToken unicast = draft.unicastWord;
-        for (Transport.Peer peer : draft.peers) {
-            if (peer.address().v6() != v6 && unicast != null) {
-                error(
-                        unicast,
-                        "the peer %s is not %s"
-                                .formatted(peer.address(), AddressClassifier.name(v6)),
-                        "write peers of the family of the addresses");
-            }
-        }
+
         if (!draft.peers.isEmpty() || draft.unicastFaultNoPeer) {
             return unicast();
         }
@@ -242,22 +250,15 @@ final class InstanceAssembler {
                             .formatted(unicast),
                     "write unicast_peer { ADDRESS }, or mcast_src_ip for the source address");
         }
-        ConfigToken groupWord = draft.groupWord;
         IpAddress group = draft.group;
-        if (group != null && groupWord != null && group.v6() != v6) {
-            error(
-                    groupWord,
-                    "'%s' is not an %s group".formatted(group, AddressClassifier.name(v6)),
-                    "write a group of the family of the addresses");
-        }
         return new Transport.Multicast(group != null ? group : v6 ? global.group6 : global.group4);
     }
 
     private Transport unicast() {
         if (strict) {
-            error(
+            warn(
                     draft.name,
-                    "strict mode does not allow unicast",
+                    "the RFCs do not define unicast, which is used although the mode is strict",
                     "remove the peers, or vrrp_strict");
         }
         if (draft.groupWord != null) {

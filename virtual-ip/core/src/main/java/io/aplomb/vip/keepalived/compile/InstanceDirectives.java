@@ -22,7 +22,8 @@ final class InstanceDirectives {
     private final Registry<InstanceDraft> registry = new Registry<>(Scope.VRRP_INSTANCE);
     private final Registry<InstanceDraft> authentication = new Registry<>(Scope.AUTHENTICATION);
 
-    InstanceDirectives(BlockReader blocks, AddressReader addresses, RouteReader routes) {
+    InstanceDirectives(
+            BlockReader blocks, AddressReader addresses, RouteReader routes, RuleReader rules) {
         this.blocks = blocks;
         identity();
         authentication();
@@ -42,6 +43,7 @@ final class InstanceDirectives {
                 "virtual_ipaddress_excluded",
                 (line, draft) -> addresses.read(line, draft.excluded));
         registry.on("virtual_routes", (line, draft) -> routes.read(line, draft.routes));
+        registry.on("virtual_rules", (line, draft) -> rules.read(line, draft.rules));
     }
 
     Registry<InstanceDraft> registry() {
@@ -116,7 +118,7 @@ final class InstanceDirectives {
         ConfigToken word = line.take("a password");
         byte[] bytes = word.text().getBytes(StandardCharsets.UTF_8);
         if (bytes.length == 0) {
-            throw line.error(word, "the password is empty");
+            throw line.invalid(word, "the password is empty");
         }
         if (bytes.length > PASSWORD_BYTES) {
             bytes = Arrays.copyOf(bytes, PASSWORD_BYTES);
@@ -140,13 +142,13 @@ final class InstanceDirectives {
         registry.on(
                 "mcast_dst_ip",
                 (line, draft) -> {
-                    draft.groupWord = line.take("a multicast address");
-                    draft.group = line.address(draft.groupWord);
-                    if (!AddressClassifier.isMulticast(draft.group)) {
-                        throw line.error(
-                                draft.groupWord,
-                                "'%s' is not a multicast address".formatted(draft.groupWord));
+                    ConfigToken word = line.take("a multicast address");
+                    IpAddress group = line.address(word);
+                    if (!AddressClassifier.isMulticast(group)) {
+                        throw line.invalid(word, "'%s' is not a multicast address".formatted(word));
                     }
+                    draft.groupWord = word;
+                    draft.group = group;
                 });
         registry.on(
                 "unicast_peer",
@@ -175,18 +177,24 @@ final class InstanceDirectives {
         int min = 0;
         int max = 255;
         while (line.hasNext()) {
-            ConfigToken option = line.take("an option");
-            switch (option.text()) {
-                case "min_ttl" -> min = (int) line.integer("a TTL", 0, 255);
-                case "max_ttl" -> max = (int) line.integer("a TTL", 0, 255);
-                default -> throw line.unknown(option, "option", List.of("min_ttl", "max_ttl"));
+            try {
+                ConfigToken option = line.take("an option");
+                switch (option.text()) {
+                    case "min_ttl" -> min = (int) line.integer("a TTL", 0, 255);
+                    case "max_ttl" -> max = (int) line.integer("a TTL", 0, 255);
+                    default -> throw line.unknown(option, "option", List.of("min_ttl", "max_ttl"));
+                }
+                draft.peersHaveLimits = true;
+            } catch (InvalidLineException invalid) {
+                line.report(invalid, "the option is ignored");
             }
-            draft.peersHaveLimits = true;
         }
         draft.peers.add(new Transport.Peer(address, min, max));
         if (min > max) {
-            throw line.error(
-                    line.keyword(), "min_ttl is above max_ttl: no packet would be accepted");
+            line.warning(
+                    line.keyword(),
+                    "min_ttl is above max_ttl: no packet is accepted",
+                    "swap the limits");
         }
     }
 

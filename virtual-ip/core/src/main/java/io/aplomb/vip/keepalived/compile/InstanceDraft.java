@@ -7,6 +7,7 @@ import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.Transport;
 import io.aplomb.vip.model.VirtualAddress;
 import io.aplomb.vip.model.VirtualRoute;
+import io.aplomb.vip.model.VirtualRule;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ final class InstanceDraft implements TrackDraft.Owner, NotifyDraft.Owner {
     final List<VirtualAddress> addresses = new ArrayList<>();
     final List<VirtualAddress> excluded = new ArrayList<>();
     final List<VirtualRoute> routes = new ArrayList<>();
+    final List<VirtualRule> rules = new ArrayList<>();
 
     @Nullable ConfigToken sourceWord;
     @Nullable IpAddress source;

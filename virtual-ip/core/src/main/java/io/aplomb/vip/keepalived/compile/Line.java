@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +87,7 @@ final class Line {
     Term takeTerm(String expected) throws InvalidLineException {
         if (!hasNext()) {
             ConfigToken last = statement.terms().getLast().word();
-            throw error(last, "'%s' needs %s".formatted(last.text(), expected));
+            throw invalid(last, "'%s' needs %s".formatted(last.text(), expected));
         }
         return statement.terms().get(next++);
     }
@@ -104,12 +105,18 @@ final class Line {
         Block block = statement.block();
         if (block == null) {
             ConfigToken last = statement.terms().getLast().word();
-            throw error(
+            throw invalid(
                     last,
                     "'%s' needs a block".formatted(keyword().text()),
                     "write { ... } after it");
         }
         return block;
+    }
+
+    /** Returns the statement's block, which is empty if the braces are omitted. */
+    Block optionalBlock() {
+        blockTaken = true;
+        return Objects.requireNonNullElse(statement.block(), new Block(List.of()));
     }
 
     /** Reports unconsumed tokens and an unexpected block. */
@@ -122,7 +129,9 @@ final class Line {
                     "remove it, or put words that belong together in quotes");
         }
         if (statement.block() != null && !blockTaken) {
-            report(error(keyword(), "'%s' takes no block".formatted(keyword().text())));
+            report(
+                    invalid(keyword(), "'%s' takes no block".formatted(keyword().text())),
+                    "the block is ignored");
         }
     }
 
@@ -137,11 +146,12 @@ final class Line {
                         && digits.length() <= 18
                         && digits.chars().allMatch(c -> c >= '0' && c <= '9');
         if (!valid) {
-            throw error(word, "'%s' is not a whole number".formatted(word.text()), "write " + what);
+            throw invalid(
+                    word, "'%s' is not a whole number".formatted(word.text()), "write " + what);
         }
         long value = Long.parseLong(word.text());
         if (value < min || value > max) {
-            throw error(word, "%d is not within %d..%d".formatted(value, min, max));
+            throw invalid(word, "%d is not within %d..%d".formatted(value, min, max));
         }
         return value;
     }
@@ -154,14 +164,14 @@ final class Line {
     long seconds(ConfigToken word, double minSeconds, double maxSeconds)
             throws InvalidLineException {
         if (word.text().length() > 20 || !DECIMAL.matcher(word.text()).matches()) {
-            throw error(
+            throw invalid(
                     word,
                     "'%s' is not a number of seconds".formatted(word.text()),
                     "write seconds without a unit, such as 1 or 0.5");
         }
         double value = Double.parseDouble(word.text());
         if (value < minSeconds || value > maxSeconds) {
-            throw error(
+            throw invalid(
                     word,
                     "%s s is not within %s..%s s"
                             .formatted(word.text(), plain(minSeconds), plain(maxSeconds)));
@@ -181,7 +191,7 @@ final class Line {
         ConfigToken word = take("on or off");
         Boolean value = BOOLEANS.get(word.text().toLowerCase(Locale.ROOT));
         if (value == null) {
-            throw error(
+            throw invalid(
                     word, "'%s' is neither on nor off".formatted(word.text()), "write on or off");
         }
         return value;
@@ -194,7 +204,7 @@ final class Line {
     IpAddress address(ConfigToken word) throws InvalidLineException {
         IpAddress address = IpAddress.parse(word.text());
         if (address == null) {
-            throw error(word, "'%s' is not an IP address".formatted(word.text()));
+            throw invalid(word, "'%s' is not an IP address".formatted(word.text()));
         }
         return address;
     }
@@ -222,32 +232,63 @@ final class Line {
     InvalidLineException unknown(ConfigToken word, String what, Collection<String> known) {
         String message = "unknown %s '%s'".formatted(what, word.text());
         return Suggestions.nearest(word.text(), known)
-                .map(near -> error(word, message, "did you mean '" + near + "'?"))
-                .orElseGet(() -> error(word, message, "expected " + String.join(", ", known)));
+                .map(near -> invalid(word, message, "did you mean '" + near + "'?"))
+                .orElseGet(() -> invalid(word, message, "expected " + String.join(", ", known)));
     }
 
-    InvalidLineException error(ConfigToken at, String message) {
-        return refusal(at, message, null);
+    /** Returns the exception for a mistake that keepalived reports and survives. */
+    InvalidLineException invalid(ConfigToken at, String message) {
+        return refusal(Severity.WARNING, at, message, null);
     }
 
-    InvalidLineException error(ConfigToken at, String message, String advice) {
-        return refusal(at, message, advice);
+    InvalidLineException invalid(ConfigToken at, String message, String advice) {
+        return refusal(Severity.WARNING, at, message, advice);
+    }
+
+    /**
+     * Returns the exception for a feature of keepalived that is missing here, which is an error.
+     */
+    InvalidLineException unsupported(ConfigToken at, String message, String advice) {
+        return refusal(Severity.ERROR, at, message, advice);
     }
 
     private static InvalidLineException refusal(
-            ConfigToken at, String message, @Nullable String advice) {
+            Severity severity, ConfigToken at, String message, @Nullable String advice) {
         return new InvalidLineException(
-                new Diagnostic(Severity.ERROR, at.position(), message, at.width(), null, advice));
+                new Diagnostic(severity, at.position(), message, at.width(), null, advice));
     }
 
     void warning(ConfigToken at, String message, String advice) {
         diagnostics.warning(at.position(), at.width(), message, advice);
     }
 
-    void report(InvalidLineException refusal) {
-        Diagnostic diagnostic = refusal.diagnostic();
-        if (diagnostic != null) {
-            diagnostics.add(diagnostic);
+    /**
+     * Reports an invalid line or part of one.
+     *
+     * @param consequence what is done instead, such as "the line is ignored"
+     */
+    void report(InvalidLineException refusal, String consequence) {
+        Diagnostic found = refusal.diagnostic();
+        if (found != null && found.severity() == Severity.WARNING) {
+            diagnostics.add(
+                    new Diagnostic(
+                            Severity.WARNING,
+                            found.position(),
+                            found.message() + "; " + consequence,
+                            found.width(),
+                            null,
+                            found.suggestion()));
+        } else if (found != null) {
+            diagnostics.add(found);
+        }
+    }
+
+    /** Parses an option whose mistakes leave the rest of the line valid. */
+    <D> void option(Handler<D> handler, D draft) {
+        try {
+            handler.read(this, draft);
+        } catch (InvalidLineException invalid) {
+            report(invalid, "the option is ignored");
         }
     }
 

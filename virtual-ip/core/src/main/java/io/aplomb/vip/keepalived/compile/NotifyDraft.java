@@ -70,7 +70,7 @@ final class NotifyDraft {
     void script(Line line, Trigger trigger) throws InvalidLineException {
         Script script = Scripts.withUser(line);
         if (scripts.putIfAbsent(trigger, script) != null) {
-            throw line.error(
+            throw line.invalid(
                     line.keyword(), "'%s' is specified twice".formatted(line.keyword().text()));
         }
     }

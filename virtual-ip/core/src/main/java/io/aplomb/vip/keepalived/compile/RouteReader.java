@@ -15,7 +15,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parser for the entries of {@code virtual_routes}, which use the syntax of {@code ip route add}.
+ * Parser for the entries of {@code virtual_routes} and {@code static_routes}, which use the syntax
+ * of {@code ip route add}.
  */
 final class RouteReader {
 
@@ -54,6 +55,7 @@ final class RouteReader {
         private int tos;
         private boolean append;
         private boolean tracked = true;
+        private @Nullable ConfigToken trackGroup;
 
         HopDraft hop() {
             return hops.getLast();
@@ -119,13 +121,14 @@ final class RouteReader {
             options.on(name, (line, draft) -> draft.tos = typeOfService(line));
         }
         options.on("append", (_, draft) -> draft.append = true);
+        options.on("track_group", (line, draft) -> draft.trackGroup = line.take("a group"));
         options.on("no_track", (_, draft) -> draft.tracked = false);
     }
 
     private static void weight(Line line, Draft draft) throws InvalidLineException {
         ConfigToken word = line.take("a weight");
         if (!draft.hasNexthops) {
-            throw line.error(
+            throw line.invalid(
                     word, "weight requires nexthop", "write nexthop via ADDRESS weight NUMBER");
         }
         draft.hop().weight = (int) line.integer(word, "a weight", 1, 256);
@@ -133,11 +136,35 @@ final class RouteReader {
 
     /** Parses a block of routes. */
     void read(Line line, List<VirtualRoute> into) throws InvalidLineException {
-        blocks.items(line.block(), this::item, into);
+        blocks.items(
+                line.block(),
+                (item, list) -> {
+                    Draft draft = item(item, StaticDraft.Tracker.NONE);
+                    VirtualRoute route =
+                            build(
+                                    item,
+                                    item.keyword(),
+                                    draft,
+                                    draft.tracked && draft.device != null);
+                    warnOfUntracked(item, item.keyword(), draft);
+                    list.add(route);
+                },
+                into);
     }
 
-    private void item(Line line, List<VirtualRoute> into) throws InvalidLineException {
-        ConfigToken first = line.keyword();
+    /** Parses a block of static routes, which need no interface to be tracked. */
+    void read(Line line, List<VirtualRoute> into, StaticDraft.Tracker tracker)
+            throws InvalidLineException {
+        blocks.items(
+                line.block(),
+                (item, list) -> {
+                    Draft draft = item(item, tracker);
+                    list.add(build(item, item.keyword(), draft, draft.tracked));
+                },
+                into);
+    }
+
+    private Draft item(Line line, StaticDraft.Tracker tracker) throws InvalidLineException {
         Draft draft = new Draft();
         while (line.hasNext()) {
             ConfigToken word = line.take("an option");
@@ -145,27 +172,30 @@ final class RouteReader {
             if (network && draft.destination == null && !draft.isDefault) {
                 destination(line, word, draft);
             } else if (network) {
-                throw line.error(
+                throw line.invalid(
                         word, "the route has a second destination", "write one route per line");
             } else if (blocks.checkKeyword(Scope.ROUTE, word)) {
                 options.named(word.text()).read(line, draft);
             } else if (word.is("protocol") || word.is("proto")) {
                 line.take("a protocol");
             } else {
-                throw new InvalidLineException();
+                throw line.invalid(line.keyword(), "the route has an invalid option");
             }
         }
-        into.add(build(line, first, draft));
+        if (draft.trackGroup != null) {
+            tracker.track(line, draft.trackGroup, draft.device);
+        }
+        return draft;
     }
 
-    private static VirtualRoute build(Line line, ConfigToken first, Draft draft)
+    private static VirtualRoute build(Line line, ConfigToken first, Draft draft, boolean tracked)
             throws InvalidLineException {
         IpNetwork destination = draft.destination;
         if (draft.isDefault) {
             destination = new IpNetwork(anyAddress(draft), 0);
         }
         if (destination == null) {
-            throw line.error(first, "the route has no destination");
+            throw line.invalid(first, "the route has no destination");
         }
         boolean v6 = destination.address().v6();
         boolean mixed =
@@ -173,10 +203,10 @@ final class RouteReader {
                         || draft.hops.stream()
                                 .anyMatch(h -> h.gateway != null && h.gateway.v6() != v6);
         if (mixed) {
-            throw line.error(first, "the route mixes IPv4 and IPv6 addresses");
+            throw line.invalid(first, "the route mixes IPv4 and IPv6 addresses");
         }
         boolean discards = draft.kind != Kind.UNICAST;
-        warnOfUntracked(line, first, draft);
+
         List<Hop> hops = draft.hops.stream().map(HopDraft::build).toList();
         return new VirtualRoute(
                 draft.kind,
@@ -189,7 +219,7 @@ final class RouteReader {
                 draft.mtu,
                 draft.tos,
                 draft.append,
-                draft.tracked && draft.device != null,
+                tracked,
                 first.position());
     }
 
@@ -219,7 +249,7 @@ final class RouteReader {
         }
         draft.destination = IpNetwork.parse(word.text());
         if (draft.destination == null) {
-            throw line.error(word, "'%s' is not a network".formatted(word.text()));
+            throw line.invalid(word, "'%s' is not a network".formatted(word.text()));
         }
     }
 
@@ -240,7 +270,8 @@ final class RouteReader {
         }
     }
 
-    private static int typeOfService(Line line) throws InvalidLineException {
+    /** Parses a type of service, in decimal or hexadecimal. */
+    static int typeOfService(Line line) throws InvalidLineException {
         ConfigToken word = line.take("a number");
         try {
             int value = Integer.decode(word.text());
@@ -250,6 +281,6 @@ final class RouteReader {
         } catch (NumberFormatException _) {
             // Reported below, like a number out of range.
         }
-        throw line.error(word, "'%s' is not within 0..255".formatted(word.text()));
+        throw line.invalid(word, "'%s' is not within 0..255".formatted(word.text()));
     }
 }

@@ -31,7 +31,7 @@ final class RouteTables {
         }
         Long number = names().get(word.text());
         if (number == null) {
-            throw line.error(
+            throw line.invalid(
                     word,
                     "no routing table '%s'".formatted(word.text()),
                     "give its number, or name it in " + FILE);

@@ -21,16 +21,16 @@ final class Scripts {
     }
 
     /**
-     * Parses {@code PROGRAM|"PROGRAM ARGUMENT ..."} and rejects further tokens, because the program
-     * would otherwise run without its unquoted arguments.
+     * Parses {@code PROGRAM|"PROGRAM ARGUMENT ..."} and warns of further tokens, because the
+     * program runs without its unquoted arguments.
      */
     static Script withoutUser(Line line) throws InvalidLineException {
         Term term = line.takeTerm("a program, in quotes when it has arguments");
         if (line.hasNext()) {
             ConfigToken extra = line.rest().getFirst();
-            throw line.error(
+            line.warning(
                     extra,
-                    "only '%s' would be run, without '%s'".formatted(term.word(), extra.text()),
+                    "only '%s' is run, without '%s'".formatted(term.word(), extra.text()),
                     "put the program and its arguments together in quotes");
         }
         return script(line, term, null);
@@ -40,7 +40,7 @@ final class Scripts {
             throws InvalidLineException {
         List<String> arguments = splitArguments(line, term);
         if (arguments.isEmpty()) {
-            throw line.error(term.word(), "the program name is empty");
+            throw line.invalid(term.word(), "the program name is empty");
         }
         return new Script(arguments, user, term.word().position());
     }
@@ -81,7 +81,7 @@ final class Scripts {
             }
         }
         if (quote != 0) {
-            throw line.error(term.word(), "unterminated quote in the command line");
+            throw line.invalid(term.word(), "unterminated quote in the command line");
         }
         if (inArgument) {
             arguments.add(argument.toString());

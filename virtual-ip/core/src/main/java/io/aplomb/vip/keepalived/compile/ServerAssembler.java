@@ -35,17 +35,22 @@ final class ServerAssembler {
         List<VirtualServer> servers = new ArrayList<>();
         for (VirtualServerDraft draft : drafts.virtualServers) {
             Protocol protocol = protocol(draft);
+            List<Service> services = services(draft);
             if (!names.add(draft.name + " " + protocol)) {
-                error(draft.at, "virtual_server %s is defined twice".formatted(draft.name));
+                warn(
+                        draft.at,
+                        "virtual_server %s is defined twice; this block is ignored"
+                                .formatted(draft.name));
+            } else if (!services.isEmpty()) {
+                servers.add(virtualServer(draft, services, protocol));
             }
-            servers.add(virtualServer(draft, protocol));
         }
         return servers;
     }
 
-    private VirtualServer virtualServer(VirtualServerDraft draft, Protocol protocol) {
-        List<Service> services = services(draft);
-        check(draft, services, protocol);
+    private VirtualServer virtualServer(
+            VirtualServerDraft draft, List<Service> services, Protocol protocol) {
+        correct(draft, services, protocol);
         return new VirtualServer(
                 draft.name,
                 services,
@@ -70,15 +75,16 @@ final class ServerAssembler {
                 draft.at.position());
     }
 
-    /** Requires an explicit protocol, because keepalived's default of UDP is rarely intended. */
+    /** Returns the protocol. keepalived's default is UDP, which is rarely intended. */
     private Protocol protocol(VirtualServerDraft draft) {
         Protocol protocol = draft.protocol;
         if (protocol == null && !(draft.service instanceof Service.Mark)) {
-            diagnostics.error(
+            diagnostics.warning(
                     draft.at.position(),
                     draft.at.width(),
-                    "the virtual server has no protocol",
+                    "the virtual server has no protocol: UDP is assumed",
                     "write protocol TCP or protocol UDP");
+            return Protocol.UDP;
         }
         return protocol == null ? Protocol.TCP : protocol;
     }
@@ -95,9 +101,16 @@ final class ServerAssembler {
             return List.of();
         }
         if (group.isEmpty()) {
-            error(groupName, "virtual_server_group '%s' is empty".formatted(groupName));
+            warn(
+                    groupName,
+                    "virtual_server_group '%s' is empty; this block is ignored"
+                            .formatted(groupName));
         }
-        return group;
+        List<Service> distinct = group.stream().distinct().toList();
+        if (distinct.size() < group.size()) {
+            warn(groupName, "virtual_server_group '%s' lists an entry twice".formatted(groupName));
+        }
+        return distinct;
     }
 
     private static Service withFamily(Service service, VirtualServerDraft draft) {
@@ -107,17 +120,25 @@ final class ServerAssembler {
         };
     }
 
-    private void check(VirtualServerDraft draft, List<Service> services, Protocol protocol) {
+    /** Corrects contradictory settings as keepalived does. */
+    private void correct(VirtualServerDraft draft, List<Service> services, Protocol protocol) {
         boolean anyPort =
                 services.stream().anyMatch(s -> s instanceof Service.Addresses a && a.port() == 0);
         if (anyPort && !draft.persistent) {
-            error(draft.at, "without a port, persistence_timeout is needed");
+            warn(draft.at, "without a port, persistence is needed: persistence_timeout is assumed");
+            draft.persistent = true;
+            draft.persistenceNs = VirtualServerDirectives.DEFAULT_PERSISTENCE_NS;
         }
         if (draft.onePacket && protocol != Protocol.UDP) {
-            error(draft.at, "ops requires protocol UDP");
+            warn(draft.at, "ops is ignored without protocol UDP");
+            draft.onePacket = false;
         }
-        if ((draft.hashPort || draft.hashFallback) && draft.scheduler != Scheduler.SH) {
-            error(draft.at, "sh-port and sh-fallback require lb_algo sh");
+        if ((draft.hashPort || draft.hashFallback)
+                && draft.scheduler != Scheduler.SH
+                && draft.scheduler != Scheduler.MH) {
+            warn(draft.at, "the scheduler options are ignored without lb_algo sh or mh");
+            draft.hashPort = false;
+            draft.hashFallback = false;
         }
         if (draft.forwarding == null) {
             diagnostics.warning(
@@ -128,24 +149,28 @@ final class ServerAssembler {
         }
         ConfigToken hysteresis = draft.hysteresisWord;
         if (hysteresis != null && draft.hysteresis >= draft.quorum) {
-            error(hysteresis, "hysteresis must be below quorum, or the quorum would never be lost");
+            draft.hysteresis = draft.quorum - 1;
+            warn(
+                    hysteresis,
+                    "hysteresis must be below quorum: %d is used".formatted(draft.hysteresis));
         }
-        checkFamilies(draft, services);
+        dropOtherFamily(draft, services);
     }
 
-    /** Checks the address families, which may differ only with tunnelling. */
-    private void checkFamilies(VirtualServerDraft draft, List<Service> services) {
+    /** Removes the real servers of another address family, which only tunnelling can reach. */
+    private void dropOtherFamily(VirtualServerDraft draft, List<Service> services) {
         for (Service service : services) {
             if (!(service instanceof Service.Addresses addresses)) {
                 continue;
             }
-            for (RealServerDraft real : draft.realServers) {
+            for (RealServerDraft real : List.copyOf(draft.realServers)) {
                 if (real.address.v6() != addresses.first().v6()
                         && forwarding(draft, real) != Forwarding.TUN) {
-                    diagnostics.error(
+                    draft.realServers.remove(real);
+                    diagnostics.warning(
                             real.position,
                             0,
-                            "the real server %s is not %s, unlike the virtual server"
+                            "the real server %s is not %s like the virtual server, and is ignored"
                                     .formatted(
                                             real.address,
                                             AddressClassifier.name(addresses.first().v6())));
@@ -166,7 +191,7 @@ final class ServerAssembler {
             VirtualServerDraft draft, List<Service> services) {
         if (!draft.persistent) {
             if (draft.persistenceBits != null) {
-                error(draft.at, "persistence_granularity without persistence_timeout");
+                warn(draft.at, "persistence_granularity is ignored without persistence_timeout");
             }
             return null;
         }
@@ -181,9 +206,9 @@ final class ServerAssembler {
         int width = v6 ? 128 : 32;
         int bits = Objects.requireNonNullElse(draft.persistenceBits, width);
         if (bits > width) {
-            error(draft.at, "persistence_granularity is wider than the address");
+            warn(draft.at, "persistence_granularity is wider than the address, and is ignored");
         }
-        return new VirtualServer.Persistence(draft.persistenceNs, bits);
+        return new VirtualServer.Persistence(draft.persistenceNs, Math.min(bits, width));
     }
 
     private static VirtualServer.@Nullable SorryServer sorryServer(VirtualServerDraft draft) {
@@ -241,6 +266,24 @@ final class ServerAssembler {
                             draft.dnsName,
                             timing.build(TimingDraft.Defaults.DNS, logAll),
                             draft.position);
+            case PING_CHECK ->
+                    new Checker.Ping(
+                            target(real, draft, timing),
+                            timing.build(TimingDraft.Defaults.TCP, logAll),
+                            draft.position);
+            case SMTP_CHECK ->
+                    new Checker.Smtp(
+                            target(real, draft, timing),
+                            draft.heloName,
+                            timing.build(TimingDraft.Defaults.TCP, logAll),
+                            draft.position);
+            case UDP_CHECK ->
+                    new Checker.Udp(
+                            target(real, draft, timing),
+                            draft.payload,
+                            draft.expectedReply(),
+                            timing.build(TimingDraft.Defaults.TCP, logAll),
+                            draft.position);
             case MISC_CHECK -> misc(draft, timing.build(TimingDraft.Defaults.MISC, logAll));
             case HTTP_GET, SSL_GET -> http(virtual, real, draft, timing);
         };
@@ -255,16 +298,13 @@ final class ServerAssembler {
         String host = draft.virtualHost == null ? inherited : draft.virtualHost;
         List<Checker.Page> pages = new ArrayList<>();
         for (PageDraft page : draft.pages) {
-            Checker.Page built = UrlBlockReader.build(page, host, diagnostics);
-            if (built != null) {
-                pages.add(built);
-            }
+            pages.add(UrlBlockReader.build(page, host));
         }
         if (draft.pages.isEmpty()) {
-            diagnostics.error(
+            diagnostics.warning(
                     draft.position,
                     draft.kind.name().length(),
-                    "%s has no url".formatted(draft.kind),
+                    "%s has no url and is ignored".formatted(draft.kind),
                     "write url { path / }");
             return null;
         }
@@ -285,10 +325,10 @@ final class ServerAssembler {
                         Scripts.withDefaultUser(draft.script, draft.user),
                         drafts.global.scriptUser);
         if (script == null) {
-            diagnostics.error(
+            diagnostics.warning(
                     draft.position,
                     draft.kind.name().length(),
-                    "MISC_CHECK has no program",
+                    "MISC_CHECK has no program and is ignored",
                     "write misc_path \"PROGRAM ARGUMENT ...\"");
             return null;
         }
@@ -302,13 +342,11 @@ final class ServerAssembler {
                 Objects.requireNonNullElse(draft.connectAddress, real.address),
                 Objects.requireNonNullElse(draft.connectPort, real.port),
                 draft.bindAddress,
-                draft.bindInterface,
                 draft.bindPort,
-                draft.mark,
                 timing.connectTimeoutNs());
     }
 
-    private void error(ConfigToken at, String message) {
-        diagnostics.error(at.position(), at.width(), message);
+    private void warn(ConfigToken at, String message) {
+        diagnostics.warning(at.position(), at.width(), message);
     }
 }

@@ -70,6 +70,23 @@ final class TrackDraft {
         }
     }
 
+    /** Tracks an interface without a weight, unless it is tracked already. */
+    void addInterface(ConfigToken name) {
+        if (of(Kind.INTERFACE).stream().noneMatch(item -> item.name().is(name.text()))) {
+            items.computeIfAbsent(Kind.INTERFACE, _ -> new ArrayList<>())
+                    .add(new Item(name, null, null));
+        }
+    }
+
+    private static @Nullable Integer weight(Line line, Kind kind) {
+        try {
+            return (int) line.integer("a weight", -kind.maxWeight, kind.maxWeight);
+        } catch (InvalidLineException invalid) {
+            line.report(invalid, "the default weight is used");
+            return null;
+        }
+    }
+
     private void read(Line line, Kind kind) throws InvalidLineException {
         ConfigToken name = line.take("a name");
         Integer weight = null;
@@ -77,15 +94,14 @@ final class TrackDraft {
         while (line.hasNext()) {
             ConfigToken option = line.take("an option");
             switch (option.text()) {
-                case "weight" ->
-                        weight = (int) line.integer("a weight", -kind.maxWeight, kind.maxWeight);
+                case "weight" -> weight = weight(line, kind);
                 case "reverse" -> reverse = true;
                 case "noreverse", "no_reverse" -> reverse = false;
                 default -> throw line.unknown(option, "option", List.of("weight", "reverse"));
             }
         }
         if (of(kind).stream().anyMatch(item -> item.name().is(name.text()))) {
-            throw line.error(name, "'%s' is tracked twice".formatted(name.text()));
+            throw line.invalid(name, "'%s' is tracked twice".formatted(name.text()));
         }
         items.computeIfAbsent(kind, added -> new ArrayList<>())
                 .add(new Item(name, weight, reverse));

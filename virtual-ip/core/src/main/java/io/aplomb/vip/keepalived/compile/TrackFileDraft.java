@@ -42,13 +42,13 @@ final class TrackFileDraft {
         draft.initial = new TrackFile.InitialValue(value, overwrite);
     }
 
-    /** Builds the model. Reports an error and returns null if no file is specified. */
+    /** Builds the model. Warns and returns null if no file is specified. */
     @Nullable TrackFile build(Diagnostics diagnostics) {
         if (path == null) {
-            diagnostics.error(
+            diagnostics.warning(
                     name.position(),
                     name.width(),
-                    "track_file '%s' has no file".formatted(name.text()),
+                    "track_file '%s' has no file and is ignored".formatted(name.text()),
                     "write file \"PATH\"");
             return null;
         }

@@ -90,20 +90,20 @@ final class TrackProcessDraft {
                 });
     }
 
-    /** Builds the model. Reports an error and returns null if no process is specified. */
+    /** Builds the model. Warns and returns null if no process is specified. */
     @Nullable TrackProcess build(Diagnostics diagnostics) {
         if (command.isEmpty()) {
-            diagnostics.error(
+            diagnostics.warning(
                     name.position(),
                     name.width(),
-                    "vrrp_track_process '%s' has no process".formatted(name.text()),
+                    "vrrp_track_process '%s' has no process and is ignored".formatted(name.text()),
                     "write process NAME");
             return null;
         }
         // A maximum of 0 means that the process must not run, so the minimum does not apply.
         int minCount = quorumMax == 0 ? 0 : quorum;
         if (quorumMaxWord != null && minCount > quorumMax) {
-            diagnostics.error(
+            diagnostics.warning(
                     quorumMaxWord.position(),
                     quorumMaxWord.width(),
                     "quorum_max is below quorum: it never succeeds");

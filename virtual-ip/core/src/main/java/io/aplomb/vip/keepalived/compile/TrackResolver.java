@@ -29,7 +29,7 @@ final class TrackResolver {
     private static final int OWNER_PRIORITY = 255;
 
     private final Map<Kind, Map<String, Weights.Weight>> defaults = new EnumMap<>(Kind.class);
-    private final Map<Kind, Set<String>> declared = new EnumMap<>(Kind.class);
+
     private final Diagnostics diagnostics;
     private final Map<String, InstanceDraft> instances;
 
@@ -41,9 +41,7 @@ final class TrackResolver {
             Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
         this.instances = drafts.instances;
-        declared.put(Kind.SCRIPT, drafts.scripts.keySet());
-        declared.put(Kind.FILE, drafts.files.keySet());
-        declared.put(Kind.PROCESS, drafts.processes.keySet());
+
         scripts.forEach(s -> put(Kind.SCRIPT, s.name(), s.weight(), s.reverse()));
         files.forEach(f -> put(Kind.FILE, f.name(), f.weight(), f.reverse()));
         processes.forEach(p -> put(Kind.PROCESS, p.name(), p.weight(), p.reverse()));
@@ -110,12 +108,12 @@ final class TrackResolver {
     private @Nullable Track resolve(Kind kind, Item item) {
         Weights.Weight weight = new Weights.Weight(0, false);
         if (kind != Kind.INTERFACE) {
-            Set<String> names = declared.getOrDefault(kind, Set.of());
+            Set<String> names = defaults.getOrDefault(kind, Map.of()).keySet();
             if (!names.contains(item.name().text())) {
                 reportUndeclared(item.name(), kind.declaredBy(), names, diagnostics);
                 return null;
             }
-            // An invalid declaration has no weight, and its error has already been reported.
+
             weight = defaults.getOrDefault(kind, Map.of()).getOrDefault(item.name().text(), weight);
         }
         Boolean reverse = item.reverse();
@@ -167,15 +165,15 @@ final class TrackResolver {
     /** Reports a reference to an undeclared name. */
     static void reportUndeclared(
             ConfigToken at, String what, Collection<String> known, Diagnostics diagnostics) {
-        String message = "no %s '%s'".formatted(what, at.text());
+        String message = "no %s '%s'; the reference is ignored".formatted(what, at.text());
         Suggestions.nearest(at.text(), known)
                 .ifPresentOrElse(
                         near ->
-                                diagnostics.error(
+                                diagnostics.warning(
                                         at.position(),
                                         at.width(),
                                         message,
                                         "did you mean '" + near + "'?"),
-                        () -> diagnostics.error(at.position(), at.width(), message));
+                        () -> diagnostics.warning(at.position(), at.width(), message));
     }
 }

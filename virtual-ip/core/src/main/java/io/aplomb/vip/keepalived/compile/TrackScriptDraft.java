@@ -17,7 +17,7 @@ final class TrackScriptDraft {
 
     final ConfigToken name;
     private @Nullable Script script;
-    private boolean scriptRefused;
+
     private @Nullable ScriptUser user;
     private long intervalNs = Line.SECOND_NS;
     private long timeoutNs;
@@ -32,12 +32,7 @@ final class TrackScriptDraft {
 
     static Registry<TrackScriptDraft> registry() {
         Registry<TrackScriptDraft> registry = new Registry<>(Scope.VRRP_SCRIPT);
-        registry.on(
-                "script",
-                (line, draft) -> {
-                    draft.scriptRefused = true;
-                    draft.script = Scripts.withoutUser(line);
-                });
+        registry.on("script", (line, draft) -> draft.script = Scripts.withoutUser(line));
         registry.on("user", (line, draft) -> draft.user = Scripts.user(line));
         registry.on(
                 "interval",
@@ -56,16 +51,14 @@ final class TrackScriptDraft {
         return registry;
     }
 
-    /** Builds the model. Returns null, with an error reported, if there is no valid script. */
+    /** Builds the model. Returns null, with a warning, if there is no valid script. */
     @Nullable TrackScript build(@Nullable ScriptUser globalUser, Diagnostics diagnostics) {
-        if (script == null && scriptRefused) {
-            return null;
-        }
+
         if (script == null) {
-            diagnostics.error(
+            diagnostics.warning(
                     name.position(),
                     name.width(),
-                    "vrrp_script '%s' has no script".formatted(name.text()),
+                    "vrrp_script '%s' has no script and is ignored".formatted(name.text()),
                     "write script \"PROGRAM ARGUMENT ...\"");
             return null;
         }

@@ -1,18 +1,16 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.Diagnostics;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.vip.keepalived.compile.CheckerDraft.PageDraft;
-import io.aplomb.vip.keepalived.compile.CheckerDraft.RegexDraft;
 import io.aplomb.vip.keepalived.keyword.Scope;
-import io.aplomb.vip.keepalived.syntax.Term;
 import io.aplomb.vip.model.Checker;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /** Parser for the {@code url} blocks of {@code HTTP_GET} and {@code SSL_GET}. */
@@ -23,21 +21,50 @@ final class UrlBlockReader {
     private static final List<Checker.StatusRange> SUCCESS =
             List.of(new Checker.StatusRange(200, 299));
 
-    /** PCRE2 options with their Java equivalents, or 0 where Java needs no flag. */
-    private static final Map<String, Integer> REGEX_OPTIONS =
-            Map.ofEntries(
-                    Map.entry("caseless", Pattern.CASE_INSENSITIVE),
-                    Map.entry("dotall", Pattern.DOTALL),
-                    Map.entry("multiline", Pattern.MULTILINE),
-                    Map.entry("extended", Pattern.COMMENTS),
-                    Map.entry("utf", Pattern.UNICODE_CASE),
-                    Map.entry("ucp", Pattern.UNICODE_CHARACTER_CLASS),
-                    Map.entry("no_auto_possess", 0),
-                    Map.entry("no_start_optimize", 0),
-                    Map.entry("no_dotstar_anchor", 0),
-                    Map.entry("never_backslash_c", 0),
-                    Map.entry("never_ucp", 0),
-                    Map.entry("never_utf", 0));
+    /** PCRE2 options with the equivalent prefixes of an expression (pcre2pattern(3)). */
+    private static final Map<String, String> REGEX_OPTIONS =
+            Map.of(
+                    "caseless",
+                    "(?i)",
+                    "dotall",
+                    "(?s)",
+                    "multiline",
+                    "(?m)",
+                    "extended",
+                    "(?x)",
+                    "dupnames",
+                    "(?J)",
+                    "no_auto_capture",
+                    "(?n)",
+                    "ungreedy",
+                    "(?U)",
+                    "utf",
+                    "(*UTF)",
+                    "ucp",
+                    "(*UCP)");
+
+    /** Options that do not change what a valid expression matches. */
+    private static final Set<String> NEUTRAL_OPTIONS =
+            Set.of(
+                    "auto_callout",
+                    "no_auto_possess",
+                    "no_start_optimize",
+                    "no_dotstar_anchor",
+                    "never_backslash_c",
+                    "never_ucp",
+                    "never_utf",
+                    "use_offset_limit");
+
+    /** Options for which there is no prefix. */
+    private static final Set<String> UNSUPPORTED_OPTIONS =
+            Set.of(
+                    "allow_empty_class",
+                    "alt_bsux",
+                    "alt_circumflex",
+                    "alt_verbnames",
+                    "dollar_endonly",
+                    "firstline",
+                    "match_unset_backref");
 
     private final BlockReader blocks;
     private final Registry<PageDraft> registry = new Registry<>(Scope.URL);
@@ -50,10 +77,7 @@ final class UrlBlockReader {
         registry.on("status_code", UrlBlockReader::statuses);
         registry.on(
                 "regex",
-                (line, page) -> {
-                    Term term = line.takeTerm("a regular expression");
-                    page.regex = new RegexDraft(term.decoded(), term.word());
-                });
+                (line, page) -> page.regex = line.takeTerm("a regular expression").decoded());
         registry.on("regex_no_match", (_, page) -> page.mustNotMatch = true);
         registry.on("regex_options", UrlBlockReader::options);
         registry.on(
@@ -72,7 +96,7 @@ final class UrlBlockReader {
         PageDraft page = new PageDraft();
         blocks.read(line, registry, page);
         if (page.path == null) {
-            throw line.error(line.keyword(), "the url has no path", "write path /");
+            throw line.invalid(line.keyword(), "the url has no path", "write path /");
         }
         return page;
     }
@@ -80,7 +104,7 @@ final class UrlBlockReader {
     private static void digest(Line line, PageDraft page) throws InvalidLineException {
         ConfigToken word = line.take("a digest");
         if (!DIGEST.matcher(word.text()).matches()) {
-            throw line.error(word, "an MD5 digest has 32 hexadecimal digits");
+            throw line.invalid(word, "an MD5 digest has 32 hexadecimal digits");
         }
         page.digest = word.text().toLowerCase(Locale.ROOT);
     }
@@ -90,7 +114,7 @@ final class UrlBlockReader {
             ConfigToken word = line.take("a status code");
             var matcher = STATUS.matcher(word.text());
             if (!matcher.matches()) {
-                throw line.error(
+                throw line.invalid(
                         word,
                         "'%s' is not a status code".formatted(word.text()),
                         "write codes or ranges of them: 200-299 404");
@@ -99,7 +123,7 @@ final class UrlBlockReader {
             @Nullable String end = matcher.group(2);
             int last = end == null ? first : Integer.parseInt(end);
             if (last < first) {
-                throw line.error(word, "the range of status codes is empty");
+                throw line.invalid(word, "the range of status codes is empty");
             }
             page.statuses.add(new Checker.StatusRange(first, last));
         } while (line.hasNext());
@@ -108,31 +132,29 @@ final class UrlBlockReader {
     private static void options(Line line, PageDraft page) throws InvalidLineException {
         do {
             ConfigToken word = line.take("an option");
-            Integer flag = REGEX_OPTIONS.get(word.text());
-            if (flag == null) {
-                throw line.unknown(word, "option of regular expressions", REGEX_OPTIONS.keySet());
+            String prefix = REGEX_OPTIONS.get(word.text());
+            if (prefix != null) {
+                page.regexOptions.add(prefix);
+            } else if (UNSUPPORTED_OPTIONS.contains(word.text())) {
+                throw line.unsupported(
+                        word,
+                        "'%s' is not supported".formatted(word),
+                        "write an expression that does not need it");
+            } else if (!NEUTRAL_OPTIONS.contains(word.text())) {
+                line.report(
+                        line.unknown(
+                                word,
+                                "option of regular expressions",
+                                new TreeSet<>(REGEX_OPTIONS.keySet())),
+                        "the option is ignored");
             }
-            page.regexFlags |= flag;
         } while (line.hasNext());
     }
 
-    /** Builds the page. Reports an error and returns null if its regular expression is invalid. */
-    static Checker.@Nullable Page build(
-            PageDraft page, @Nullable String virtualHost, Diagnostics diagnostics) {
-        Pattern pattern = null;
-        RegexDraft regex = page.regex;
-        if (regex != null) {
-            try {
-                pattern = Pattern.compile(regex.text(), page.regexFlags);
-            } catch (PatternSyntaxException invalid) {
-                diagnostics.error(
-                        regex.word().position(),
-                        regex.word().width(),
-                        "not a regular expression: " + invalid.getDescription(),
-                        "a backslash is written twice: \"\\\\d\" means \\d");
-                return null;
-            }
-        }
+    static Checker.Page build(PageDraft page, @Nullable String virtualHost) {
+        // The options are sorted, which puts those of the form (*NAME) first, as PCRE2 requires.
+        String pattern =
+                page.regex == null ? null : String.join("", page.regexOptions) + page.regex;
         return new Checker.Page(
                 page.path == null ? "/" : page.path,
                 page.virtualHost == null ? virtualHost : page.virtualHost,

@@ -30,7 +30,7 @@ final class VirtualMacReader {
             } else if (draft.vmacName == null) {
                 draft.vmacName = name(line, word);
             } else {
-                throw line.error(
+                throw line.invalid(
                         word,
                         "'%s' is not a MAC address".formatted(word.text()),
                         "write use_vmac [NAME] [XX:XX:XX:XX:XX[:XX]]");
@@ -45,7 +45,7 @@ final class VirtualMacReader {
                         && text.length() <= MAX_NAME_CHARS
                         && text.chars().noneMatch(c -> c == '/' || c <= ' ' || c == ':');
         if (!valid) {
-            throw line.error(
+            throw line.invalid(
                     word,
                     "'%s' cannot name an interface".formatted(text),
                     "at most %d characters, no slash, colon or blank".formatted(MAX_NAME_CHARS));
@@ -60,7 +60,7 @@ final class VirtualMacReader {
             bytes[i] = (byte) HexFormat.fromHexDigits(parts[i]);
         }
         if ((bytes[0] & 1) != 0) {
-            throw line.error(word, "'%s' is a multicast address".formatted(word.text()));
+            throw line.invalid(word, "'%s' is a multicast address".formatted(word.text()));
         }
         return Bytes.of(bytes);
     }

@@ -21,7 +21,7 @@ final class VirtualServerDirectives {
     private static final long MAX_MARK = 0xFFFF_FFFFL;
 
     /** keepalived's default if the keyword has no value: six minutes. */
-    private static final long DEFAULT_PERSISTENCE_NS = 360 * Line.SECOND_NS;
+    static final long DEFAULT_PERSISTENCE_NS = 360 * Line.SECOND_NS;
 
     private final BlockReader blocks;
     private final CheckerDirectives checkers;
@@ -117,7 +117,7 @@ final class VirtualServerDirectives {
         int dash = text.indexOf('-');
         IpAddress first = IpAddress.parse(dash < 0 ? text : text.substring(0, dash));
         if (first == null) {
-            throw line.error(word, "'%s' is not an IP address".formatted(text));
+            throw line.invalid(word, "'%s' is not an IP address".formatted(text));
         }
         if (dash < 0) {
             return new IpAddress[] {first, first};
@@ -130,7 +130,7 @@ final class VirtualServerDirectives {
             last = IpAddress.parse(full.substring(0, full.lastIndexOf(separator) + 1) + end);
         }
         if (last == null || last.v6() != first.v6() || last.compareTo(first) < 0) {
-            throw line.error(word, "'%s' is not a range of addresses".formatted(text));
+            throw line.invalid(word, "'%s' is not a range of addresses".formatted(text));
         }
         return new IpAddress[] {first, last};
     }
@@ -138,7 +138,7 @@ final class VirtualServerDirectives {
     private static IpAddress[] network(Line line, ConfigToken word) throws InvalidLineException {
         IpNetwork network = IpNetwork.parse(word.text());
         if (network == null || network.address().v6()) {
-            throw line.error(
+            throw line.invalid(
                     word,
                     "'%s' is not an IPv4 network".formatted(word.text()),
                     "write a range: FIRST-LAST");
@@ -156,10 +156,10 @@ final class VirtualServerDirectives {
             virtual.on(keyword, (line, draft) -> draft.forwarding = forwarding(line));
             real.on(keyword, (line, draft) -> draft.forwarding = forwarding(line));
         }
-        for (String keyword : List.of("sh-port", "flag-2")) {
+        for (String keyword : List.of("sh-port", "mh-port", "flag-2")) {
             virtual.on(keyword, (_, draft) -> draft.hashPort = true);
         }
-        for (String keyword : List.of("sh-fallback", "flag-1")) {
+        for (String keyword : List.of("sh-fallback", "mh-fallback", "flag-1")) {
             virtual.on(keyword, (_, draft) -> draft.hashFallback = true);
         }
         virtual.on("ops", (_, draft) -> draft.onePacket = true);
@@ -193,7 +193,7 @@ final class VirtualServerDirectives {
             line.take("type");
             ConfigToken type = line.take("a type of tunnel");
             if (!type.is("ipip")) {
-                throw line.error(
+                throw line.unsupported(
                         type,
                         "tunnels of type '%s' are not supported".formatted(type.text()),
                         "write TUN alone, for IP in IP");
@@ -206,11 +206,11 @@ final class VirtualServerDirectives {
         virtual.on(
                 "persistence_timeout",
                 (line, draft) -> {
-                    draft.persistent = true;
                     draft.persistenceNs =
                             line.hasNext()
                                     ? line.seconds("seconds", 1, 2_678_400)
                                     : DEFAULT_PERSISTENCE_NS;
+                    draft.persistent = true;
                 });
         virtual.on(
                 "persistence_granularity",
@@ -226,7 +226,7 @@ final class VirtualServerDirectives {
         }
         IpNetwork mask = IpNetwork.parse("255.255.255.255/" + word.text());
         if (mask == null) {
-            throw line.error(word, "'%s' is not a mask".formatted(word.text()));
+            throw line.invalid(word, "'%s' is not a mask".formatted(word.text()));
         }
         return mask.prefixBits();
     }
@@ -250,9 +250,11 @@ final class VirtualServerDirectives {
         virtual.on(
                 "sorry_server",
                 (line, draft) -> {
-                    draft.sorryWord = line.take("an address");
-                    draft.sorryAddress = line.address(draft.sorryWord);
+                    ConfigToken word = line.take("an address");
+                    IpAddress address = line.address(word);
                     draft.sorryPort = line.hasNext() ? port(line) : 0;
+                    draft.sorryWord = word;
+                    draft.sorryAddress = address;
                 });
         virtual.on("sorry_server_inhibit", (_, draft) -> draft.sorryInhibit = true);
         virtual.on(
@@ -268,11 +270,11 @@ final class VirtualServerDirectives {
                 draft.realServers.stream()
                         .anyMatch(other -> other.address.equals(address) && other.port == port);
         if (duplicate) {
-            throw line.error(
+            throw line.invalid(
                     line.keyword(), "real_server %s %d is defined twice".formatted(address, port));
         }
         draft.realServers.add(server);
-        blocks.read(line, real, server);
+        blocks.read(line.optionalBlock(), real, server);
     }
 
     private void real() {

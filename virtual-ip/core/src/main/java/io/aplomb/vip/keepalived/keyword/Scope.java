@@ -16,6 +16,8 @@ public enum Scope {
     AUTHENTICATION("keywords of authentication"),
     ADDRESS("options of an address"),
     ROUTE("options of a route"),
+    RULE("options of a rule"),
+    TRACK_GROUP("keywords of track_group"),
     VIRTUAL_SERVER("keywords of virtual_server"),
     REAL_SERVER("keywords of real_server"),
     SCHEDULER("schedulers of lb_algo"),
@@ -23,7 +25,9 @@ public enum Scope {
     HTTP_GET("further keywords of HTTP_GET and SSL_GET"),
     URL("keywords of url"),
     MISC_CHECK("keywords of MISC_CHECK"),
-    DNS_CHECK("further keywords of DNS_CHECK");
+    DNS_CHECK("further keywords of DNS_CHECK"),
+    SMTP_CHECK("further keywords of SMTP_CHECK"),
+    UDP_CHECK("further keywords of UDP_CHECK");
 
     private final String title;
 

@@ -51,7 +51,7 @@ final class Tokenizer {
                 quoted = true;
                 int end = endOfQuote(line.text(), at);
                 if (end < 0) {
-                    diagnostics.error(
+                    diagnostics.warning(
                             line.position(at), 1, "unterminated quote", "end the text with " + c);
                     end = line.length();
                 }
@@ -80,7 +80,7 @@ final class Tokenizer {
         int close = line.text().indexOf('}', from);
         int to = close < 0 ? line.length() : close + 1;
         String reference = line.text().substring(from, to);
-        diagnostics.error(
+        diagnostics.warning(
                 line.position(from),
                 line.width(from, to),
                 "no parameter %s is defined here".formatted(reference),

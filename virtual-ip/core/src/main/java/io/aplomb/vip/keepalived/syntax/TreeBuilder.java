@@ -47,7 +47,7 @@ final class TreeBuilder {
 
     private void open(SourcePosition position) {
         if (terms.isEmpty()) {
-            diagnostics.error(position, 1, "a block without a keyword in front of it");
+            diagnostics.warning(position, 1, "a block without a keyword in front of it is ignored");
         }
         if (open.size() > MAX_DEPTH) {
             diagnostics.error(position, 1, "blocks nested more than " + MAX_DEPTH + " deep");
@@ -59,7 +59,7 @@ final class TreeBuilder {
     private void close(SourcePosition position) {
         endStatement();
         if (open.size() == 1) {
-            diagnostics.error(position, 1, "unmatched closing brace", "remove it");
+            diagnostics.warning(position, 1, "unmatched closing brace", "remove it");
             return;
         }
         closeInnermost();
@@ -86,7 +86,8 @@ final class TreeBuilder {
     Block finish() {
         endStatement();
         while (open.size() > 1) {
-            diagnostics.error(open.element().position(), 1, "unclosed block", "add a line with }");
+            diagnostics.warning(
+                    open.element().position(), 1, "unclosed block", "add a line with }");
             closeInnermost();
         }
         return new Block(open.element().statements());

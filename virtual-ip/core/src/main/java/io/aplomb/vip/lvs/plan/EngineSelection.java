@@ -17,6 +17,18 @@ public sealed interface EngineSelection {
     /** The TCP proxy serves it, because the kernel cannot and the fallback is enabled. */
     record Proxy() implements EngineSelection {}
 
+    /**
+     * nftables serves it without some of its settings.
+     *
+     * @param server the virtual server with the nearest scheduler
+     */
+    record Approximated(VirtualServer server, List<UnsupportedSetting> ignored)
+            implements EngineSelection {
+        public Approximated {
+            ignored = List.copyOf(ignored);
+        }
+    }
+
     /** It cannot be served, for at least one reason. */
     record Refused(List<UnsupportedSetting> refusals) implements EngineSelection {
         public Refused {
@@ -26,6 +38,10 @@ public sealed interface EngineSelection {
 
     /** Policy for a virtual server that the kernel cannot serve. */
     enum Fallback {
+        /**
+         * Serve it as nearly as nftables can, or not at all, and run the rest of the configuration.
+         */
+        NEAREST,
         /** Do not start. */
         REFUSE,
         /**
@@ -59,13 +75,22 @@ public sealed interface EngineSelection {
         if (refusals.isEmpty()) {
             return new Kernel(Engine.NFTABLES);
         }
-        if (!proxySupports(server)) {
-            return new Refused(refusals);
-        }
-        if (fallback == Fallback.PROXY) {
+        if (fallback == Fallback.PROXY && proxySupports(server)) {
             return new Proxy();
         }
-        return new Refused(refusals.stream().map(EngineSelection::withProxyHint).toList());
+        List<UnsupportedSetting> hinted =
+                proxySupports(server)
+                        ? refusals.stream().map(EngineSelection::withProxyHint).toList()
+                        : refusals;
+        boolean approximates =
+                fallback != Fallback.REFUSE
+                        && engines.contains(Engine.NFTABLES)
+                        && NftablesPlan.canForward(server)
+                        && duplicateServices(server).isEmpty();
+        return approximates
+                ? new Approximated(
+                        server.withScheduler(NftablesPlan.nearest(server.scheduler())), hinted)
+                : new Refused(hinted);
     }
 
     private static UnsupportedSetting withProxyHint(UnsupportedSetting refusal) {

@@ -13,13 +13,15 @@ import io.aplomb.vip.model.VirtualServer.Forwarding;
 import io.aplomb.vip.model.VirtualServer.Scheduler;
 import io.aplomb.vip.model.VirtualServer.SorryServer;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * Translation of a virtual server into nftables balancers, supporting NAT with rr, wrr, sh and dh.
- * lc and related schedulers are unsupported because nftables does not count connections; DR and TUN
- * are unsupported because they forward packets unmodified.
+ * Translation of a virtual server into nftables balancers, supporting NAT with rr, wrr, sh, dh and
+ * fo. lc and related schedulers are unsupported because nftables does not count connections; DR and
+ * TUN are unsupported because they forward packets unmodified.
  */
 public final class NftablesPlan {
 
@@ -34,15 +36,16 @@ public final class NftablesPlan {
     /** Returns the settings of the virtual server that nftables does not support, if any. */
     public static List<UnsupportedSetting> refusals(VirtualServer server) {
         List<UnsupportedSetting> refusals = new ArrayList<>();
-        switch (server.scheduler()) {
-            case RR, WRR, SH, DH -> {}
-            case LC, WLC, LBLC, LBLCR, SED, NQ ->
-                    refusals.add(
-                            refusal(
-                                    server.position(),
-                                    "lb_algo " + keyword(server.scheduler()),
-                                    "nftables does not count the connections of a real server",
-                                    "write lb_algo wrr"));
+        Scheduler nearest = nearest(server.scheduler());
+        if (nearest != server.scheduler()) {
+            refusals.add(
+                    refusal(
+                            server.position(),
+                            "lb_algo " + keyword(server.scheduler()),
+                            nearest == Scheduler.SH
+                                    ? "nftables has no Maglev hashing"
+                                    : "nftables does not count the connections of a real server",
+                            "write lb_algo " + keyword(nearest)));
         }
         if (server.onePacket()) {
             refusals.add(
@@ -68,6 +71,28 @@ public final class NftablesPlan {
             forwarding(sorry.forwarding(), sorry.position(), refusals);
         }
         return refusals;
+    }
+
+    /** Returns the scheduler of nftables that behaves most like the given one. */
+    public static Scheduler nearest(Scheduler scheduler) {
+        return switch (scheduler) {
+            case RR, WRR, SH, DH, FO -> scheduler;
+            case LC -> Scheduler.RR;
+            case WLC, LBLC, LBLCR, SED, NQ, TWOS -> Scheduler.WRR;
+            case MH -> Scheduler.SH;
+            case OVF -> Scheduler.FO;
+        };
+    }
+
+    /**
+     * Returns whether nftables can forward to all servers, if only with the {@link #nearest}
+     * scheduler.
+     */
+    static boolean canForward(VirtualServer server) {
+        SorryServer sorry = server.sorryServer();
+        return (sorry == null || sorry.forwarding() == Forwarding.NAT)
+                && server.realServers().stream()
+                        .allMatch(real -> real.forwarding() == Forwarding.NAT);
     }
 
     private static void forwarding(
@@ -130,7 +155,12 @@ public final class NftablesPlan {
                                     : HashKey.SOURCE,
                             buckets(server, live, false));
             case DH -> new Picker.Hashed(HashKey.DESTINATION, buckets(server, live, true));
-            case LC, WLC, LBLC, LBLCR, SED, NQ ->
+            case FO ->
+                    new Picker.RoundRobin(
+                            List.of(
+                                    Collections.max(live, Comparator.comparingInt(Weighted::weight))
+                                            .slot()));
+            case LC, WLC, LBLC, LBLCR, SED, NQ, MH, OVF, TWOS ->
                     throw new IllegalArgumentException(
                             "nftables does not support " + server.scheduler());
         };

@@ -3,7 +3,7 @@ package io.aplomb.vip.lvs.plan;
 import io.aplomb.base.SourcePosition;
 
 /**
- * Setting that prevents a virtual server from being served.
+ * Setting of a virtual server that this kernel does not support.
  *
  * @param directive the setting as written in the configuration
  * @param remedy the suggested alternative
@@ -14,5 +14,11 @@ public record UnsupportedSetting(
     /** Returns a one-line error message with the source position. */
     public String text() {
         return "%s: error: %s: %s; %s".formatted(position, directive, reason, remedy);
+    }
+
+    /** Returns a one-line warning with the source position and what is done instead. */
+    public String warning(String consequence) {
+        return "%s: warning: %s: %s, so %s; %s"
+                .formatted(position, directive, reason, consequence, remedy);
     }
 }

@@ -3,12 +3,20 @@ package io.aplomb.vip.vrrp.wire;
 import io.aplomb.base.net.IpAddress;
 
 /** The 16-bit one's complement sum of RFC 1071. */
-final class InternetChecksum {
+public final class InternetChecksum {
 
     /** Sum of a valid message, including its checksum field. */
     static final int INTACT = 0xFFFF;
 
     private InternetChecksum() {}
+
+    /**
+     * Returns the checksum field for a message without a pseudo-header, in which that field is
+     * zero.
+     */
+    public static int of(byte[] message) {
+        return field(add(0, message));
+    }
 
     /** Adds bytes to a sum. An odd last byte is the upper half of a 16-bit value. */
     static int add(int sum, byte[] bytes) {

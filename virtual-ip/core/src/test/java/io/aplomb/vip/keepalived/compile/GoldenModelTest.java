@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,7 +87,7 @@ final class GoldenModelTest {
         return switch (value) {
             case IpAddress _, IpNetwork _ -> value.toString();
             case Bytes bytes -> bytes.length() + " octets";
-            case Pattern pattern -> "/" + pattern.pattern() + "/";
+
             default -> null;
         };
     }

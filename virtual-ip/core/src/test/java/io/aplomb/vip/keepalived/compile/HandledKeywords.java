@@ -37,6 +37,8 @@ final class HandledKeywords {
                         directives.groups(),
                         directives.addresses().options(),
                         directives.routes().options(),
+                        directives.rules().options(),
+                        compiler.trackGroup(),
                         directives.instances().registry(),
                         directives.instances().authenticationRegistry(),
                         directives.servers().virtualRegistry(),

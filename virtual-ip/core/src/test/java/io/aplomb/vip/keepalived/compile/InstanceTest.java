@@ -135,25 +135,31 @@ final class InstanceTest {
                 .containsExactly(
                         "5: 'unicast_peer' without any unicast_peer: adverts are sent by multicast");
         assertThat(warnings(instance("A", "unicast_peer { nonsense }")))
-                .containsExactly(
+                .containsExactlyInAnyOrder(
+                        "5: 'nonsense' is not an IP address; the line is ignored",
                         "5: 'unicast_peer' without any unicast_peer: adverts are sent by multicast");
         assertThat(warnings(instance("A", "unicast_peer { 10.0.0.9 min_ttl 9 max_ttl 3 }")))
-                .as("the peer is there; its limits are the error")
-                .isEmpty();
+                .as("the peer is there; its limits are the mistake")
+                .containsExactly("5: min_ttl is above max_ttl: no packet is accepted");
     }
 
     @Test
-    void script_withoutProgram_isReportedOnce() {
-        assertThat(errors("vrrp_script s { interval 3 }\n" + instance("A", "track_script { s }")))
-                .containsExactly("1: vrrp_script 's' has no script");
-        assertThat(errors("vrrp_script s { script \"\" }\n" + instance("A", "track_script { s }")))
-                .containsExactly("1: the program name is empty");
+    void script_withoutProgram_isIgnoredWithItsReferences() {
+        assertThat(warnings("vrrp_script s { interval 3 }\n" + instance("A", "track_script { s }")))
+                .containsExactly(
+                        "1: vrrp_script 's' has no script and is ignored",
+                        "6: no vrrp_script 's'; the reference is ignored");
         assertThat(
-                        errors(
+                        warnings(
+                                "vrrp_script s { script \"\" }\n"
+                                        + instance("A", "track_script { s }")))
+                .contains("1: the program name is empty; the line is ignored");
+        assertThat(
+                        warnings(
                                 "vrrp_script s { script /bin/kill -0 }\n"
                                         + instance("A", "track_script { s }")))
                 .as("keepalived runs the first word without its arguments and says nothing")
-                .containsExactly("1: only '/bin/kill' would be run, without '-0'");
+                .containsExactly("1: only '/bin/kill' is run, without '-0'");
     }
 
     @Test

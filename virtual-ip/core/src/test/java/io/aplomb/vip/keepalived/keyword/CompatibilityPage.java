@@ -22,12 +22,12 @@ final class CompatibilityPage {
             - **accepted**: it is parsed but has no effect, and a notice explains why;
             - **refused**: the configuration is rejected, with the position and an alternative.
 
-            An unlisted keyword is rejected too, and the closest known one is suggested. The syntax
+            An unlisted keyword is ignored with a warning, and the closest known one is suggested. The syntax
             around the keywords is fully supported: blocks, quotes and escapes, comments, `include`
             with its variants and checks, `$NAME=` definitions of one and of several lines,
             `${NAME}`, the predefined `${_PWD}` and the like, conditions (`@id`, `@^id`), `~SEQ`,
-            `~SEQx` and `~LST`. Where keepalived logs an error and continues with a default value,
-            Aplomb rejects the configuration, because it cannot know what was intended.
+            `~SEQx` and `~LST`. Where keepalived reports a mistake and continues, Aplomb continues with a
+            warning that says what is ignored or assumed.
 
             """;
 

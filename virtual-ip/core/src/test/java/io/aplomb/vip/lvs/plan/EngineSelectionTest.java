@@ -49,7 +49,9 @@ class EngineSelectionTest {
         "LBLC,lb_algo lblc,",
         "LBLCR,lb_algo lblcr,",
         "SED,lb_algo sed,",
-        "NQ,lb_algo nq,"
+        "NQ,lb_algo nq,",
+        "MH,lb_algo mh,",
+        "FO,,"
     })
     void nftables_doesWhatNeedsNoCounting(Scheduler scheduler, String refused) {
         for (Forwarding forwarding : Forwarding.values()) {
@@ -105,12 +107,28 @@ class EngineSelectionTest {
         assertThat(EngineSelection.of(new VirtualServerBuilder().build(), NFTABLES, Fallback.PROXY))
                 .isEqualTo(new EngineSelection.Kernel(Engine.NFTABLES));
         assertThat(EngineSelection.of(wlc.protocol(Protocol.UDP).build(), NFTABLES, Fallback.PROXY))
-                .isInstanceOf(EngineSelection.Refused.class);
+                .isInstanceOf(EngineSelection.Approximated.class);
         VirtualServerBuilder marked =
                 new VirtualServerBuilder()
                         .scheduler(Scheduler.WLC)
                         .services(new Service.Mark(7, false));
         assertThat(EngineSelection.of(marked.build(), NFTABLES, Fallback.PROXY))
+                .isInstanceOf(EngineSelection.Approximated.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WLC,WRR", "LC,RR", "SED,WRR", "MH,SH", "OVF,FO"})
+    void nearest_replacesTheScheduler_butNotTheForwarding(Scheduler configured, Scheduler used) {
+        VirtualServerBuilder server = new VirtualServerBuilder().scheduler(configured).weights(1);
+        assertThat(EngineSelection.of(server.build(), NFTABLES, Fallback.NEAREST))
+                .isInstanceOfSatisfying(
+                        EngineSelection.Approximated.class,
+                        choice -> assertThat(choice.server().scheduler()).isEqualTo(used));
+        assertThat(
+                        EngineSelection.of(
+                                server.forwarding(Forwarding.DR).weights(1).build(),
+                                NFTABLES,
+                                Fallback.NEAREST))
                 .isInstanceOf(EngineSelection.Refused.class);
     }
 
