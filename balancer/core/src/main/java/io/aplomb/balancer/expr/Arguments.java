@@ -8,6 +8,7 @@ import io.aplomb.base.net.IpAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,16 +21,19 @@ public final class Arguments {
     private final SampleResources resources;
     private final PatternSets patterns;
     private final SourcePosition position;
+    private final Function<String, @Nullable CompiledFetch> acls;
 
     public Arguments(
             List<@Nullable Object> values,
             SampleResources resources,
             PatternSets patterns,
+            Function<String, @Nullable CompiledFetch> acls,
             SourcePosition position) {
         this.values = Collections.unmodifiableList(new ArrayList<>(values));
         this.resources = resources;
         this.patterns = patterns;
         this.position = position;
+        this.acls = acls;
     }
 
     /** Returns whether the argument is present. */
@@ -82,6 +86,13 @@ public final class Arguments {
     /** Returns the configuration's maps and pattern sets. */
     public PatternSets patterns() {
         return patterns;
+    }
+
+    /**
+     * Returns the named ACL of the current section as a boolean fetch, or null if there is none.
+     */
+    public @Nullable CompiledFetch acl(String name) {
+        return acls.apply(name);
     }
 
     /** Returns the source position of the expression. */

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param dropsExtension {@code ssl-load-extra-del-ext}
  * @param issuerDirectories {@code issuers-chain-path}
  * @param skipsRoots {@code ssl-skip-self-issued-ca}
- * @param keyFiles {@code ssl-key-file}: key files by certificate file
+ * @param keyFiles key files by certificate file: {@code ssl-key-file}, and {@code key} in {@code
+ *     crt-store}
+ * @param stored the certificate files of {@code crt-store} by {@code @store/name}
  */
 public record CertificateSearch(
         @Nullable String crtBase,
@@ -21,19 +23,28 @@ public record CertificateSearch(
         boolean dropsExtension,
         List<String> issuerDirectories,
         boolean skipsRoots,
-        Map<String, String> keyFiles) {
+        Map<String, String> keyFiles,
+        Map<String, String> stored) {
 
     /** The {@code ca-file} value that selects the system's trusted authorities. */
     public static final String SYSTEM_CA = "@system-ca";
 
     public static final CertificateSearch DEFAULT =
             new CertificateSearch(
-                    null, null, List.of(Extra.values()), false, List.of(), false, Map.of());
+                    null,
+                    null,
+                    List.of(Extra.values()),
+                    false,
+                    List.of(),
+                    false,
+                    Map.of(),
+                    Map.of());
 
     public CertificateSearch {
         extras = List.copyOf(extras);
         issuerDirectories = List.copyOf(issuerDirectories);
         keyFiles = Map.copyOf(keyFiles);
+        stored = Map.copyOf(stored);
     }
 
     /** Related files that are loaded implicitly. */
@@ -63,7 +74,7 @@ public record CertificateSearch(
 
     /** Resolves the path of a certificate in a {@code crt-list}. */
     public String certificate(String name) {
-        return resolve(crtBase, name);
+        return stored.getOrDefault(name, resolve(crtBase, name));
     }
 
     /** Resolves the path of a {@code ca-file} or {@code crl-file} in a {@code crt-list}. */

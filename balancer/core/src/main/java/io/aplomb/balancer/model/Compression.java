@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
  *     proxy specifies them
  * @param types the Content-Type prefixes to compress; empty for all types
  * @param offload whether servers are prevented from compressing
+ * @param minBytes {@code minsize-res}: a response with a smaller Content-Length is not compressed
  */
-public record Compression(List<Algorithm> algorithms, List<String> types, boolean offload) {
+public record Compression(
+        List<Algorithm> algorithms, List<String> types, boolean offload, int minBytes) {
 
     public Compression {
         algorithms = List.copyOf(algorithms);

@@ -28,6 +28,7 @@ public record HttpSettings(
         ConnectionMode connectionMode,
         @Nullable AddressHeader forwardFor,
         @Nullable AddressHeader originalTo,
+        @Nullable Forwarded forwarded,
         boolean acceptInvalidRequest,
         boolean acceptInvalidResponse,
         boolean bufferRequest,

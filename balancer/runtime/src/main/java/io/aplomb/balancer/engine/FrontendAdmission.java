@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrontendAdmission implements Admission, EntryPoint.SharedAdmission {
 
-    private static final long MS_PER_SECOND = 1_000;
     private static final long WAIT_FOR_RESUME = -1;
 
     private final ProcessAdmission process;
@@ -101,10 +100,17 @@ final class FrontendAdmission implements Admission, EntryPoint.SharedAdmission {
 
     @Override
     public long tryEnter() {
-        int rate = frontend.part().rateLimitSessions();
-        if (rate > 0 && frontend.sessionRate() >= rate) {
-            return Math.max(1, MS_PER_SECOND / rate);
+        long delayMs = frontend.admitSession();
+        if (delayMs == 0) {
+            delayMs = tryAcquireSlots();
+            if (delayMs != 0) {
+                frontend.cancelSession();
+            }
         }
+        return delayMs;
+    }
+
+    private long tryAcquireSlots() {
         if (!process.tryAcquire(overTls())) {
             return WAIT_FOR_RESUME;
         }

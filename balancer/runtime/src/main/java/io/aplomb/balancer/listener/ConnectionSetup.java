@@ -64,14 +64,19 @@ public final class ConnectionSetup {
             }
             case SILENT_DROP -> {
                 SilentDrop.onClose(ctx.channel());
-                yield false;
+                yield rejected(stream);
             }
             case REJECT, CLOSE -> {
                 // A reset avoids leaving a rejected client's socket in TIME_WAIT.
                 Connections.resetOnClose(ctx.channel());
-                yield false;
+                yield rejected(stream);
             }
         };
+    }
+
+    private static boolean rejected(Stream stream) {
+        stream.frontendRuntime().cancelSession();
+        return false;
     }
 
     /** Counts the connection as a session. Rejected connections are never counted. */

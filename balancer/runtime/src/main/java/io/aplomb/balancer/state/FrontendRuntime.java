@@ -41,11 +41,18 @@ public final class FrontendRuntime implements ProxyFacts {
     private volatile State state = State.OPEN;
     private volatile int maxConn;
 
+    /**
+     * Counts sessions when they are admitted, because their event loops count them too late for a
+     * limit.
+     */
+    private volatile RateLimit admissions = new RateLimit();
+
     FrontendRuntime(Proxy config, int defaultMaxConn, Clock clock, int loops) {
         this.config = config;
         this.part = Check.present(config.frontend(), "frontend part of " + config.name());
         this.clock = clock;
         this.maxConn = part.maxConn() > 0 ? part.maxConn() : defaultMaxConn;
+        admissions.limit(part.rateLimitSessions());
         this.counters = new Counters(loops);
         long nowMs = nowMs();
         this.connectionRate = new Rate(() -> counters.total(Counter.CONNECTIONS), nowMs);
@@ -142,6 +149,22 @@ public final class FrontendRuntime implements ProxyFacts {
         @Override
         public long connections() {
             return gauge.current();
+        }
+    }
+
+    /**
+     * Counts a connection against {@code rate-limit sessions}.
+     *
+     * @return 0 if it was counted, otherwise the delay in milliseconds before retrying
+     */
+    public long admitSession() {
+        return part.rateLimitSessions() == 0 ? 0 : admissions.tryCount(nowMs());
+    }
+
+    /** Takes back {@link #admitSession} for a connection that does not become a session. */
+    public void cancelSession() {
+        if (part.rateLimitSessions() > 0) {
+            admissions.uncount();
         }
     }
 
@@ -256,6 +279,8 @@ public final class FrontendRuntime implements ProxyFacts {
         connections.continueFrom(previous.connections);
         connectionRate.continueFrom(previous.connectionRate);
         sessionRate.continueFrom(previous.sessionRate);
+        admissions = previous.admissions;
+        admissions.limit(part.rateLimitSessions());
         requestRate.continueFrom(previous.requestRate);
         tlsKeyRate.continueFrom(previous.tlsKeyRate);
         tlsResumptionRate.continueFrom(previous.tlsResumptionRate);

@@ -44,6 +44,24 @@ public final class RateLimit {
         maximum = Math.max(maximum, rate(nowMs));
     }
 
+    /** Counts one event if it is allowed now. Returns the same as {@link #delayMs}. */
+    synchronized long tryCount(long nowMs) {
+        long delayMs = delayMs(nowMs);
+        if (delayMs == 0) {
+            count(nowMs);
+        }
+        return delayMs;
+    }
+
+    /** Takes back a recent event, so that another is allowed instead. */
+    synchronized void uncount() {
+        if (count > 0) {
+            count--;
+        } else if (previousCount > 0) {
+            previousCount--;
+        }
+    }
+
     /** Returns the number of events in the last second. */
     public synchronized int rate(long nowMs) {
         roll(nowMs);

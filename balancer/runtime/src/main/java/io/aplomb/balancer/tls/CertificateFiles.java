@@ -120,7 +120,8 @@ final class CertificateFiles {
             throw new GeneralSecurityException("no certificate in it");
         }
         if (bundle.key() == null) {
-            if (!search.extras().contains(CertificateSearch.Extra.KEY)) {
+            if (!search.extras().contains(CertificateSearch.Extra.KEY)
+                    && !search.keyFiles().containsKey(file.toString())) {
                 throw new GeneralSecurityException(
                         "no private key in it, and 'ssl-load-extra-files' lacks 'key'");
             }

@@ -65,7 +65,7 @@ record JdkParameters(
         List<String> names =
                 OpenSsl.isAvailable()
                         ? NativeContext.cipherNames(TlsParameters.cipherString(wanted.ciphers()))
-                        : TlsParameters.split(wanted.ciphers());
+                        : TlsParameters.split(TlsParameters.cipherString(wanted.ciphers()));
         Stream<String> older =
                 known.stream()
                         .filter(suite -> !TLS_1_3_SUITES.contains(suite))

@@ -7,6 +7,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -17,19 +18,6 @@ final class TlsParameters {
 
     /** HAProxy's default minimum since 2.2. */
     private static final String DEFAULT_MINIMUM = "TLSv1.2";
-
-    /** Follows OpenSSL's order, so that clients negotiate the same cipher as with HAProxy. */
-    private static final String DEFAULT_CIPHERS =
-            "ECDHE+AESGCM+AES256:ECDHE+CHACHA20:ECDHE+AESGCM:ECDHE+AES:"
-                    + "kRSA+AESGCM+AES256:kRSA+AESGCM:kRSA+AES:!PSK";
-
-    /**
-     * Prefix that enables no cipher but sorts all into OpenSSL's order for the group keywords that
-     * follow. This works because ciphers removed with a minus keep their positions.
-     */
-    private static final String OPENSSL_ORDER =
-            "ECDHE+AESGCM+AES256:ECDHE+CHACHA20:ECDHE+AESGCM:ECDHE+AES256:ECDHE+AES:"
-                    + "kRSA+AESGCM+AES256:kRSA+AESGCM:kRSA+AES256:ALL:-ALL:";
 
     /** OpenSSL groups that often appear in curve lists but that BoringSSL lacks. */
     private static final Pattern UNSUPPORTED_GROUP =
@@ -58,7 +46,7 @@ final class TlsParameters {
             builder.option(OpenSslContextOption.GROUPS, groups);
         }
         if (!OpenSsl.isAvailable() && negotiation.ciphers() != null) {
-            List<String> wanted = split(negotiation.ciphers());
+            List<String> wanted = CipherList.evaluate(negotiation.ciphers());
             builder.ciphers(
                     null,
                     (_, _, supported) ->
@@ -73,18 +61,18 @@ final class TlsParameters {
     }
 
     /**
-     * Converts a {@code ciphers} setting, removing OpenSSL-only security levels and system
-     * profiles.
+     * Converts a {@code ciphers} setting to a list of plain names, which BoringSSL reads as OpenSSL
+     * does.
      */
     static String cipherString(@Nullable String ciphers) {
-        String known =
-                ciphers == null ? "" : ciphers.replaceAll(":?(@SECLEVEL=[0-9]|PROFILE=SYSTEM)", "");
-        if (known.isEmpty()) {
-            return DEFAULT_CIPHERS;
+        if (ciphers != null && ciphers.contains("[")) {
+            // Groups of equal preference are BoringSSL's own syntax.
+            return ciphers;
         }
-        // BoringSSL accepts DEFAULT only as the first keyword, and no minus together with
-        // bracketed groups.
-        return known.contains("[") ? known : OPENSSL_ORDER + known.replaceFirst("^DEFAULT", "ALL");
+        String list = Objects.toString(ciphers, "");
+        return String.join(
+                ":",
+                CipherList.evaluate(list.matches("(@SECLEVEL=[0-9])?") ? "DEFAULT" + list : list));
     }
 
     /** Returns whether to prefer AES-256 in TLS 1.3, as OpenSSL does by default. */

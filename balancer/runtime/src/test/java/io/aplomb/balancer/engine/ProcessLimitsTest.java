@@ -52,6 +52,15 @@ class ProcessLimitsTest {
     }
 
     @Test
+    void sessions_inABurstOnSeveralLoops_stayWithinTheFrontendsRate() throws Exception {
+        try (ServerUnderTest _ =
+                start(ServerUnderTest.global("nbthread 4"), "", "rate-limit sessions 4")) {
+            // A one-second period admits at most four, so the ninth waits for a third period.
+            assertThat(timeOf(9)).isGreaterThan(Duration.ofMillis(900));
+        }
+    }
+
+    @Test
     void tlsConnections_aboveTheRate_areServedLater() throws Exception {
         try (ServerUnderTest server = start(ServerUnderTest.global("maxsslrate 4"), tls(), "")) {
             long startNs = System.nanoTime();

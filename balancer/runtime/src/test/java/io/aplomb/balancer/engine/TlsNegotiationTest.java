@@ -7,9 +7,13 @@ import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.Wire;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -108,6 +112,37 @@ class TlsNegotiationTest {
                         "x-hello: 771 C02F 0018 00 ")
                 .containsPattern("signatures=\\w*0804\\w* extensions=\\w*3374");
         assertThat(request(capture, "", "")).contains("versions=03040303");
+    }
+
+    @Test
+    void ciphers_separatedByCommas_areReadAsOpenSslReadsThem() throws Exception {
+        assertThat(
+                        request(
+                                "",
+                                "no-tlsv13 ciphers EECDH+AES128,DEFAULT,!AESGCM,!CHACHA20,!SHA256",
+                                ""))
+                .contains("x-front: ECDHE-RSA-AES128-SHA ");
+    }
+
+    @Test
+    void crtStore_withSeparateKey_servesBindLinesAndLists(@TempDir Path directory)
+            throws Exception {
+        String both = Files.readString(Path.of(SITE));
+        String key = "(?s)-----BEGIN RSA PRIVATE KEY.*END RSA PRIVATE KEY-----\n";
+        Files.writeString(directory.resolve("fullchain.pem"), both.replaceFirst(key, ""));
+        Files.writeString(
+                Files.createDirectory(directory.resolve("keys")).resolve("privkey.pem"),
+                Pattern.compile(key).matcher(both).results().findFirst().orElseThrow().group());
+        Path list = Files.writeString(directory.resolve("list"), "@site/main listed.test\n");
+        String store =
+                "crt-store site\ncrt-base %1$s\nkey-base %1$s/keys\nload crt fullchain.pem key privkey.pem alias main"
+                        .formatted(directory);
+        assertThat(request(store, "crt @site/fullchain.pem", "")).contains(" 204 ");
+        assertThat(request(store, "crt-list " + list, "sni str(listed.test) crt @site/main"))
+                .contains(" 204 ");
+        assertThatThrownBy(
+                        () -> request(store.replace(" key privkey.pem", ""), "crt @site/main", ""))
+                .hasMessageContaining("no private key");
     }
 
     @Test

@@ -54,7 +54,8 @@ class CertificateFilesTest {
                         false,
                         List.of(),
                         false,
-                        keys);
+                        keys,
+                        Map.of());
 
         assertThat(CertificateFiles.withKey(file, search).key()).isNotNull();
     }

@@ -63,7 +63,8 @@ class CompanionFilesTest {
                         .toString();
         Files.writeString(Path.of(file + ".key"), Pem.of(site.key()));
         CertificateSearch none =
-                new CertificateSearch(null, null, List.of(), false, List.of(), false, Map.of());
+                new CertificateSearch(
+                        null, null, List.of(), false, List.of(), false, Map.of(), Map.of());
         assertThatThrownBy(() -> new CertificateLoader(none).load(file, PemBundle.EMPTY))
                 .hasMessageContaining("ssl-load-extra-files");
     }

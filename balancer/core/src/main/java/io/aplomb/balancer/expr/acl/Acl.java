@@ -1,6 +1,8 @@
 package io.aplomb.balancer.expr.acl;
 
+import io.aplomb.balancer.expr.CompiledFetch;
 import io.aplomb.balancer.expr.SampleContext;
+import io.aplomb.balancer.expr.value.Value;
 import java.util.Collections;
 import java.util.List;
 
@@ -17,6 +19,14 @@ public record Acl(String name, List<Criterion> criteria) {
     /** Wraps the criteria so that only the {@link AclTable} can add to them. */
     public Acl {
         criteria = Collections.unmodifiableList(criteria);
+    }
+
+    /** Returns this ACL as a boolean fetch, which yields null while the outcome is undecided. */
+    public CompiledFetch asFetch() {
+        return context -> {
+            Outcome outcome = test(context);
+            return outcome == Outcome.UNDECIDED ? null : Value.of(outcome == Outcome.HOLDS);
+        };
     }
 
     /** Tests the criteria in order until one matches. */

@@ -1,10 +1,15 @@
 package io.aplomb.balancer.expr.acl;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class AclTable {
 
     private final Map<String, List<Criterion>> declared = new LinkedHashMap<>();
+
+    /** The ACLs that each one evaluates through the fetch {@code acl()}. */
+    private final Map<String, Set<String>> dependencies = new HashMap<>();
 
     /** Declares an ACL, or adds an alternative criterion to an existing one. */
     public void declare(String name, Criterion criterion) {
@@ -35,6 +43,24 @@ public final class AclTable {
     public @Nullable Acl find(String name) {
         List<Criterion> criteria = declared.computeIfAbsent(name, AclTable::predefined);
         return criteria == null ? null : new Acl(name, criteria);
+    }
+
+    /**
+     * Records that an ACL evaluates others. Returns false instead if it would then evaluate itself.
+     */
+    public boolean addDependencies(String name, Set<String> others) {
+        Set<String> reached = new HashSet<>(others);
+        Deque<String> pending = new ArrayDeque<>(others);
+        while (!pending.isEmpty()) {
+            dependencies.getOrDefault(pending.pop(), Set.of()).stream()
+                    .filter(reached::add)
+                    .forEach(pending::add);
+        }
+        if (reached.contains(name)) {
+            return false;
+        }
+        dependencies.computeIfAbsent(name, _ -> new HashSet<>()).addAll(others);
+        return true;
     }
 
     private static @Nullable List<Criterion> predefined(String name) {

@@ -28,6 +28,7 @@ public final class Fetches {
     private static NavigableMap<String, SampleFetch> registry() {
         FetchTable table = new FetchTable();
         InternalFetches.register(table);
+        AclFetch.register(table);
         ProxyFetches.register(table);
         RuleFetches.register(table);
         DistccFetches.register(table);

@@ -99,6 +99,7 @@ final class InternalFetches {
                             return context -> Value.ofNullable(context.process().environment(name));
                         });
         table.fetch("hostname").as(context -> Value.of(context.process().hostName()));
+        table.fetch("pid").returns(SINT).as(context -> Value.of(context.process().pid()));
         table.fetch("nbproc")
                 .returns(SINT)
                 .as(context -> Value.of(context.process().processCount()));

@@ -25,6 +25,7 @@ import io.aplomb.base.Suggestions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ public final class SampleParser {
 
     private final SampleResources resources;
     private final PatternSets patterns;
+    private Function<String, @Nullable CompiledFetch> acls = _ -> null;
 
     /** Creates a parser that reads the files named in expressions from {@code resources}. */
     public SampleParser(SampleResources resources) {
@@ -58,6 +60,11 @@ public final class SampleParser {
      */
     public static boolean beginsWithConverter(String token) {
         return Converters.find(token.split("[(,]", 2)[0]) != null;
+    }
+
+    /** Sets the ACLs, as boolean fetches by name, that the following expressions can refer to. */
+    public void useAcls(Function<String, @Nullable CompiledFetch> byName) {
+        acls = byName;
     }
 
     /** Returns the pattern sets and maps used by the expressions compiled so far. */
@@ -215,7 +222,7 @@ public final class SampleParser {
             for (int i = 0; i < raw.size(); i++) {
                 values.add(value(raw.get(i), i, parameters.get(i), kind, part));
             }
-            return new Arguments(values, resources, patterns, position);
+            return new Arguments(values, resources, patterns, acls, position);
         }
 
         /**

@@ -18,6 +18,9 @@ public final class RangeIndex<T> implements PatternIndex<T> {
         VERSION
     }
 
+    /** A range that contains no number. */
+    private static final String EMPTY = "1:0";
+
     private record Range<T>(long low, long high, T payload) {}
 
     private final Measure measure;
@@ -54,8 +57,8 @@ public final class RangeIndex<T> implements PatternIndex<T> {
             case EQ -> pattern;
             case GE -> pattern + ":";
             case LE -> ":" + pattern;
-            case GT -> text(Math.addExact(number, 1), measure) + ":";
-            case LT -> ":" + text(Math.subtractExact(number, 1), measure);
+            case GT -> number == Long.MAX_VALUE ? EMPTY : text(number + 1, measure) + ":";
+            case LT -> number == Long.MIN_VALUE ? EMPTY : ":" + text(number - 1, measure);
         };
     }
 

@@ -139,6 +139,7 @@ final class Assembler {
     }
 
     Proxy proxy(ProxyDraft draft) {
+        load.expressions().enterSection(draft.acls);
         if (draft.disabled) {
             draft.backend.disable();
             draft.flags.remove(Flag.PERSIST);

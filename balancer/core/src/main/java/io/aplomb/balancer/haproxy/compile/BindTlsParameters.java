@@ -129,7 +129,7 @@ final class BindTlsParameters {
      */
     private List<String> certificates(Line line) throws InvalidLineException {
         String base = load.global().crtBase;
-        String stored = load.shared().storedCertificates.get(line.peek());
+        String stored = load.global().certificates.stored.get(line.peek());
         String path = stored == null ? load.paths().resolved(base, line.peek()) : stored;
         if (stored != null || load.shared().acmeCertificates.containsKey(path)) {
             var _ = line.take("a certificate");

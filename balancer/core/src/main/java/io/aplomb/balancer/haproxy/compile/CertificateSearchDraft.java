@@ -20,7 +20,11 @@ final class CertificateSearchDraft {
 
     private final Set<Extra> extras = EnumSet.allOf(Extra.class);
     private final List<String> issuerDirectories = new ArrayList<>();
-    private final Map<String, String> keyFiles = new HashMap<>();
+    final Map<String, String> keyFiles = new HashMap<>();
+
+    /** Certificate paths by {@code @store/name}. */
+    final Map<String, String> stored = new HashMap<>();
+
     private boolean dropsExtension;
     private boolean skipsRoots;
 
@@ -66,6 +70,7 @@ final class CertificateSearchDraft {
                 dropsExtension,
                 issuerDirectories,
                 skipsRoots,
-                keyFiles);
+                keyFiles,
+                stored);
     }
 }

@@ -24,7 +24,8 @@ final class CertificateStoreReader {
     CertificateStoreReader(LoadContext load) {
         this.load = load;
         registry.on("crt-base", (line, draft) -> draft.base = line.text("a directory"));
-        registry.on("load", (line, draft) -> certificate(line, draft.base, "@" + draft.name));
+        registry.on("key-base", (line, draft) -> draft.keyBase = line.text("a directory"));
+        registry.on("load", this::certificate);
     }
 
     Set<String> keywords() {
@@ -32,20 +33,24 @@ final class CertificateStoreReader {
     }
 
     void read(Section section, Directives directives) {
-        Draft draft = new Draft(section.name(), load.global().crtBase);
+        Draft draft = new Draft(section.name(), load.global());
         for (Statement statement : section.statements()) {
             directives.read(section, statement, registry, draft);
         }
     }
 
+    /** Parses a certificate of the default store, and returns its path. */
+    String certificate(Line line) throws InvalidLineException {
+        return certificate(line, new Draft("", load.global()));
+    }
+
     /**
-     * Parses {@code crt FILE [alias NAME] [acme SECTION domains NAME,...]}.
-     *
-     * @param store the prefix under which {@code crt} refers to it, as in {@code @store/alias}
-     * @return the file path
+     * Parses {@code crt FILE [key FILE] [alias NAME] [acme SECTION domains NAME,...]}, and returns
+     * the certificate's path.
      */
-    String certificate(Line line, @Nullable String base, String store) throws InvalidLineException {
+    private String certificate(Line line, Draft store) throws InvalidLineException {
         ConfigToken file = null;
+        String key = null;
         ConfigToken alias = null;
         ConfigToken authority = null;
         ConfigToken domains = null;
@@ -53,6 +58,7 @@ final class CertificateStoreReader {
             ConfigToken token = line.take("a parameter");
             switch (token.text()) {
                 case "crt" -> file = line.take("a certificate");
+                case "key" -> key = load.paths().file(line, store.keyBase, "a private key");
                 case "alias" -> alias = line.take("a name");
                 case "acme" -> authority = line.take("the name of an acme section");
                 case "domains" -> domains = line.take("names such as www.example.org,example.org");
@@ -60,23 +66,29 @@ final class CertificateStoreReader {
                         throw line.error(
                                 token,
                                 "unsupported parameter '%s'".formatted(token.text()),
-                                "expected crt, alias, acme or domains; put the key in the"
-                                        + " certificate's file or next to it as FILE.key");
+                                "expected crt, key, alias, acme or domains");
             }
         }
         if (file == null) {
             throw line.missing("crt FILE");
         }
-        String path = load.paths().resolved(base, file.text());
+        String path = load.paths().resolved(store.base, file.text());
         if (authority == null) {
             load.paths().check(line, file, path, "a certificate");
+        } else if (key != null) {
+            throw line.error(
+                    authority, "'acme' writes the key into the certificate's file", "remove 'key'");
         } else {
             AcmeCertificate requested = acmeCertificate(line, path, authority, domains);
             load.shared().acmeCertificates.put(path, requested);
         }
-        load.shared().storedCertificates.put(store + "/" + file.text(), path);
+        CertificateSearchDraft search = load.global().certificates;
+        search.stored.put("@" + store.name + "/" + file.text(), path);
         if (alias != null) {
-            load.shared().storedCertificates.put(store + "/" + alias.text(), path);
+            search.stored.put("@" + store.name + "/" + alias.text(), path);
+        }
+        if (key != null) {
+            search.keyFiles.put(path, key);
         }
         return path;
     }
@@ -110,10 +122,12 @@ final class CertificateStoreReader {
     private static final class Draft {
         private final String name;
         private @Nullable String base;
+        private @Nullable String keyBase;
 
-        Draft(String name, @Nullable String base) {
+        Draft(String name, GlobalDraft global) {
             this.name = name;
-            this.base = base;
+            this.base = global.crtBase;
+            this.keyBase = global.keyBase;
         }
     }
 }

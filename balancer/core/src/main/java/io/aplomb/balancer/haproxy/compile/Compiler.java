@@ -117,6 +117,7 @@ final class Compiler {
             ProxyDraft draft =
                     parent.map(inherited -> new ProxyDraft(section, inherited))
                             .orElseGet(() -> new ProxyDraft(section));
+            load.expressions().enterSection(draft.acls);
             inlineBind(section, draft);
             read(section, directives.proxy(), draft);
             AcmeChallengeRule.add(load, directives, draft);

@@ -19,6 +19,9 @@ final class CompressionDirectives {
     static void register(Registry<ProxyDraft> registry) {
         registry.on("compression algo", CompressionDirectives::algorithms);
         registry.on("compression type", CompressionDirectives::types);
+        registry.on(
+                "compression minsize-res",
+                (line, proxy) -> draft(proxy).minBytes = line.size("a size", Integer.MAX_VALUE));
         registry.on("compression offload", CompressionDirectives::offload);
     }
 

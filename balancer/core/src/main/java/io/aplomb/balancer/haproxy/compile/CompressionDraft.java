@@ -11,6 +11,7 @@ final class CompressionDraft {
     private final List<Algorithm> algorithms = new ArrayList<>();
     private final List<String> types = new ArrayList<>();
     boolean offload;
+    int minBytes;
 
     /** Whether the section has a {@code filter compression} line. */
     boolean isFilter;
@@ -20,6 +21,7 @@ final class CompressionDraft {
         CompressionDraft copy = new CompressionDraft();
         copy.algorithms.addAll(algorithms);
         copy.types.addAll(types);
+        copy.minBytes = minBytes;
         return copy;
     }
 
@@ -36,6 +38,6 @@ final class CompressionDraft {
     }
 
     Compression build() {
-        return new Compression(algorithms, types, offload);
+        return new Compression(algorithms, types, offload, minBytes);
     }
 }

@@ -65,6 +65,7 @@ final class Directives {
         TimeoutDirectives.register(proxy);
         SocketDirectives.registerProxy(proxy);
         OptionDirectives.register(proxy);
+        new ForwardedOption(load).register(proxy);
         DispatchDirectives.register(proxy);
         ResilienceDirectives.register(proxy);
         CookieDirective.register(proxy);

@@ -5,6 +5,7 @@ import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.Reference;
 import io.aplomb.balancer.expr.Requirement;
 import io.aplomb.balancer.expr.SampleExpression;
+import io.aplomb.balancer.expr.acl.Acl;
 import io.aplomb.balancer.expr.acl.AclParser;
 import io.aplomb.balancer.expr.acl.AclTable;
 import io.aplomb.balancer.expr.acl.Condition;
@@ -28,6 +29,7 @@ import io.aplomb.base.SourcePosition;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -48,6 +50,12 @@ final class Expressions {
     private final List<Use> uses = new ArrayList<>();
     private final List<TableUse> ownTables = new ArrayList<>();
 
+    /**
+     * The names that the fetch {@code acl()} has looked up since the start of the last {@code acl}
+     * line.
+     */
+    private final Set<String> fetchedAcls = new HashSet<>();
+
     Expressions(SampleResources resources, Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
         this.samples = new SampleParser(resources);
@@ -64,6 +72,16 @@ final class Expressions {
     /** Returns the pattern sets and maps of all expressions parsed so far. */
     PatternSets patterns() {
         return samples.patterns();
+    }
+
+    /** Makes the fetch {@code acl()} in the following expressions refer to a section's ACLs. */
+    void enterSection(AclTable table) {
+        samples.useAcls(
+                name -> {
+                    fetchedAcls.add(name);
+                    Acl acl = table.find(name);
+                    return acl == null ? null : acl.asFetch();
+                });
     }
 
     List<Use> uses() {
@@ -130,10 +148,14 @@ final class Expressions {
         // pattern.
         List<ConfigToken> tokens =
                 line.rest().stream().takeWhile(token -> !token.text().isEmpty()).toList();
+        fetchedAcls.clear();
         Criterion criterion = acls.parse(plain(tokens), name.position(), diagnostics);
         if (criterion == null) {
             table.declareBroken(name.text());
             throw new InvalidLineException();
+        }
+        if (!table.addDependencies(name.text(), fetchedAcls)) {
+            throw line.error(name, "the ACL '%s' refers to itself".formatted(name.text()));
         }
         criterion.expression().references().forEach(found -> uses.add(new Use(found, name)));
         table.declare(name.text(), criterion);

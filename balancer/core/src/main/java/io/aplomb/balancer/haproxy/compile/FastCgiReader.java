@@ -58,6 +58,7 @@ final class FastCgiReader {
 
     void read(Section section) {
         Draft draft = new Draft();
+        load.expressions().enterSection(draft.acls);
         ConfigToken at = Findings.nameOf(section);
         // Pass the authenticated user to the application, unless a rule overrides these
         // parameters.

@@ -43,9 +43,7 @@ final class FrontendDirectives {
         CertificateStoreReader certificates = new CertificateStoreReader(load);
         registry.on(
                 "ssl-f-use",
-                (line, proxy) ->
-                        proxy.frontend.certificates.add(
-                                certificates.certificate(line, load.global().crtBase, "@")));
+                (line, proxy) -> proxy.frontend.certificates.add(certificates.certificate(line)));
         registry.on("use_backend", this::useBackend);
         registry.on(
                 "capture request header",

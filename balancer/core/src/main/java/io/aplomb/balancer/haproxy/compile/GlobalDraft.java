@@ -85,6 +85,7 @@ final class GlobalDraft {
     boolean verifyServers = true;
     @Nullable String caBase;
     @Nullable String crtBase;
+    @Nullable String keyBase;
     @Nullable String bindCiphers;
     @Nullable String bindCipherSuites;
     @Nullable String bindCurves;

@@ -27,6 +27,7 @@ final class GlobalTlsDirectives {
                 });
 
         registry.on("ca-base", (line, global) -> global.caBase = line.text("a directory"));
+        registry.on("key-base", (line, global) -> global.keyBase = line.text("a directory"));
         registry.on("crt-base", (line, global) -> global.crtBase = line.text("a directory"));
         registry.on(
                 "ssl-default-bind-ciphers",

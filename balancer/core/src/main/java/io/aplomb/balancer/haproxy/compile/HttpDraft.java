@@ -1,5 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
+import io.aplomb.balancer.model.Forwarded;
 import io.aplomb.balancer.model.HttpSettings;
 import io.aplomb.balancer.model.HttpSettings.AddressHeader;
 import io.aplomb.balancer.model.HttpSettings.ConnectionMode;
@@ -14,6 +15,7 @@ final class HttpDraft {
     ConnectionMode connectionMode = ConnectionMode.KEEP_ALIVE;
     @Nullable AddressHeader forwardFor;
     @Nullable AddressHeader originalTo;
+    @Nullable Forwarded forwarded;
 
     /** Null unless set explicitly. */
     @Nullable HeaderNames headerNames;
@@ -33,6 +35,7 @@ final class HttpDraft {
         copy.connectionMode = connectionMode;
         copy.forwardFor = forwardFor;
         copy.originalTo = originalTo;
+        copy.forwarded = forwarded;
         copy.headerNames = headerNames;
         copy.serverNameHeader = serverNameHeader;
         copy.compression = compression == null ? null : compression.inherited();
@@ -53,6 +56,7 @@ final class HttpDraft {
                 connectionMode,
                 forwardFor,
                 originalTo,
+                forwarded,
                 flags.contains(Flag.ACCEPT_INVALID_REQUEST),
                 flags.contains(Flag.ACCEPT_INVALID_RESPONSE),
                 flags.contains(Flag.HTTP_BUFFER_REQUEST),

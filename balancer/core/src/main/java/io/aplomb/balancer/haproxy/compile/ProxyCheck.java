@@ -37,6 +37,14 @@ final class ProxyCheck {
     }
 
     private void dropAddressHeaders() {
+        if (proxy.http.forwarded != null && proxy.hasBackend()) {
+            findings.warning(
+                    name,
+                    "'%s' is in mode tcp: 'option forwarded' is ignored"
+                            .formatted(proxy.section.label()),
+                    "write it in a section that is in mode http");
+            proxy.http.forwarded = null;
+        }
         if (proxy.http.forwardFor != null || proxy.http.originalTo != null) {
             findings.warning(
                     name,

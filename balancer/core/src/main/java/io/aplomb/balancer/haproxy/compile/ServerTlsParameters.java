@@ -1,6 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.expr.EvaluationStage;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 
 /** Handlers for the TLS parameters of a {@code server} line (manual 5.2). */
@@ -78,11 +79,16 @@ final class ServerTlsParameters {
                 (line, server) ->
                         server.tls.crlFile =
                                 load.paths().file(line, load.global().caBase, "a revocation list"));
-        registry.on(
-                "crt",
-                (line, server) ->
-                        server.tls.certificate =
-                                load.paths().file(line, load.global().crtBase, "a certificate"));
+        registry.on("crt", (line, server) -> server.tls.certificate = certificate(line));
+    }
+
+    private String certificate(Line line) throws InvalidLineException {
+        String stored = load.global().certificates.stored.get(line.peek());
+        if (stored == null) {
+            return load.paths().file(line, load.global().crtBase, "a certificate");
+        }
+        var _ = line.take("a certificate");
+        return stored;
     }
 
     private void versions(Registry<ServerDraft> registry) {

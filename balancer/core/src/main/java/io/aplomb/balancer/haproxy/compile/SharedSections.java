@@ -43,9 +43,6 @@ final class SharedSections {
     /** Keyed by file. */
     final Map<String, AcmeCertificate> acmeCertificates = new LinkedHashMap<>();
 
-    /** Certificate files by their {@code crt} reference, {@code @store/alias}. */
-    final Map<String, String> storedCertificates = new LinkedHashMap<>();
-
     /** Tables declared in {@code peers} sections: {@code PEERS/TABLE}. */
     final Set<String> peerTables = new LinkedHashSet<>();
 }

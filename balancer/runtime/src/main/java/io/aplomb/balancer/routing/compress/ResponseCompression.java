@@ -103,8 +103,19 @@ public final class ResponseCompression {
                         Compression::types);
         admitted =
                 CompressibleResponse.test(response, body, types)
+                        && (body != BodyKind.LENGTH || response.contentLength() >= minBytes())
                         && compressors.admit(limits(), session.proxies());
         stream.metrics().compression(admitted ? algorithm.keyword() : "");
+    }
+
+    /** Returns the backend's minimum size if it has one, otherwise the frontend's. */
+    private int minBytes() {
+        Compression back = stream.backendConfig().http().compression();
+        Compression front = stream.frontendConfig().http().compression();
+        if (back != null && back.minBytes() > 0) {
+            return back.minBytes();
+        }
+        return front == null ? 0 : front.minBytes();
     }
 
     private Compression.Limits limits() {

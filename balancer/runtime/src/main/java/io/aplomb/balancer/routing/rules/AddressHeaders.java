@@ -1,5 +1,6 @@
 package io.aplomb.balancer.routing.rules;
 
+import io.aplomb.balancer.model.Forwarded;
 import io.aplomb.balancer.model.HttpSettings.AddressHeader;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.StreamConnection;
@@ -20,7 +21,9 @@ final class AddressHeaders {
 
     /** Adds the configured headers. Returns false if the head is full. */
     static boolean add(HttpHead request, Stream stream) {
-        return addOne(
+        Forwarded forwarded = stream.backendConfig().http().forwarded();
+        return (forwarded == null || ForwardedValue.add(request, forwarded, stream))
+                && addOne(
                         request,
                         stream.frontendConfig().http().forwardFor(),
                         stream.backendConfig().http().forwardFor(),
