@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * BoringSSL reads the same syntax, but has other separators, keywords and default order.
  *
  * <p>It knows the suites up to TLS 1.2 that BoringSSL or the JDK may offer. Like OpenSSL, it skips
- * unknown words.
+ * unknown keywords.
  */
 final class CipherList {
     /** The suites in OpenSSL's default order. */
@@ -98,36 +98,36 @@ final class CipherList {
         order.addAll(suites);
     }
 
-    /** Returns the suites that match all of the words, which are joined by plus signs. */
-    private List<String> select(String words, Predicate<String> filter) {
-        List<String> all = List.of(words.split("\\+", -1));
+    /** Returns the suites that match all of the keywords, which are joined by plus signs. */
+    private List<String> select(String keywords, Predicate<String> filter) {
+        List<String> all = List.of(keywords.split("\\+", -1));
         return order.stream()
                 .filter(filter)
-                .filter(suite -> all.stream().allMatch(word -> matches(suite, word)))
+                .filter(suite -> all.stream().allMatch(keyword -> matches(suite, keyword)))
                 .toList();
     }
 
-    private static boolean matches(String suite, String word) {
+    private static boolean matches(String suite, String keyword) {
         boolean ephemeral = suite.startsWith("ECDHE-");
         boolean aead = suite.contains("GCM") || suite.contains("POLY1305");
         boolean sha1 = suite.endsWith("-SHA");
-        return switch (word) {
+        return switch (keyword) {
             case "ALL", "HIGH" -> true;
             case "kRSA", "RSA" -> !ephemeral;
             case "kECDHE", "kEECDH", "ECDHE", "EECDH", "ECDH" -> ephemeral;
             case "aRSA" -> !suite.contains("ECDSA");
             case "aECDSA", "ECDSA" -> suite.contains("ECDSA");
-            case "AES", "AES128", "AES256", "CHACHA20" -> suite.contains(word);
+            case "AES", "AES128", "AES256", "CHACHA20" -> suite.contains(keyword);
             case "FIPS" -> suite.contains("AES");
             case "AESGCM" -> suite.contains("GCM");
             case "CBC" -> !aead;
             case "SHA", "SHA1" -> sha1;
             // These name the MAC, which AEAD suites do not have.
-            case "SHA256", "SHA384" -> !aead && suite.endsWith(word);
+            case "SHA256", "SHA384" -> !aead && suite.endsWith(keyword);
             case "TLSv1.2" -> !sha1;
             case "TLSv1", "TLSv1.0" -> sha1 && ephemeral;
             case "SSLv3" -> sha1 && !ephemeral;
-            default -> suite.equals(CipherNames.openSsl(word));
+            default -> suite.equals(CipherNames.openSsl(keyword));
         };
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Compares the evaluation of cipher lists with that of {@code openssl ciphers}. */
 @SystemTest
 class CipherListTest {
-    private static final List<String> WORDS =
+    private static final List<String> KEYWORDS =
             List.of(
                     "ALL HIGH MEDIUM kRSA RSA aRSA ECDH EECDH kECDHE EDH ECDSA AES AES128 AES256 AESGCM CHACHA20 CBC SHA SHA1 SHA256 SHA384 TLSv1.2 TLSv1 SSLv3 FIPS aNULL unknown"
                             .split(" "));
@@ -49,14 +49,17 @@ class CipherListTest {
             StringJoiner list = new StringJoiner(":");
             for (int element = 0; element < 6; element++) {
                 String prefix = List.of("", "", "", "+", "-", "!").get(random.nextInt(6));
-                list.add(prefix + word(random) + (random.nextBoolean() ? "+" + word(random) : ""));
+                list.add(
+                        prefix
+                                + keyword(random)
+                                + (random.nextBoolean() ? "+" + keyword(random) : ""));
             }
             compare(list + (random.nextBoolean() ? ":@STRENGTH" : ""));
         }
     }
 
-    private static String word(Random random) {
-        return WORDS.get(random.nextInt(WORDS.size()));
+    private static String keyword(Random random) {
+        return KEYWORDS.get(random.nextInt(KEYWORDS.size()));
     }
 
     private static void compare(String list) throws Exception {

@@ -26,7 +26,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
@@ -56,7 +55,7 @@ final class Layer4Servers implements Closeable {
     private final List<Thread> checks = new ArrayList<>();
 
     /** The groups whose last update failed, with the reasons. */
-    private final Map<Group, String> failures = new IdentityHashMap<>();
+    private final IdentityHashMap<Group, String> failures = new IdentityHashMap<>();
 
     private final EventSink events;
     private final ScriptRunner runner;
