@@ -23,7 +23,7 @@ final class CommandOverview {
                     new Group("See what is happening", "status top logs timeline availability"),
                     new Group("Find a problem", "doctor explain probe simulate report"),
                     new Group("Form a cluster", "cluster host node quorum stonith property acl"),
-                    new Group("Keep services running", "resource constraint tag ticket alert"),
+                    new Group("Keep services running", "resource db constraint tag ticket alert"),
                     new Group("Run one component alone", "proxy cache vrrp mon moncmd links"));
 
     private CommandOverview() {}

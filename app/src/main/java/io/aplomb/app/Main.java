@@ -10,6 +10,7 @@ import io.aplomb.cluster.cli.simulate.SimulateRun;
 import io.aplomb.daemon.DaemonRun;
 import io.aplomb.daemon.lvs.ProxyTables;
 import io.aplomb.daemon.status.StatusCommand;
+import io.aplomb.databases.cli.DatabaseUsage;
 import io.aplomb.host.process.ProcessName;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
@@ -126,6 +127,10 @@ public final class Main {
                         return clusterRun(environment, out, err).run("pcs", all);
                     });
         }
+        ToIntFunction<List<String>> db = Objects.requireNonNull(commands.get("db"));
+        commands.put(
+                "db",
+                arguments -> DatabaseUsage.print(arguments, out) ? 0 : db.applyAsInt(arguments));
         ToIntFunction<List<String>> pcsStatus =
                 Objects.requireNonNull(commands.get(CommandLineProgram.STATUS));
         commands.put(

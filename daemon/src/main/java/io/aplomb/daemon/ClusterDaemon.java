@@ -14,6 +14,8 @@ import io.aplomb.daemon.cache.Peers;
 import io.aplomb.daemon.config.ClusterDocuments;
 import io.aplomb.daemon.config.ConfigRpc;
 import io.aplomb.daemon.console.AplombPlatform;
+import io.aplomb.databases.cli.DatabaseTool;
+import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminRequest;
@@ -79,7 +81,9 @@ final class ClusterDaemon implements AutoCloseable {
                                 new EventsCommand(settings.environment(), others, lifecycle)));
         ClusterMachines machines =
                 new ClusterMachines(machine, others, state, lifecycle, commands, clock);
-        this.programs = ClusterPrograms.of(machines, agents, clock);
+        ClusterPrograms own = ClusterPrograms.of(machines, agents, clock);
+        MemberClient peers = new MemberClient(this::forward);
+        this.programs = own.with("db", new DatabaseTool(peers, own.find("pcs"), state.path()));
         this.documents =
                 new ClusterDocuments(
                         settings.name(), state, settings.environment(), lifecycle::node);
@@ -155,6 +159,10 @@ final class ClusterDaemon implements AutoCloseable {
 
     Peers peers() {
         return platform;
+    }
+
+    private String forward(String machine, List<String> request) throws IOException {
+        return platform.forward(machine, request);
     }
 
     ClusterDocuments documents() {

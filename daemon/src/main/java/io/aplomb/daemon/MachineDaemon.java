@@ -10,6 +10,7 @@ import io.aplomb.daemon.console.ConsoleRpcServices;
 import io.aplomb.daemon.service.ComponentStatus;
 import io.aplomb.daemon.service.Components;
 import io.aplomb.daemon.watchdog.VrrpSupervisor;
+import io.aplomb.databases.node.Databases;
 import io.aplomb.host.control.ControlSocket;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.control.RuntimeDirectory;
@@ -17,6 +18,7 @@ import io.aplomb.host.process.ChildEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
 
     private final Components components;
     private final CacheReplication caches;
+    private final Databases databases;
     private final ClusterDaemon cluster;
     private final ControlSocket socket;
     private final AcmeSharing acme;
@@ -62,14 +65,19 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         this);
         // Agents call this executable to reach the cluster.
         Path launcher = Path.of(System.getProperty("aplomb.program", "aplomb"));
+        this.databases = new Databases(state);
         NodeSettings node =
-                NodeSettings.defaults(launcher).withEventSink(events).withWatchdog(vrrp.program());
+                NodeSettings.defaults(launcher)
+                        .withEventSink(events)
+                        .withWatchdog(vrrp.program())
+                        .withAgents(List.of(databases.agent()));
         this.cluster =
                 ClusterDaemon.start(
                         settings,
                         new LiveNodeFactory(node),
                         LocalAgents.of(settings.state()),
                         ConsoleRpcServices.of(environment)
+                                .with(Databases.SERVICE, databases::handle)
                                 .with(CacheReplication.SERVICE, caches::handle)
                                 .with(
                                         ComponentStatus.SERVICE,
@@ -81,6 +89,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         InstantSource.system());
         cluster.lifecycle().followRoutes(components::routes);
         caches.start(cluster.peers());
+        cluster.lifecycle().followNodes(databases::attach);
         cluster.documents().host(components);
         this.socket = ControlSocket.openHosted(environment, "cluster", new ClusterDaemonService());
         this.acme = new AcmeSharing(state, cluster.lifecycle()::node, components::acmeBalancer);
@@ -127,6 +136,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     void detach() {
         acme.close();
         components.detach();
+        databases.close();
         cluster.lifecycle().detach();
     }
 

@@ -8,6 +8,7 @@ import io.aplomb.host.process.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,9 @@ final class NodeLifecycle {
     /** Guarded by this. */
     private Consumer<List<Route>> routeListener = _ -> {};
 
+    /** Guarded by this. */
+    private final List<Consumer<ClusterNode>> nodeListeners = new ArrayList<>();
+
     NodeLifecycle(StateDirectory state, ClusterNodeFactory nodes) {
         this.state = state;
         this.nodes = nodes;
@@ -52,6 +56,12 @@ final class NodeLifecycle {
         var _ = node().map(node -> node.subscribeRoutes(listener));
     }
 
+    /** Passes the running node, and every node that starts later, to a listener. */
+    synchronized void followNodes(Consumer<ClusterNode> listener) {
+        nodeListeners.add(listener);
+        node().ifPresent(listener);
+    }
+
     /** Withdraws all routes, because the epochs of the next cluster start again. */
     synchronized void clearRoutes() {
         routeListener.accept(List.of());
@@ -63,6 +73,7 @@ final class NodeLifecycle {
             ClusterNode started = nodes.start(state.path());
             running = started;
             var _ = started.subscribeRoutes(routeListener);
+            nodeListeners.forEach(listener -> listener.accept(started));
             new InitialTiming(state).applyWhenQuorate(started, () -> started.equals(running));
             LOG.info("node {} is running", node().map(ClusterNode::self).orElse(""));
         }

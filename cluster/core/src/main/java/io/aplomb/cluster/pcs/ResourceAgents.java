@@ -67,7 +67,7 @@ final class ResourceAgents {
             Optional<AgentMetadata> known,
             String of,
             Invocation call) {
-        if (!name.isOcf()) {
+        if (!name.isOcf() && !name.standard().equals("aplomb")) {
             for (String option : List.of("globally-unique", "promotable")) {
                 if (Validation.isTrue(options.getOrDefault(option, "0"))) {
                     call.reports().error(incompatible(option, name, of));

@@ -116,13 +116,15 @@ final class ResourceReader {
     private boolean mayBeCloned(Element xml) {
         boolean promotable =
                 xml.is("master") || Settings.isTrue(metaOf(xml, null).get("promotable"), false);
-        return !promotable || onlyOcf(xml);
+        return !promotable || supportsPromotion(xml);
     }
 
-    private static boolean onlyOcf(Element xml) {
+    private static boolean supportsPromotion(Element xml) {
         for (Element child : xml.children()) {
-            boolean other = child.is("primitive") && !"ocf".equals(child.attribute("class"));
-            if (other || !onlyOcf(child)) {
+            boolean other =
+                    child.is("primitive")
+                            && !List.of("ocf", "aplomb").contains(child.attribute("class", ""));
+            if (other || !supportsPromotion(child)) {
                 return false;
             }
         }

@@ -26,6 +26,7 @@ public final class Agents implements Closeable {
             FenceRegistry devices,
             AgentServices cluster,
             SecretSource secrets,
+            List<ResourceAgent> replacements,
             ProcessExitWatcher exitWatcher,
             GratuitousArpSender arpSender) {
         this.paths = paths;
@@ -45,6 +46,7 @@ public final class Agents implements Closeable {
         all.add(new ProcessAgent(paths, exitWatcher, new CommandProgram(paths)));
         all.add(new ProcessAgent(paths, exitWatcher, new TomcatProgram(paths)));
         all.add(new FilesystemAgent(paths));
+        all.addAll(replacements);
         for (ResourceAgent agent : all) {
             builtIn.put(agent.type(), new ResourceAgentAdapter(agent, paths, cluster, secrets));
         }
@@ -54,16 +56,23 @@ public final class Agents implements Closeable {
      * Creates the directories that agents need and starts the threads shared by the built-in
      * agents.
      *
+     * @param replacements instances that replace the built-in agents of the same types
      * @throws IOException if the state directory is not writable
      */
     public static Agents open(
-            AgentPaths paths, FenceRegistry devices, AgentServices cluster, SecretSource secrets)
+            AgentPaths paths,
+            FenceRegistry devices,
+            AgentServices cluster,
+            SecretSource secrets,
+            List<ResourceAgent> replacements)
             throws IOException {
         AgentRunDirectory.prepare(paths);
         ProcessExitWatcher exitWatcher = ProcessExitWatcher.start();
         try {
             GratuitousArpSender arpSender = new GratuitousArpSender();
-            Agents agents = new Agents(paths, devices, cluster, secrets, exitWatcher, arpSender);
+            Agents agents =
+                    new Agents(
+                            paths, devices, cluster, secrets, replacements, exitWatcher, arpSender);
             Thread.ofPlatform().name("agent-warmup").daemon().start(() -> AgentWarmup.run(agents));
             return agents;
         } catch (RuntimeException defect) {

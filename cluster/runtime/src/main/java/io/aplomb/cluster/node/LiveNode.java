@@ -134,7 +134,8 @@ final class LiveNode implements ClusterNode {
             StartTracker starts = new StartTracker(handle);
             this.fencing = parts.add(settings.fencing().apply(self, secrets));
             AgentPaths paths = AgentPaths.of(self, state);
-            this.agents = parts.add(Agents.open(paths, fencing, requests, secrets));
+            this.agents =
+                    parts.add(Agents.open(paths, fencing, requests, secrets, settings.agents()));
             this.executor =
                     parts.add(
                             Executor.start(

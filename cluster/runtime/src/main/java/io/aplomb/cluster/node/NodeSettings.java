@@ -1,6 +1,7 @@
 package io.aplomb.cluster.node;
 
 import io.aplomb.api.event.EventSink;
+import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.fenceagent.FenceAgents;
 import io.aplomb.cluster.link.LinkSettings;
@@ -8,6 +9,7 @@ import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.cluster.store.StoreTimings;
 import io.aplomb.cluster.watchdog.WatchdogProgram;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.BiFunction;
 
 /**
@@ -17,6 +19,7 @@ import java.util.function.BiFunction;
  * @param program the main executable, which agents may call under its other names
  * @param eventSink receives timeline events
  * @param versions the cluster versions that the node supports
+ * @param agents instances that replace the built-in agents of the same types
  */
 public record NodeSettings(
         LinkSettings links,
@@ -25,7 +28,8 @@ public record NodeSettings(
         Path program,
         EventSink eventSink,
         VersionRange versions,
-        WatchdogProgram watchdog) {
+        WatchdogProgram watchdog,
+        List<ResourceAgent> agents) {
 
     /** Returns the defaults, which include fencing with the configured devices. */
     public static NodeSettings defaults(Path program) {
@@ -37,26 +41,34 @@ public record NodeSettings(
                 program,
                 EventSink.NONE,
                 VersionRange.SUPPORTED,
-                WatchdogProgram.LEASE_ONLY);
+                WatchdogProgram.LEASE_ONLY,
+                List.of());
     }
 
     /** Returns a copy that emits events to the given sink. */
     public NodeSettings withEventSink(EventSink sink) {
-        return new NodeSettings(links, store, fencing, program, sink, versions, watchdog);
+        return new NodeSettings(links, store, fencing, program, sink, versions, watchdog, agents);
     }
 
     /** Returns a copy that runs another program as the watchdog process. */
     public NodeSettings withWatchdog(WatchdogProgram other) {
-        return new NodeSettings(links, store, fencing, program, eventSink, versions, other);
+        return new NodeSettings(links, store, fencing, program, eventSink, versions, other, agents);
+    }
+
+    /** Returns a copy with agents that share objects with the rest of the daemon. */
+    public NodeSettings withAgents(List<ResourceAgent> others) {
+        return new NodeSettings(
+                links, store, fencing, program, eventSink, versions, watchdog, List.copyOf(others));
     }
 
     /** Returns a copy that behaves like a build with another range of cluster versions. */
     NodeSettings withVersions(VersionRange range) {
-        return new NodeSettings(links, store, fencing, program, eventSink, range, watchdog);
+        return new NodeSettings(links, store, fencing, program, eventSink, range, watchdog, agents);
     }
 
     /** Returns a copy with other timeouts for the store. */
     NodeSettings withStore(StoreTimings timings) {
-        return new NodeSettings(links, timings, fencing, program, eventSink, versions, watchdog);
+        return new NodeSettings(
+                links, timings, fencing, program, eventSink, versions, watchdog, agents);
     }
 }

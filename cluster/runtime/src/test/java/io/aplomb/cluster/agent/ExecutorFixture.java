@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -64,7 +65,8 @@ final class ExecutorFixture implements AutoCloseable {
                         paths,
                         devices,
                         new FakeServices(),
-                        name -> name.equals("db") ? SECRET : SecretSource.NONE.value(name));
+                        name -> name.equals("db") ? SECRET : SecretSource.NONE.value(name),
+                        List.of());
         executor =
                 Executor.start(
                         new Clock() {

@@ -73,15 +73,22 @@ public final class Election {
     }
 
     /** Returns the best replica that has every acknowledged write, if one is known. */
-    public Optional<String> safeReplica() {
-        return requiredPosition()
+    Optional<String> safeReplica() {
+        return safeReplicas().max(preference()).map(Member::node);
+    }
+
+    /** Returns whether a replica, or any for an empty name, has every acknowledged write. */
+    public boolean isSafe(String node) {
+        return safeReplicas().anyMatch(each -> node.isEmpty() || each.node().equals(node));
+    }
+
+    private Stream<Member> safeReplicas() {
+        return requiredPosition().stream()
                 .flatMap(
                         required ->
                                 candidates()
                                         .filter(this::isInCurrentHistory)
-                                        .filter(each -> position(each).includes(required))
-                                        .max(preference())
-                                        .map(Member::node));
+                                        .filter(each -> position(each).includes(required)));
     }
 
     /** Returns the replica whose promotion would lose the least. */

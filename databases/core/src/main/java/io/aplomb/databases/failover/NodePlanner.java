@@ -25,6 +25,9 @@ public final class NodePlanner {
     /** Time after which a replica that is not receiving the log is attached again. */
     private static final long DETACHED_LIMIT_MS = 3_000;
 
+    /** A shorter time without an answer is not reported, because a server that exits has one. */
+    private static final long UNAVAILABLE_LIMIT_MS = 2_000;
+
     private static final Step WAIT = new Step.Wait();
 
     private final String self;
@@ -35,6 +38,8 @@ public final class NodePlanner {
     private boolean promoted;
     private Step.@Nullable Follow following;
     private long attachedAtMs;
+    private long availableAtMs;
+    private Member.Request request = Member.Request.NONE;
 
     /** A change that follows from the outcome of the last step. */
     private @Nullable Change pending;
@@ -62,6 +67,16 @@ public final class NodePlanner {
         if (change != null) {
             pending = null;
             return new Step.Commit(change);
+        }
+        if (request != set.member(self).request()) {
+            request = set.member(self).request();
+            forgetFailures();
+        }
+        if (!(server instanceof Observation.Unavailable)) {
+            availableAtMs = nowMs;
+        } else if (nowMs - availableAtMs < UNAVAILABLE_LIMIT_MS
+                && set.phase() instanceof Phase.Serving) {
+            return WAIT;
         }
         boolean primary = set.primary().equals(self);
         return switch (set.phase()) {
@@ -101,9 +116,6 @@ public final class NodePlanner {
                 failure = reason;
                 long delayMs = FIRST_RETRY_MS << Math.min(failures++, Byte.SIZE);
                 retryAtMs = nowMs + Math.min(delayMs, MAX_RETRY_MS);
-                if (step instanceof Step.Follow it && it.request() == Member.Request.REJOIN) {
-                    pending = new Change.Completed(self, it.request());
-                }
             }
         }
     }
@@ -133,7 +145,9 @@ public final class NodePlanner {
     }
 
     private Step freeze(ReplicaSet set, Phase.Electing election, long nowMs) {
-        return election.frozen().containsKey(self)
+        boolean counts =
+                set.member(self).tags().promotable() || set.voters().nodes().contains(self);
+        return election.frozen().containsKey(self) || !counts
                 ? WAIT
                 : attempt(set, new Step.Freeze(epoch), nowMs);
     }
@@ -196,7 +210,7 @@ public final class NodePlanner {
         if (set.phase() instanceof Phase.SwitchingOver) {
             return WAIT;
         }
-        return member.request() == Member.Request.REJOIN ? wanted : attempt(set, wanted, nowMs);
+        return attempt(set, wanted, nowMs);
     }
 
     /** A voter that is to be stopped waits until the primary no longer relies on it. */

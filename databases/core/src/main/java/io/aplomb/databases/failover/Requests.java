@@ -73,7 +73,15 @@ final class Requests {
             throw new RefusedException(
                     "there is no primary now; see why: aplomb db explain %s", set.name());
         }
-        return set.withMember(it.node(), each -> each.with(it.request()));
+        // The problem is cleared, so that the caller can tell whether the work fails.
+        Member.Status known = set.member(it.node()).status();
+        Member.Status status = new Member.Status(known.state(), known.session(), known.epoch(), "");
+        // A clone that is still pending is not given up by a mere retry.
+        boolean retries =
+                it.request() == Member.Request.REJOIN
+                        && set.member(it.node()).request() == Member.Request.CLONE;
+        return set.withMember(
+                it.node(), each -> (retries ? each : each.with(it.request())).with(status));
     }
 
     private static void requireManaged(ReplicaSet set, Facts facts) throws RefusedException {

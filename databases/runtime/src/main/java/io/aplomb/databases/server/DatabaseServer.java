@@ -75,6 +75,9 @@ public interface DatabaseServer extends AutoCloseable {
      */
     boolean awaitReplication(Duration limit) throws IOException, InterruptedException;
 
+    /** Does the work that would otherwise prolong {@link #handOver}. Any thread may call it. */
+    default void prepareHandOver() throws IOException, InterruptedException {}
+
     /**
      * Closes each client session of the primary as soon as it is outside a transaction. Then ends
      * all writes, and waits until the target has received the whole log.

@@ -7,5 +7,7 @@ public enum Health {
     /** The primary has written to its disk, but no replica has acknowledged that in time. */
     UNACKNOWLEDGED,
     /** The server has not answered, or has not finished a write to its own disk, in time. */
-    UNRESPONSIVE
+    UNRESPONSIVE,
+    /** The primary works, but its {@link DiskSpace} is exhausted. */
+    DISK_FULL
 }

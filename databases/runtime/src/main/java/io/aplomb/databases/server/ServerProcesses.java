@@ -129,6 +129,13 @@ public final class ServerProcesses {
                 : OptionalInt.empty();
     }
 
+    /** Returns whether the process that this or an earlier daemon has recorded is running. */
+    public boolean hasRecordedProcess() throws IOException {
+        return Files.exists(pidFile())
+                && ProcessTable.running(Integer.parseInt(Files.readString(pidFile()).strip()))
+                        .isPresent();
+    }
+
     /** Sends a signal to the main process, if it is running. */
     public void signal(int signal) throws IOException {
         OptionalInt pid = pid();

@@ -70,7 +70,7 @@ public final class AdminSocket {
      * @throws AdminClient.NotListeningException if no daemon is running
      * @throws IOException if the daemon exits before responding, or does not respond in time
      */
-    Result runWithInput(String input, String... arguments) throws IOException {
+    public Result runWithInput(String input, String... arguments) throws IOException {
         TestCaller caller = new TestCaller(List.of(arguments), input);
         // The state directory may be a mount that only the machine sees.
         Path path =

@@ -99,6 +99,13 @@ public final class ClusterPrograms {
         return pcs.run(new ToolCall(call.caller(), arguments, call.cluster()));
     }
 
+    /** Returns these programs and one that another capability implements. */
+    public ClusterPrograms with(String name, Tool tool) {
+        Map<String, Tool> all = new LinkedHashMap<>(tools);
+        all.put(name, tool);
+        return new ClusterPrograms(all);
+    }
+
     /** Returns the names of all programs. */
     public static Set<String> names() {
         return ClusterUsage.programs();

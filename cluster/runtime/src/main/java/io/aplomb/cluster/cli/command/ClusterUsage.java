@@ -32,6 +32,7 @@ public final class ClusterUsage {
     private static final Map<String, String> PROGRAMS =
             Map.ofEntries(
                     Map.entry("pcs", "The commands above, for scripts that call pcs."),
+                    Map.entry("db", "Replicated databases: setup, status, switchover."),
                     Map.entry("secret", "Passwords that the cluster keeps encrypted."),
                     Map.entry("top", "Live view of the cluster status; q quits."),
                     Map.entry("crm_mon", "Cluster status in the format of Pacemaker's crm_mon."),
@@ -70,6 +71,6 @@ public final class ClusterUsage {
      * and agents.
      */
     public static boolean isHidden(String command) {
-        return PROGRAMS.containsKey(command) && !List.of("top", "secret").contains(command);
+        return PROGRAMS.containsKey(command) && !List.of("top", "secret", "db").contains(command);
     }
 }

@@ -1,0 +1,129 @@
+package io.aplomb.databases.cli;
+
+import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.cli.Invocation.Operands;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.failover.Election;
+import io.aplomb.databases.failover.Explanation;
+import io.aplomb.databases.failover.RefusedException;
+import io.aplomb.databases.model.HistoryEntry;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.node.SetStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** The subcommands that move the primary: switchover and failover. */
+final class RoleCommands {
+    /** The time that transactions get by default. Balancers hold new connections for 30 s. */
+    static final Duration DRAIN = Duration.ofSeconds(5);
+
+    private static final Duration PROMOTION_LIMIT = Duration.ofMinutes(5);
+    private static final Operands NAME_AND_NODE = new Operands("NAME [NODE]", 1, 2);
+
+    private RoleCommands() {}
+
+    static int switchover(Invocation it)
+            throws CommandFailure, RefusedException, IOException, InterruptedException {
+        Arguments arguments = it.parse(NAME_AND_NODE, Set.of("--cut"), Set.of("--drain"));
+        String seconds = arguments.value("--drain").orElse(Long.toString(DRAIN.toSeconds()));
+        if (!seconds.matches("\\d{1,3}")) {
+            throw CommandFailure.because("--drain takes a number of seconds, up to 999");
+        }
+        SetStore store = it.store(arguments.operands().getFirst());
+        long drainMs = TimeUnit.SECONDS.toMillis(Long.parseLong(seconds));
+        switchOver(
+                it, store, new Change.Switchover(node(arguments), drainMs, arguments.has("--cut")));
+        return it.finish(store);
+    }
+
+    /** Moves the primary, and waits until the new one serves. */
+    static void switchOver(Invocation it, SetStore store, Change.Switchover request)
+            throws CommandFailure, RefusedException, IOException, InterruptedException {
+        ReplicaSet before = store.set();
+        if (before.phase() instanceof Phase.Serving && !store.isPaused()) {
+            it.peers().prepareHandOver(before.primary(), before.name());
+        }
+        boolean _ = store.commit(request);
+        Duration limit = PROMOTION_LIMIT.plusMillis(request.drainMs());
+        it.await(store, limit, set -> set.phase() instanceof Phase.Serving);
+        ReplicaSet after = store.set();
+        if (after.primary().equals(before.primary())) {
+            String reason =
+                    after.history().reversed().stream()
+                            .filter(each -> each.number() > before.history().getLast().number())
+                            .filter(each -> each.kind() == HistoryEntry.Kind.SWITCHOVER_CANCELLED)
+                            .map(HistoryEntry::text)
+                            .findFirst()
+                            .orElse("no replica had the whole log");
+            throw CommandFailure.because(
+                    "%s is still the primary: %s".formatted(after.primary(), reason),
+                    "  --drain SECONDS waits longer for transactions, and --cut rolls them back");
+        }
+        if (!request.target().isEmpty() && !after.primary().equals(request.target())) {
+            throw CommandFailure.because(
+                    "%s is the primary now, because %s could not take over"
+                            .formatted(after.primary(), request.target()));
+        }
+    }
+
+    static int failover(Invocation it)
+            throws CommandFailure, RefusedException, IOException, InterruptedException {
+        Arguments arguments = it.parse(NAME_AND_NODE, Set.of("--force"), Set.of("--confirm"));
+        SetStore store = it.store(arguments.operands().getFirst());
+        ReplicaSet set = store.set();
+        String target = node(arguments);
+        boolean force = false;
+        if (set.phase() instanceof Phase.Electing phase) {
+            Election election = new Election(set, phase, System.currentTimeMillis(), 0);
+            if (!election.isSafe(target)) {
+                target = confirmedTarget(it, arguments, set, phase);
+                force = true;
+            }
+        }
+        boolean _ = store.commit(new Change.Failover(set.epoch(), target, force));
+        it.await(store, PROMOTION_LIMIT, now -> now.phase() instanceof Phase.Serving);
+        return it.finish(store);
+    }
+
+    /** Shows what would be lost, and returns the node once the administrator has named it. */
+    private static String confirmedTarget(
+            Invocation it, Arguments arguments, ReplicaSet set, Phase.Electing phase)
+            throws CommandFailure, IOException {
+        long nowMs = System.currentTimeMillis();
+        Optional<String> target =
+                Optional.of(node(arguments))
+                        .filter(name -> !name.isEmpty())
+                        .or(new Election(set, phase, nowMs, 0)::mostAdvancedReplica)
+                        .filter(phase.frozen()::containsKey);
+        if (!arguments.has("--force") || target.isEmpty()) {
+            Explanation.of(set, false, nowMs).forEach(it::progress);
+            throw CommandFailure.because(
+                    target.isEmpty()
+                            ? "no such replica has reported its position"
+                            : "promoting %s could lose acknowledged writes"
+                                    .formatted(target.get()));
+        }
+        String node = target.get();
+        Explanation.loss(set, phase, node).forEach(it::progress);
+        Optional<String> answer = arguments.value("--confirm");
+        if (answer.isEmpty()) {
+            answer = it.call().caller().ask("Type %s to promote it: ".formatted(node), false);
+        }
+        if (!answer.map(String::strip).equals(target)) {
+            throw CommandFailure.because(
+                    "nothing was changed",
+                    "  to accept the loss: aplomb db failover %s %s --force --confirm %s"
+                            .formatted(set.name(), node, node));
+        }
+        return node;
+    }
+
+    private static String node(Arguments arguments) {
+        return arguments.operands().size() > 1 ? arguments.operands().get(1) : "";
+    }
+}

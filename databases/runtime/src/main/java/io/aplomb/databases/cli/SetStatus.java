@@ -1,0 +1,176 @@
+package io.aplomb.databases.cli;
+
+import io.aplomb.base.TextTable;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.node.MemberClient;
+import io.aplomb.databases.node.ServerStatus;
+import io.aplomb.databases.node.SetStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The status of a replica set, whose components are the fields of the JSON output. Immutable.
+ *
+ * @param phase initializing, promoting, serving, switching-over or electing
+ * @param primary the primary, which during an election is the former one
+ * @param protectedByReplica whether the loss of the primary would lose no acknowledged write
+ */
+public record SetStatus(
+        String name,
+        String engine,
+        long epoch,
+        String phase,
+        String primary,
+        boolean paused,
+        boolean protectedByReplica,
+        List<MemberStatus> members) {
+
+    /** A slower node is shown without its live state. */
+    private static final Duration COLLECT_LIMIT = Duration.ofSeconds(3);
+
+    /**
+     * The status of one node.
+     *
+     * @param state the phase for the primary, and otherwise a {@link Member.State} in lower case
+     * @param voter whether it may have acknowledged a write
+     * @param position the end of its log; empty if unknown
+     * @param lagMs the age of its last heartbeat row, which is written once a second; -1 if unknown
+     */
+    public record MemberStatus(
+            String node,
+            String role,
+            String state,
+            boolean voter,
+            String position,
+            long lagMs,
+            String progress,
+            String problem,
+            Member.Tags tags) {}
+
+    /** Copies the list. */
+    public SetStatus {
+        members = List.copyOf(members);
+    }
+
+    /** Asks the nodes that are online for their live state, in parallel. */
+    public static SetStatus collect(SetStore store, MemberClient peers) {
+        ReplicaSet set = store.set();
+        Map<String, CompletableFuture<Optional<ServerStatus>>> asked = new HashMap<>();
+        for (Member member : set.members()) {
+            asked.put(
+                    member.node(),
+                    CompletableFuture.supplyAsync(
+                                    () -> ask(peers, set, member), Thread::startVirtualThread)
+                            .completeOnTimeout(
+                                    Optional.empty(),
+                                    COLLECT_LIMIT.toMillis(),
+                                    TimeUnit.MILLISECONDS));
+        }
+        Map<String, ServerStatus> live = new HashMap<>();
+        asked.forEach((node, answer) -> answer.join().ifPresent(status -> live.put(node, status)));
+        return of(set, store.isPaused(), live);
+    }
+
+    private static Optional<ServerStatus> ask(MemberClient peers, ReplicaSet set, Member member) {
+        try {
+            return member.state() == Member.State.OFFLINE
+                    ? Optional.empty()
+                    : Optional.of(peers.status(member.node(), set.name()));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Combines the committed state with the live states that are known, by node. */
+    public static SetStatus of(ReplicaSet set, boolean paused, Map<String, ServerStatus> live) {
+        ServerStatus unknown = new ServerStatus(ServerStatus.Role.UNAVAILABLE, "", -1, "");
+        return new SetStatus(
+                set.name(),
+                set.settings().engine().label(),
+                set.epoch(),
+                phase(set),
+                set.primary(),
+                paused,
+                set.voters().allowFailover(),
+                set.members().stream()
+                        .map(each -> member(set, each, live.getOrDefault(each.node(), unknown)))
+                        .toList());
+    }
+
+    private static MemberStatus member(ReplicaSet set, Member member, ServerStatus live) {
+        boolean primary = member.node().equals(set.primary());
+        String state =
+                primary && member.state() != Member.State.OFFLINE
+                        ? phase(set)
+                        : member.state().name().toLowerCase(Locale.ROOT);
+        String role = set.phase() instanceof Phase.Electing ? "former primary" : "primary";
+        return new MemberStatus(
+                member.node(),
+                primary ? role : "replica",
+                state,
+                set.voters().nodes().contains(member.node()),
+                live.position(),
+                live.lagMs(),
+                live.progress(),
+                member.status().problem(),
+                member.tags());
+    }
+
+    private static String phase(ReplicaSet set) {
+        return switch (set.phase()) {
+            case Phase.Initializing _ -> "initializing";
+            case Phase.Promoting _ -> "promoting";
+            case Phase.Serving _ -> "serving";
+            case Phase.SwitchingOver _ -> "switching-over";
+            case Phase.Electing _ -> "electing";
+        };
+    }
+
+    /** Returns the status as a heading and a table. */
+    public String text() {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("NODE", "ROLE", "STATE", "VOTER", "POSITION", "LAG", "NOTES"));
+        for (MemberStatus each : members) {
+            boolean showsLag = each.lagMs() >= 0 && !each.node().equals(primary);
+            rows.add(
+                    List.of(
+                            each.node(),
+                            each.role(),
+                            each.state(),
+                            each.voter() ? "yes" : "-",
+                            each.position().isEmpty() ? "-" : each.position(),
+                            showsLag ? each.lagMs() / 1000 + " s" : "-",
+                            notes(each)));
+        }
+        String safety =
+                protectedByReplica ? "every write is on a replica" : "NO AUTOMATIC FAILOVER";
+        return "%s (%s): %s in epoch %d; %s\n%s"
+                .formatted(
+                        name, engine, phase, epoch, paused ? "PAUSED" : safety, TextTable.of(rows));
+    }
+
+    private static String notes(MemberStatus member) {
+        Member.Tags tags = member.tags();
+        return Stream.of(
+                        member.problem(),
+                        member.progress(),
+                        tags.promotable() ? "" : "promote=never",
+                        tags.acknowledges() ? "" : "acknowledge=never",
+                        tags.readable() ? "" : "reads=no",
+                        tags.priority() == 0 ? "" : "priority=" + tags.priority())
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; "));
+    }
+}

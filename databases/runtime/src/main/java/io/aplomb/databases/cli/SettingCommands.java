@@ -1,0 +1,131 @@
+package io.aplomb.databases.cli;
+
+import io.aplomb.base.Suggestions;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.cli.Invocation.Operands;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.failover.RefusedException;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.node.SetStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The subcommands that change settings: pause, resume and set. */
+final class SettingCommands {
+    private static final List<String> TAGS = List.of("promote", "acknowledge", "reads", "priority");
+
+    private SettingCommands() {}
+
+    /** The cluster's maintenance mode also keeps the watchdog from stopping the servers. */
+    static int pause(Invocation it, boolean paused) throws CommandFailure, InterruptedException {
+        String name =
+                it.parse(new Operands("NAME", 1, 1), Set.of(), Set.of()).operands().getFirst();
+        SetStore store = it.store(name);
+        it.pcs("resource", "meta", name + "-clone", paused ? "maintenance=true" : "maintenance=");
+        if (!paused && store.isPaused()) {
+            it.progress("Warning: the cluster or the primary's node is still in maintenance");
+        }
+        return it.finish(store);
+    }
+
+    static int set(Invocation it)
+            throws CommandFailure, RefusedException, IOException, InterruptedException {
+        Operands usage = new Operands("NAME [NODE] SETTING=VALUE...", 2, Integer.MAX_VALUE);
+        List<String> operands = it.parse(usage, Set.of(), Set.of()).operands();
+        SetStore store = it.store(operands.getFirst());
+        List<Change> changes = new ArrayList<>();
+        if (operands.get(1).contains("=")) {
+            for (String pair : operands.subList(1, operands.size())) {
+                changes.add(option(pair));
+            }
+        } else {
+            changes.add(tags(store.set(), operands.get(1), operands.subList(2, operands.size())));
+        }
+        for (Change change : changes) {
+            boolean _ = store.commit(change);
+        }
+        return it.finish(store);
+    }
+
+    private static Change option(String pair) throws CommandFailure {
+        String[] parts = split(pair);
+        Map<String, Option> known = new TreeMap<>();
+        Arrays.stream(Option.values())
+                .filter(Option::isChangeable)
+                .forEach(each -> known.put(each.label(), each));
+        Option option = known.get(parts[0]);
+        if (option == null) {
+            throw CommandFailure.because(
+                    "'%s' is not an option that can be changed".formatted(parts[0]),
+                    "  " + Suggestions.advice(parts[0], known.keySet()));
+        }
+        return new Change.SetOption(option, valid(option, parts[1]));
+    }
+
+    static String valid(Option option, String value) throws CommandFailure {
+        Optional<String> problem = option.problem(value);
+        if (problem.isPresent()) {
+            throw CommandFailure.because(problem.get());
+        }
+        return value;
+    }
+
+    private static Change tags(ReplicaSet set, String node, List<String> pairs)
+            throws CommandFailure {
+        Member.Tags known =
+                set.find(node)
+                        .orElseThrow(
+                                () ->
+                                        CommandFailure.because(
+                                                "'%s' is not a member of the set".formatted(node)))
+                        .tags();
+        boolean promotable = known.promotable();
+        boolean acknowledges = known.acknowledges();
+        boolean readable = known.readable();
+        int priority = known.priority();
+        for (String pair : pairs) {
+            String[] parts = split(pair);
+            switch (parts[0]) {
+                case "promote" -> promotable = isYes(parts);
+                case "acknowledge" -> acknowledges = isYes(parts);
+                case "reads" -> readable = isYes(parts);
+                case "priority" -> priority = number(parts[1]);
+                default ->
+                        throw CommandFailure.because(
+                                "'%s' is not a setting of a node".formatted(parts[0]),
+                                "  " + Suggestions.advice(parts[0], TAGS));
+            }
+        }
+        return new Change.SetTags(
+                node, new Member.Tags(promotable, acknowledges, readable, priority));
+    }
+
+    private static String[] split(String pair) throws CommandFailure {
+        if (!pair.contains("=")) {
+            throw CommandFailure.because("expected SETTING=VALUE, not '%s'".formatted(pair));
+        }
+        return pair.split("=", 2);
+    }
+
+    private static boolean isYes(String[] parts) throws CommandFailure {
+        if (!Set.of("yes", "no", "never").contains(parts[1])) {
+            throw CommandFailure.because("%s takes yes, no or never".formatted(parts[0]));
+        }
+        return parts[1].equals("yes");
+    }
+
+    private static int number(String text) throws CommandFailure {
+        if (!text.matches("-?\\d{1,6}")) {
+            throw CommandFailure.because("priority takes a whole number");
+        }
+        return Integer.parseInt(text);
+    }
+}

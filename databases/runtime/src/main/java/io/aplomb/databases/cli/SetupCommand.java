@@ -1,0 +1,319 @@
+package io.aplomb.databases.cli;
+
+import io.aplomb.base.Suggestions;
+import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.LiveCluster;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.controller.StoredSecret;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.pki.SecretCipher;
+import io.aplomb.databases.cli.Invocation.Operands;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.node.DatabaseAgent;
+import io.aplomb.databases.node.SetStore;
+import io.aplomb.databases.server.Inspection;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The subcommands that create a replica set: setup and adopt. They examine every node first, and
+ * change nothing unless all are suitable. Not thread-safe.
+ */
+final class SetupCommand {
+    private static final int PASSWORD_BYTES = 15; // MariaDB accepts up to 32 characters
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,23}");
+
+    private final Invocation it;
+    private final Path state;
+    private final Arguments arguments;
+    private final ClusterState cluster;
+    private final Settings settings;
+    private final List<String> nodes;
+
+    SetupCommand(Invocation it, Path state) throws CommandFailure, InterruptedException {
+        this.it = it;
+        this.state = state;
+        Set<String> valued =
+                new HashSet<>(Set.of("--engine", "--nodes", "--primary", MemberCommands.OVERWRITE));
+        Arrays.stream(Option.values()).forEach(each -> valued.add("--" + each.label()));
+        this.arguments =
+                it.parse(
+                        new Operands("NAME --engine ENGINE --nodes A,B...", 1, 1),
+                        Set.of(),
+                        valued);
+        this.cluster = it.call().cluster().committedState();
+        this.settings = settings();
+        this.nodes = nodes();
+    }
+
+    private Settings settings() throws CommandFailure {
+        String name = arguments.operands().getFirst();
+        if (!NAME.matcher(name).matches()) {
+            throw CommandFailure.because(
+                    "a name has up to 24 lower-case letters, digits, '_' and '-', and begins with a letter");
+        }
+        String label = required("--engine");
+        List<String> labels = Arrays.stream(Engine.values()).map(Engine::label).toList();
+        Engine engine =
+                Engine.of(label)
+                        .orElseThrow(
+                                () ->
+                                        CommandFailure.because(
+                                                "there is no engine '%s'".formatted(label),
+                                                "  " + Suggestions.advice(label, labels)));
+        Settings result = new Settings(name, engine, Map.of());
+        for (Option option : Option.values()) {
+            Optional<String> value = arguments.value("--" + option.label());
+            if (value.isPresent()) {
+                result = result.with(option, SettingCommands.valid(option, value.get()));
+            }
+        }
+        String secret = result.text(Option.PASSWORD_SECRET);
+        if (!result.text(Option.DATABASE).isEmpty() && !cluster.secrets().containsKey(secret)) {
+            throw CommandFailure.because(
+                    "--database needs --password-secret with the name of an existing secret",
+                    "  create one: aplomb secret set " + (secret.isEmpty() ? "NAME" : secret));
+        }
+        return result;
+    }
+
+    private String required(String option) throws CommandFailure {
+        return arguments
+                .value(option)
+                .orElseThrow(() -> CommandFailure.because(option + " is required"));
+    }
+
+    private List<String> nodes() throws CommandFailure {
+        List<String> names = List.of(required("--nodes").split(",", -1));
+        List<String> usable =
+                cluster.membership().members().stream()
+                        .filter(each -> each.runsResources())
+                        .map(each -> each.name())
+                        .toList();
+        for (String name : names) {
+            if (!usable.contains(name)) {
+                throw CommandFailure.because(
+                        "'%s' is not a node that can run resources".formatted(name),
+                        "  " + Suggestions.advice(name, usable));
+            }
+            if (!cluster.isUp(name)) {
+                throw CommandFailure.because(name + " is offline");
+            }
+        }
+        if (names.size() < 2 || Set.copyOf(names).size() != names.size()) {
+            throw CommandFailure.because("--nodes takes two or more different nodes");
+        }
+        return names;
+    }
+
+    int setup() throws CommandFailure, IOException, InterruptedException {
+        String primary = arguments.value("--primary").orElse(nodes.getFirst());
+        if (!nodes.contains(primary)) {
+            throw CommandFailure.because("--primary must be one of --nodes");
+        }
+        Map<String, Inspection> found = inspect(Member.Request.CLONE, primary);
+        for (Map.Entry<String, Inspection> each : found.entrySet()) {
+            if (each.getValue().role() == Inspection.Role.REPLICA
+                    && each.getKey().equals(primary)) {
+                throw CommandFailure.because(
+                        primary + " is a replica",
+                        "  to keep the existing replication: aplomb db adopt");
+            }
+            if (!each.getKey().equals(primary)) {
+                MemberCommands.confirmOverwrite(it, arguments, each.getKey(), each.getValue());
+            }
+        }
+        return create(planned(Member.Request.CLONE, primary));
+    }
+
+    int adopt() throws CommandFailure, IOException, InterruptedException {
+        Map<String, Inspection> found = inspect(Member.Request.ADOPT, nodes.getFirst());
+        List<String> primaries = new ArrayList<>();
+        for (Map.Entry<String, Inspection> each : found.entrySet()) {
+            switch (each.getValue().role()) {
+                case STOPPED ->
+                        throw CommandFailure.because(
+                                "no server is running on %s:%s"
+                                        .formatted(each.getKey(), each.getValue().dataDirectory()),
+                                "  start it, or make it a new replica: aplomb db setup");
+                case PRIMARY -> primaries.add(each.getKey());
+                case REPLICA -> {}
+            }
+        }
+        if (primaries.size() != 1 || distinct(found, Inspection::identity) != 1) {
+            throw CommandFailure.because(
+                    "these servers are not one primary and its replicas (primaries: %s)"
+                            .formatted(primaries),
+                    "  to make the others copies of one: aplomb db setup --primary NODE");
+        }
+        return create(planned(Member.Request.ADOPT, primaries.getFirst()));
+    }
+
+    private ReplicaSet planned(Member.Request request, String primary) {
+        return ReplicaSet.create(
+                settings,
+                primary,
+                nodes.stream()
+                        .map(
+                                node ->
+                                        new Member(
+                                                node,
+                                                Member.Tags.DEFAULT,
+                                                Member.Status.UNKNOWN,
+                                                node.equals(primary)
+                                                        ? Member.Request.NONE
+                                                        : request))
+                        .toList());
+    }
+
+    private Map<String, Inspection> inspect(Member.Request request, String primary)
+            throws CommandFailure {
+        List<String> errors = new ArrayList<>(conflicts());
+        Map<String, Inspection> found = new LinkedHashMap<>();
+        for (String node : nodes) {
+            try {
+                Inspection inspection = it.peers().inspect(node, planned(request, primary));
+                found.put(node, inspection);
+                inspection.errors().forEach(text -> errors.add(node + ": " + text));
+                inspection
+                        .warnings()
+                        .forEach(text -> it.progress("Warning: " + node + ": " + text));
+            } catch (IOException failed) {
+                errors.add(node + ": " + failed.getMessage());
+            }
+        }
+        if (distinct(found, Inspection::version) > 1) {
+            found.forEach(
+                    (node, each) ->
+                            errors.add(
+                                    "%s has version %s; all must have the same"
+                                            .formatted(node, each.version())));
+        }
+        if (!errors.isEmpty()) {
+            throw CommandFailure.because(errors.toArray(String[]::new));
+        }
+        return found;
+    }
+
+    /** Finds the resources and sets that have the name, or would share a server with this set. */
+    private List<String> conflicts() throws CommandFailure {
+        List<String> errors = new ArrayList<>();
+        Set<String> ids = Set.of(settings.name(), settings.name() + "-clone");
+        if (hasId(cluster.configuration(), ids)) {
+            errors.add("the name '%s' is in use".formatted(settings.name()));
+        }
+        for (String name : SetStore.names(cluster)) {
+            ReplicaSet other = new SetStore(it.node(), name).set();
+            Settings theirs = other.settings();
+            boolean sameData =
+                    theirs.engine().defaultPort() == settings.engine().defaultPort()
+                            && theirs.text(Option.DATA_DIRECTORY)
+                                    .equals(settings.text(Option.DATA_DIRECTORY));
+            if (!name.equals(settings.name())
+                    && nodes.stream().anyMatch(node -> other.find(node).isPresent())
+                    && (sameData || theirs.port() == settings.port())) {
+                errors.add(
+                        "the set '%s' has the same port or data directory on these nodes"
+                                .formatted(name));
+            }
+        }
+        return errors;
+    }
+
+    private static boolean hasId(Element element, Set<String> ids) {
+        return ids.contains(element.attribute("id", ""))
+                || element.children().stream().anyMatch(child -> hasId(child, ids));
+    }
+
+    private static long distinct(
+            Map<String, Inspection> found, Function<Inspection, String> field) {
+        return found.values().stream().map(field).distinct().count();
+    }
+
+    private int create(ReplicaSet set) throws CommandFailure, IOException, InterruptedException {
+        if (cluster.membership().voters() < 3) {
+            it.progress(
+                    "Warning: with two voters, the loss of a machine needs a fence device or an"
+                            + " operator; add a witness: aplomb quorum witness add HOST");
+        }
+        storePassword();
+        SetStore store = new SetStore(it.node(), set.name());
+        store.create(set);
+        createResource();
+        it.progress("preparing the primary on " + set.primary());
+        it.await(store, MemberCommands.CLONE_LIMIT, SetupCommand::isServing);
+        for (Member replica : set.replicas()) {
+            it.progress("attaching " + replica.node());
+            it.await(
+                    store,
+                    MemberCommands.CLONE_LIMIT,
+                    now -> MemberCommands.isSettled(now, now.member(replica.node())));
+        }
+        return it.finish(store);
+    }
+
+    private static boolean isServing(ReplicaSet set) throws CommandFailure {
+        if (set.phase() instanceof Phase.Initializing) {
+            boolean _ = MemberCommands.isDone(set.member(set.primary()));
+        } else if (set.phase() instanceof Phase.Electing electing) {
+            throw CommandFailure.because(set.primary() + ": " + electing.reason());
+        }
+        return set.phase() instanceof Phase.Serving;
+    }
+
+    private void storePassword() throws CommandFailure, IOException, InterruptedException {
+        String name = settings.replicationSecret();
+        if (!cluster.secrets().containsKey(name)) {
+            byte[] bytes = new byte[PASSWORD_BYTES];
+            new SecureRandom().nextBytes(bytes);
+            String ciphertext =
+                    SecretCipher.load(state).encrypt(name, HexFormat.of().formatHex(bytes));
+            String author =
+                    LiveCluster.author(it.call().caller().request(), Optional.of(it.node()));
+            StoredSecret secret = new StoredSecret(ciphertext, author, System.currentTimeMillis());
+            LiveCluster.submit(it.node(), new Command.SetSecret(name, secret, null));
+        }
+    }
+
+    private void createResource() throws CommandFailure, InterruptedException {
+        String clone = settings.name() + "-clone";
+        it.pcs(
+                "resource",
+                "create",
+                settings.name(),
+                "aplomb:" + DatabaseAgent.TYPE,
+                "password={secret:%s}".formatted(settings.replicationSecret()),
+                "promotable",
+                "clone-max=" + nodes.size(),
+                "--disabled");
+        String others =
+                nodes.stream()
+                        .map(node -> "#uname ne " + node)
+                        .collect(Collectors.joining(" and "));
+        it.pcs(
+                "constraint location %s rule resource-discovery=never score=-INFINITY %s"
+                        .formatted(clone, others)
+                        .split(" "));
+        it.pcs("resource", "enable", clone);
+    }
+}

@@ -1,0 +1,234 @@
+package io.aplomb.databases.node;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.watchdog.StopStep;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.Inspection;
+import io.aplomb.databases.server.ServerProcesses;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.file.AtomicFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The members of replica sets on this machine. Thread-safe.
+ *
+ * <p>A member runs while its cluster resource is started. A file in the run directory records that,
+ * with the node's session, so that the next daemon resumes the member.
+ */
+public final class Databases implements AutoCloseable {
+    /** The name under which other machines call {@link #handle}. */
+    public static final String SERVICE = "databases";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Databases.class);
+
+    private final Path state;
+    private final Map<String, LocalMember> members = new ConcurrentHashMap<>();
+    private final AtomicLong resumedSession = new AtomicLong();
+    private volatile @Nullable ClusterNode node;
+
+    /** Creates the object for a state directory, without touching it. */
+    public Databases(Path state) {
+        this.state = state;
+    }
+
+    /** Returns the resource agent that starts and stops the members. */
+    public ResourceAgent agent() {
+        return new DatabaseAgent(this);
+    }
+
+    /** Follows a node that has just started, in place of any earlier one. */
+    public void attach(ClusterNode started) {
+        close();
+        resumedSession.set(0);
+        node = started;
+        var _ = started.subscribeState(now -> changed(started, now));
+    }
+
+    private void changed(ClusterNode source, ClusterState now) {
+        members.values().forEach(LocalMember::wake);
+        long session = now.isUp(source.self()) ? now.sessionId(source.self()) : 0;
+        if (resumedSession.getAndSet(session) != session) {
+            Thread _ = Thread.ofVirtual().start(() -> SetStore.names(now).forEach(this::resume));
+        }
+    }
+
+    private synchronized void resume(String name) {
+        try {
+            if (isStartedInThisSession(name)) {
+                start(name);
+            }
+        } catch (IOException failed) {
+            LOG.error("{}: {}", name, failed.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private ClusterNode node() throws IOException {
+        ClusterNode known = node;
+        if (known == null) {
+            throw new IOException("the cluster is not running on this node");
+        }
+        return known;
+    }
+
+    private AgentPaths paths() throws IOException {
+        return AgentPaths.of(node().self(), state);
+    }
+
+    private long session() throws IOException {
+        return node().state().sessionId(node().self());
+    }
+
+    private Path marker(String name) throws IOException {
+        return paths().run().resolve("aplomb-database-" + name + ".started");
+    }
+
+    private boolean isStartedInThisSession(String name) throws IOException {
+        return Files.exists(marker(name))
+                && Files.readString(marker(name)).equals(Long.toString(session()));
+    }
+
+    /** Returns whether a node has been {@linkplain #attach attached}. */
+    boolean isAttached() {
+        return node != null;
+    }
+
+    /** Returns whether a set has a member on this node. */
+    boolean hasMember(String name) throws IOException {
+        return node().state().resourceStates().containsKey(name)
+                && new SetStore(node(), name).set().find(node().self()).isPresent();
+    }
+
+    /**
+     * Returns whether the resource is started. A server that has run on through a maintenance, and
+     * into a new session, counts as started, and is managed again.
+     */
+    synchronized boolean monitor(String name) throws IOException, InterruptedException {
+        boolean started =
+                hasMember(name)
+                        && (isStartedInThisSession(name)
+                                || new ServerProcesses(name, paths(), () -> {})
+                                        .hasRecordedProcess());
+        if (started) {
+            start(name);
+        }
+        return started;
+    }
+
+    /** Returns the processes that the watchdog kills for a set. Their paths name no node. */
+    List<StopStep.Target> targets(String name) {
+        return new ServerProcesses(name, AgentPaths.of("", state), () -> {}).targets();
+    }
+
+    synchronized void start(String name) throws IOException, InterruptedException {
+        LocalMember known = members.get(name);
+        if (known != null && known.session() == session()) {
+            return;
+        }
+        if (known != null) {
+            members.remove(name).close();
+        }
+        LocalMember member = new LocalMember(node(), paths(), name, session());
+        AtomicFile.write(
+                marker(name),
+                Long.toString(member.session()).getBytes(StandardCharsets.US_ASCII),
+                AtomicFile.Mode.PRIVATE,
+                AtomicFile.Option.NO_SYNC);
+        members.put(name, member);
+        member.start();
+    }
+
+    /** Stops a member's server. Other sets are not delayed meanwhile. */
+    void stop(String name) throws IOException, InterruptedException {
+        LocalMember member;
+        synchronized (this) {
+            boolean started = Files.deleteIfExists(marker(name));
+            member = members.get(name);
+            if (member == null && started && hasMember(name)) {
+                member = new LocalMember(node(), paths(), name, session());
+            }
+        }
+        if (member != null) {
+            member.stop();
+            members.remove(name);
+        }
+    }
+
+    /**
+     * Returns the live state of the servers whose resources are started, by the name of the set.
+     */
+    public Map<String, ServerStatus> statuses() {
+        Map<String, ServerStatus> all = new TreeMap<>();
+        members.forEach((name, member) -> all.put(name, member.status()));
+        return all;
+    }
+
+    /**
+     * Serves a request that {@link MemberClient} has sent.
+     *
+     * @throws IOException with a message for the administrator
+     */
+    public String handle(List<String> request) throws IOException {
+        try {
+            return switch (request.getFirst()) {
+                case MemberClient.STATUS -> PlatformJson.write(member(request.get(1)).status());
+                case MemberClient.INSPECT ->
+                        PlatformJson.write(inspect(MemberClient.decode(request.get(1))));
+                case MemberClient.PREPARE -> {
+                    member(request.get(1)).prepareHandOver();
+                    yield "";
+                }
+                default -> throw new IOException("unknown request: " + request.getFirst());
+            };
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the daemon is shutting down", interrupted);
+        }
+    }
+
+    private LocalMember member(String name) throws IOException {
+        LocalMember member = members.get(name);
+        if (member == null) {
+            throw new IOException("the resource " + name + " is not started");
+        }
+        return member;
+    }
+
+    private Inspection inspect(ReplicaSet planned) throws IOException, InterruptedException {
+        Environment environment =
+                new NodeEnvironment(node(), paths(), () -> planned, () -> {}, _ -> {});
+        try (DatabaseServer server = Engines.open(environment)) {
+            return server.inspect();
+        }
+    }
+
+    /** Ends the members' threads, and leaves their servers running. */
+    @Override
+    public synchronized void close() {
+        try {
+            for (LocalMember member : members.values()) {
+                member.close();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        members.clear();
+    }
+}

@@ -1,0 +1,24 @@
+package io.aplomb.databases.node;
+
+import io.aplomb.databases.postgresql.PostgresqlServer;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.Environment;
+import java.io.IOException;
+
+/** The implementations of the engines. */
+final class Engines {
+    private Engines() {}
+
+    /**
+     * Locates the local server of a set.
+     *
+     * @throws IOException if it is not installed
+     */
+    static DatabaseServer open(Environment environment) throws IOException, InterruptedException {
+        return switch (environment.settings().engine()) {
+            case POSTGRESQL -> PostgresqlServer.open(environment);
+            case MARIADB, MYSQL, GALERA ->
+                    throw new IOException("this version supports only the engine postgresql");
+        };
+    }
+}

@@ -1,0 +1,228 @@
+package io.aplomb.databases.node;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.failover.RefusedException;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.Health;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This node's member of a replica set, from the start of its cluster resource to the stop.
+ * Thread-safe.
+ *
+ * <p>It has three threads, so that none waits for another's blocking call. The {@link Worker} acts
+ * on the server. The observer commits the consequences of lost nodes and of timeouts. The prober
+ * writes the heartbeat, and kills a server that hangs.
+ */
+final class LocalMember {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalMember.class);
+    private static final long OBSERVER_INTERVAL_MS = 500;
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
+
+    /** A single timeout could be due to a pause of the daemon itself. */
+    private static final int TIMEOUTS_OF_A_HANG = 2;
+
+    /** Time that transactions get when a switchover is not an administrator's own command. */
+    private static final long AUTOMATIC_DRAIN_MS = 5_000;
+
+    private static final Duration SWITCHOVER_LIMIT = Duration.ofSeconds(20);
+    private static final Duration JOIN_LIMIT = Duration.ofSeconds(10);
+    private static final long POLL_MS = 10;
+
+    private final ClusterNode node;
+    private final SetStore store;
+    private final long session;
+    private final DatabaseServer server;
+    private final Worker worker;
+    private final Semaphore workerWakeUps = new Semaphore(0);
+    private final Semaphore observerWakeUps = new Semaphore(0);
+    private final List<Thread> threads;
+    private volatile boolean closed;
+
+    /**
+     * Locates the server, without starting anything.
+     *
+     * @throws IOException if the server is not installed
+     */
+    LocalMember(ClusterNode node, AgentPaths paths, String name, long session)
+            throws IOException, InterruptedException {
+        this.node = node;
+        this.store = new SetStore(node, name);
+        this.session = session;
+        NodeEnvironment environment =
+                new NodeEnvironment(
+                        node, paths, store::set, workerWakeUps::release, this::tryCommit);
+        this.server = Engines.open(environment);
+        this.worker = new Worker(node, store, environment, server, session, workerWakeUps);
+        Thread.Builder builder = Thread.ofPlatform().daemon();
+        this.threads =
+                List.of(
+                        builder.name("db-" + name).unstarted(worker::run),
+                        builder.name("db-" + name + "-observer").unstarted(this::observe),
+                        builder.name("db-" + name + "-probe").unstarted(this::probe));
+    }
+
+    void start() {
+        threads.forEach(Thread::start);
+    }
+
+    long session() {
+        return session;
+    }
+
+    ServerStatus status() {
+        return worker.status();
+    }
+
+    void prepareHandOver() throws IOException, InterruptedException {
+        server.prepareHandOver();
+    }
+
+    /** Notes that the cluster's state has changed. It does not block. */
+    void wake() {
+        observerWakeUps.release();
+    }
+
+    private void observe() {
+        ReplicaSet known = null;
+        try {
+            while (!closed) {
+                ReplicaSet set = store.set();
+                if (!set.equals(known)) {
+                    known = set;
+                    worker.cancelOutdatedStep();
+                    workerWakeUps.release();
+                }
+
+                tryCommit(new Change.Advance());
+                boolean _ = observerWakeUps.tryAcquire(OBSERVER_INTERVAL_MS, TimeUnit.MILLISECONDS);
+                int _ = observerWakeUps.drainPermits();
+            }
+        } catch (InterruptedException _) {
+            // The member is closed.
+        }
+    }
+
+    private void probe() {
+        int timeouts = 0;
+        try {
+            while (!closed) {
+                Thread.sleep(PROBE_INTERVAL);
+                ReplicaSet set = store.set();
+                long stepCount = worker.stepCount();
+                Duration hangLimit = set.settings().duration(Option.HANG_TIMEOUT);
+                Health health =
+                        server.probe(
+                                hangLimit.dividedBy(TIMEOUTS_OF_A_HANG),
+                                set.settings().duration(Option.REPLICA_TIMEOUT));
+                worker.probed(stepCount, health == Health.UNACKNOWLEDGED);
+                boolean managed = !store.isPaused() && !store.isPausedOn(node.self());
+                timeouts = health == Health.UNRESPONSIVE && managed ? timeouts + 1 : 0;
+                if (timeouts >= TIMEOUTS_OF_A_HANG) {
+                    timeouts = 0;
+                    killHungServer(
+                            "its server has not responded for %d s"
+                                    .formatted(hangLimit.toSeconds()));
+                } else if (health == Health.DISK_FULL && hasReplicaWithoutProblem(set)) {
+                    tryCommit(new Change.Switchover("", AUTOMATIC_DRAIN_MS, true));
+                }
+            }
+        } catch (InterruptedException _) {
+            // The member is closed.
+        }
+    }
+
+    private boolean hasReplicaWithoutProblem(ReplicaSet set) {
+        return set.primary().equals(node.self())
+                && set.replicas().stream()
+                        .filter(
+                                each ->
+                                        each.tags().promotable()
+                                                && each.state() == Member.State.STREAMING)
+                        .anyMatch(each -> each.status().problem().isEmpty());
+    }
+
+    private void killHungServer(String reason) throws InterruptedException {
+        try {
+            server.kill();
+        } catch (IOException blocked) {
+            LOG.warn("{}: {}", store.set().name(), blocked.getMessage());
+        }
+        ReplicaSet set = store.set();
+        LOG.warn("{}: killed, because {}", set.name(), reason);
+        tryCommit(
+                set.primary().equals(node.self())
+                        ? new Change.PrimaryFailed(set.epoch(), reason)
+                        : new Change.Report(
+                                node.self(), set.epoch(), Member.State.STOPPED, reason));
+        worker.cancelStep();
+    }
+
+    /** Commits a change whose failure needs no handling, because it is repeated or optional. */
+    private void tryCommit(Change change) throws InterruptedException {
+        try {
+            boolean _ = store.commit(change);
+        } catch (IOException | RefusedException failed) {
+            LOG.debug("{}: cannot commit {}: {}", store.set().name(), change, failed.getMessage());
+        }
+    }
+
+    /**
+     * Stops the server. A primary first hands over, and a replica first tells the primary not to
+     * wait for it. Without a lease, the server is killed at once.
+     */
+    void stop() throws IOException, InterruptedException {
+        boolean orderly = node.view().leaseLeftMs() > 0 && node.view().hasQuorum();
+        if (orderly && isPrimary()) {
+            handOver();
+        }
+        close();
+        if (orderly && !isPrimary()) {
+            tryCommit(new Change.Left(node.self()));
+        }
+        if (node.view().leaseLeftMs() > 0) {
+            server.stop();
+        }
+        server.kill();
+        server.close();
+        if (orderly) {
+            tryCommit(new Change.Left(node.self()));
+        }
+    }
+
+    private boolean isPrimary() {
+        return store.set().primary().equals(node.self());
+    }
+
+    private void handOver() throws InterruptedException {
+        tryCommit(new Change.Switchover("", AUTOMATIC_DRAIN_MS, true));
+        long deadlineNs = System.nanoTime() + SWITCHOVER_LIMIT.toNanos();
+        while (store.set().phase() instanceof Phase.SwitchingOver
+                && System.nanoTime() - deadlineNs < 0) {
+            Thread.sleep(POLL_MS);
+        }
+    }
+
+    /** Ends the threads, and leaves the server running. */
+    void close() throws InterruptedException {
+        closed = true;
+        worker.close();
+        threads.forEach(Thread::interrupt);
+        if (threads.getFirst().isAlive() && !threads.getFirst().join(JOIN_LIMIT)) {
+            LOG.warn("{}: a step is still running", store.set().name());
+        }
+        server.close();
+    }
+}

@@ -1,0 +1,48 @@
+package io.aplomb.databases.node;
+
+import com.google.protobuf.ByteString;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.ReplicaSetCodec;
+import io.aplomb.databases.server.Inspection;
+import io.aplomb.host.control.PlatformJson;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.List;
+
+/** A client of the {@link Databases} of any machine. Thread-safe; its calls block. */
+public record MemberClient(Transport transport) {
+    static final String STATUS = "status";
+    static final String INSPECT = "inspect";
+    static final String PREPARE = "prepare";
+
+    /** The daemon's authenticated channel to the machines of the cluster, including itself. */
+    public interface Transport {
+        /** Sends a request whose first element names a service, and returns the response. */
+        String call(String machine, List<String> request) throws IOException;
+    }
+
+    /** Returns the live state of a node's server. */
+    public ServerStatus status(String node, String set) throws IOException {
+        return PlatformJson.read(call(node, STATUS, set), ServerStatus.class);
+    }
+
+    /** Examines a node's installation for a set that need not exist yet. */
+    public Inspection inspect(String node, ReplicaSet set) throws IOException {
+        String encoded =
+                Base64.getEncoder().encodeToString(ReplicaSetCodec.encode(set).toByteArray());
+        return PlatformJson.read(call(node, INSPECT, encoded), Inspection.class);
+    }
+
+    /** Has the primary do the work that would otherwise prolong a switchover. */
+    public void prepareHandOver(String node, String set) throws IOException {
+        String _ = call(node, PREPARE, set);
+    }
+
+    static ReplicaSet decode(String encoded) {
+        return ReplicaSetCodec.decode(ByteString.copyFrom(Base64.getDecoder().decode(encoded)));
+    }
+
+    private String call(String node, String operation, String argument) throws IOException {
+        return transport.call(node, List.of(Databases.SERVICE, operation, argument));
+    }
+}

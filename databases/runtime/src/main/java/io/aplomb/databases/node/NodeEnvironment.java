@@ -1,0 +1,97 @@
+package io.aplomb.databases.node;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.cluster.secret.SecretSource;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.ServerProcesses;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.function.Supplier;
+
+/** The {@link Environment} of a server on a running cluster node. Thread-safe. */
+final class NodeEnvironment implements Environment {
+    private final ClusterNode node;
+    private final AgentPaths paths;
+    private final Supplier<ReplicaSet> set;
+    private final ServerProcesses processes;
+    private final Reports reports;
+    private volatile String progress = "";
+
+    /** The receiver of the changes that an engine reports in the middle of a step. */
+    interface Reports {
+        void commit(Change change) throws InterruptedException;
+    }
+
+    NodeEnvironment(
+            ClusterNode node,
+            AgentPaths paths,
+            Supplier<ReplicaSet> set,
+            Runnable onExit,
+            Reports reports) {
+        this.node = node;
+        this.paths = paths;
+        this.set = set;
+        this.processes = new ServerProcesses(set.get().name(), paths, onExit);
+        this.reports = reports;
+    }
+
+    @Override
+    public String node() {
+        return node.self();
+    }
+
+    @Override
+    public ReplicaSet set() {
+        return set.get();
+    }
+
+    /** A member that has been removed from the cluster gets an address that matches nothing. */
+    @Override
+    public String address(String name) {
+        return node.state()
+                .membership()
+                .find(name)
+                .map(member -> member.addresses().getFirst())
+                .orElse("0.0.0.0");
+    }
+
+    @Override
+    public String secret(String name) throws IOException {
+        return SecretSource.of(node::state, paths.state()).value(name);
+    }
+
+    @Override
+    public ServerProcesses processes() {
+        return processes;
+    }
+
+    /** The server's account can read this key, so it is not the one that identifies the machine. */
+    @Override
+    public HostIdentity certificate() throws IOException {
+        return HostIdentity.of(Files.createDirectories(paths.state().resolve("databases")));
+    }
+
+    @Override
+    public void progress(String description) {
+        progress = description;
+    }
+
+    String progress() {
+        return progress;
+    }
+
+    @Override
+    public void rebuilding() throws InterruptedException {
+        reports.commit(new Change.Report(node(), set().epoch(), Member.State.JOINING, ""));
+    }
+
+    @Override
+    public void diverged(String description) throws InterruptedException {
+        reports.commit(new Change.Diverged(node(), description));
+    }
+}

@@ -1,0 +1,183 @@
+package io.aplomb.databases.node;
+
+import io.aplomb.api.route.Route;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.controller.Reply;
+import io.aplomb.cluster.controller.ResourceState;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.schedule.ManagedResources;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.failover.Facts;
+import io.aplomb.databases.failover.RefusedException;
+import io.aplomb.databases.failover.Transitions;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.ReplicaSetCodec;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** The committed state of one replica set, in the cluster's store. Thread-safe. */
+public final class SetStore {
+    /** Each refusal means that another node has committed, so few attempts are needed. */
+    private static final int MAX_ATTEMPTS = 50;
+
+    /** Longer than the store needs to elect a leader, after which it fails the command itself. */
+    private static final Duration COMMIT_LIMIT = Duration.ofSeconds(30);
+
+    private final ClusterNode node;
+    private final String name;
+
+    // The following fields are guarded by this.
+    private @Nullable Decoded decoded;
+    private @Nullable Maintenance maintenance;
+    private long phaseSinceNs;
+
+    private record Decoded(ResourceState stored, ReplicaSet set) {}
+
+    private record Maintenance(Element configuration, ManagedResources resources) {}
+
+    /** Creates the view of a set that exists, or is about to be {@linkplain #create created}. */
+    public SetStore(ClusterNode node, String name) {
+        this.node = node;
+        this.name = name;
+    }
+
+    /** Returns the names of the sets that have a resource in the configuration. */
+    public static List<String> names(ClusterState state) {
+        return state.configuration().childOrEmpty("resources").children().stream()
+                .flatMap(clone -> clone.children("primitive").stream())
+                .filter(each -> "aplomb".equals(each.attribute("class")))
+                .filter(each -> DatabaseAgent.TYPE.equals(each.attribute("type")))
+                .map(Element::id)
+                .filter(state.resourceStates()::containsKey)
+                .toList();
+    }
+
+    /** Returns the set as this node has last applied it. */
+    public synchronized ReplicaSet set() {
+        return current(node.state()).set();
+    }
+
+    private synchronized Decoded current(ClusterState state) {
+        ResourceState stored = Objects.requireNonNull(state.resourceStates().get(name), name);
+        Decoded known = decoded;
+        if (known != null && known.stored().equals(stored)) {
+            return known;
+        }
+        Decoded fresh = new Decoded(stored, ReplicaSetCodec.decode(stored.value()));
+        if (known == null || !Term.of(known.set()).equals(Term.of(fresh.set()))) {
+            phaseSinceNs = System.nanoTime();
+        }
+        decoded = fresh;
+        return fresh;
+    }
+
+    /** Returns whether nothing may happen automatically in the whole set. */
+    public synchronized boolean isPaused() {
+        return isPausedOn(set().primary());
+    }
+
+    /** Returns whether the set's resource, or a node, is in maintenance. */
+    synchronized boolean isPausedOn(String member) {
+        ClusterState state = node.state();
+        Maintenance known = maintenance;
+        if (known == null || !known.configuration().equals(state.configuration())) {
+            OffsetDateTime now = OffsetDateTime.now(ZoneOffset.UTC);
+            known =
+                    new Maintenance(
+                            state.configuration(), ManagedResources.of(state.cib(), "", now));
+            maintenance = known;
+        }
+        return known.resources().unmanaged().contains(name)
+                || known.resources().nodesInMaintenance().contains(member);
+    }
+
+    /** Commits a new set. It replaces the state of a set whose resource was deleted. */
+    public void create(ReplicaSet set) throws IOException, InterruptedException {
+        ResourceState known = node.state().resourceStates().get(name);
+        if (submit(known == null ? 0 : known.version(), set) instanceof Reply.Refused refused) {
+            throw new IOException(refused.reason());
+        }
+    }
+
+    /**
+     * Commits a change and its consequences, unless they leave the set as it is.
+     *
+     * @return whether the set has changed
+     * @throws IOException if the outcome is unknown
+     */
+    public boolean commit(Change change)
+            throws RefusedException, IOException, InterruptedException {
+        return commit(change, false);
+    }
+
+    /** Commits even without a change, so that no delayed command of this node can succeed later. */
+    void commitAlways(Change change) throws RefusedException, IOException, InterruptedException {
+        boolean _ = commit(change, true);
+    }
+
+    private boolean commit(Change change, boolean always)
+            throws RefusedException, IOException, InterruptedException {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            Decoded known;
+            ReplicaSet next;
+            synchronized (this) {
+                ClusterState state = node.state();
+                known = current(state);
+                next = Transitions.apply(known.set(), change, facts(state, known.set()));
+            }
+            if (!always && next.equals(known.set())) {
+                return false;
+            }
+            if (submit(known.stored().version(), next) instanceof Reply.Accepted) {
+                return true;
+            }
+        }
+        throw new IOException("the state of " + name + " keeps changing");
+    }
+
+    private synchronized Facts facts(ClusterState state, ReplicaSet set) {
+        Map<String, Long> sessions = new HashMap<>();
+        for (Member member : set.members()) {
+            if (state.isUp(member.node())) {
+                sessions.put(member.node(), state.sessionId(member.node()));
+            }
+        }
+        long ageMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - phaseSinceNs);
+        return new Facts(sessions, isPausedOn(set.primary()), System.currentTimeMillis(), ageMs);
+    }
+
+    private Reply submit(long version, ReplicaSet set) throws IOException, InterruptedException {
+        Map<String, Route.Role> roles = set.roles();
+        ResourceState state =
+                new ResourceState(
+                        version + 1,
+                        ReplicaSetCodec.encode(set),
+                        set.primary(),
+                        roles.containsKey(set.primary()),
+                        roles.keySet().stream()
+                                .filter(each -> !each.equals(set.primary()))
+                                .toList());
+        try {
+            return node.submit(new Command.SetResourceState(name, state))
+                    .get(COMMIT_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException failed) {
+            throw new IOException(
+                    Objects.requireNonNullElse(failed.getCause(), failed).getMessage(), failed);
+        } catch (TimeoutException late) {
+            throw new IOException("the cluster did not respond in time", late);
+        }
+    }
+}

@@ -1,0 +1,238 @@
+package io.aplomb.databases.node;
+
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.failover.NodePlanner;
+import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.failover.RefusedException;
+import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.server.DatabaseServer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The loop that observes the local server and performs the steps of a {@link NodePlanner}. {@link
+ * #run} is for one thread; the other methods are thread-safe.
+ */
+final class Worker {
+    private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+
+    /** The interval between observations while nothing happens. */
+    private static final long IDLE_MS = 250;
+
+    /** The planner looks at the voters again after this time. */
+    private static final Duration REPLICATION_WAIT = Duration.ofSeconds(1);
+
+    private final ClusterNode node;
+    private final SetStore store;
+    private final NodeEnvironment environment;
+    private final DatabaseServer server;
+    private final long session;
+    private final NodePlanner planner;
+    private final Semaphore wakeUps;
+
+    /** Counts the steps on the server, each of which makes an earlier probe's result outdated. */
+    private final AtomicLong steps = new AtomicLong();
+
+    private volatile long stalledAtStep = -1;
+    private volatile Observation observation = new Observation.Unavailable("not yet observed");
+    private volatile boolean closed;
+
+    /** Whether an earlier commit of this node may still take effect. */
+    private boolean uncertain = true;
+
+    /** The thread and the term of the step on the server that is running. Guarded by this. */
+    private @Nullable Thread busyThread;
+
+    private @Nullable Term busyTerm;
+
+    Worker(
+            ClusterNode node,
+            SetStore store,
+            NodeEnvironment environment,
+            DatabaseServer server,
+            long session,
+            Semaphore wakeUps) {
+        this.node = node;
+        this.store = store;
+        this.environment = environment;
+        this.server = server;
+        this.session = session;
+        this.planner = new NodePlanner(node.self());
+        this.wakeUps = wakeUps;
+    }
+
+    /** Runs until {@link #close}. */
+    void run() {
+        while (!closed) {
+            try {
+                if (!advance()) {
+                    boolean _ = wakeUps.tryAcquire(IDLE_MS, TimeUnit.MILLISECONDS);
+                }
+                int _ = wakeUps.drainPermits();
+            } catch (InterruptedException _) {
+                uncertain = true;
+            } catch (RuntimeException defect) {
+                LOG.error("{}: internal error", store.set().name(), defect);
+                uncertain = true;
+                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+            }
+        }
+    }
+
+    /** Performs one step, and returns whether the next one may be due at once. */
+    private boolean advance() throws InterruptedException {
+        Observation observed = server.observe();
+        Observation before = observation;
+        observation = observed;
+        try {
+            if (uncertain) {
+                store.commitAlways(new Change.Started(node.self(), session));
+                uncertain = false;
+                return true;
+            }
+            if (store.isPaused() || store.isPausedOn(node.self())) {
+                return false;
+            }
+            if (observed instanceof Observation.Stopped && !before.equals(observed)) {
+                server.kill(); // the main process may have left others that still serve clients
+            }
+            ReplicaSet set = store.set();
+            boolean stalled = stalledAtStep == steps.get();
+            return perform(planner.next(set, observed, stalled, nowMs()), set);
+        } catch (IOException | RefusedException failed) {
+            LOG.debug("{}: cannot commit: {}", store.set().name(), failed.getMessage());
+            uncertain = true;
+            return false;
+        }
+    }
+
+    /** Returns whether anything was done. An exception means that a commit has failed. */
+    private boolean perform(Step step, ReplicaSet set)
+            throws IOException, RefusedException, InterruptedException {
+        if (step instanceof Step.Commit(Change change)) {
+            return store.commit(change);
+        }
+        if (step instanceof Step.Wait || node.view().leaseLeftMs() <= 0) {
+            return false;
+        }
+        Optional<Change> result;
+        long startMs = nowMs();
+        try {
+            begin(Term.of(set));
+            result = execute(step, set);
+        } catch (IOException failed) {
+            if (end()) {
+                LOG.warn("{}: {} failed: {}", set.name(), step, failed.getMessage());
+                planner.failed(step, String.valueOf(failed.getMessage()), nowMs());
+            }
+            return !(step instanceof Step.Kill);
+        } finally {
+            boolean _ = end();
+        }
+        if (!(step instanceof Step.CommitWhenReplicated)) {
+            LOG.info("{}: {} took {} ms", set.name(), step, nowMs() - startMs);
+            long _ = steps.incrementAndGet();
+        }
+        planner.succeeded(step, nowMs());
+        if (result.isPresent()) {
+            boolean _ = store.commit(result.get());
+        }
+        return true;
+    }
+
+    /** Performs a step on the server, and returns the change that reports its result. */
+    private Optional<Change> execute(Step step, ReplicaSet set)
+            throws IOException, InterruptedException {
+        Change result = null;
+        switch (step) {
+            case Step.Wait _, Step.Commit _ -> throw new IllegalArgumentException(step.toString());
+            case Step.CommitWhenReplicated(Change change) ->
+                    result = server.awaitReplication(REPLICATION_WAIT) ? change : null;
+            case Step.Initialize _ -> result = new Change.Initialized(server.initialize());
+            case Step.Freeze(long epoch) ->
+                    result = new Change.Frozen(node.self(), epoch, server.freeze());
+            case Step.Promote(long epoch, Quorum quorum) ->
+                    server.promote(epoch, quorum, set.voters().floor());
+            case Step.SetQuorum(Quorum quorum) -> server.setQuorum(quorum);
+            case Step.HandOver it ->
+                    result = new Change.HandedOver(it.epoch(), server.handOver(it.switchover()));
+            case Step.Follow follow -> {
+                if (follow.request() == Member.Request.RESTART) {
+                    server.stop();
+                }
+                server.follow(follow);
+            }
+            case Step.Kill _ -> server.kill();
+        }
+        return Optional.ofNullable(result);
+    }
+
+    private synchronized void begin(Term term) throws InterruptedException {
+        if (closed || !term.equals(Term.of(store.set()))) {
+            throw new InterruptedException();
+        }
+        busyThread = Thread.currentThread();
+        busyTerm = term;
+    }
+
+    /** Ends a step, and returns whether it has run without being cancelled. */
+    private synchronized boolean end() {
+        boolean uninterrupted = busyThread != null;
+        busyThread = null;
+        busyTerm = null;
+        environment.progress("");
+        boolean _ = Thread.interrupted();
+        return uninterrupted;
+    }
+
+    /** Cancels a step that the latest state has made pointless. */
+    synchronized void cancelOutdatedStep() {
+        if (busyTerm != null && !busyTerm.equals(Term.of(store.set()))) {
+            cancelStep();
+        }
+    }
+
+    synchronized void cancelStep() {
+        if (busyThread != null) {
+            busyThread.interrupt();
+            busyThread = null;
+        }
+    }
+
+    /** Returns a number that identifies the present configuration of the server. */
+    long stepCount() {
+        return steps.get();
+    }
+
+    /** Records the result of a probe that began at a {@link #stepCount}. */
+    void probed(long stepCount, boolean stalled) {
+        stalledAtStep = stalled ? stepCount : -1;
+    }
+
+    ServerStatus status() {
+        return ServerStatus.of(observation, environment.progress());
+    }
+
+    /** Makes {@link #run} return soon. */
+    void close() {
+        closed = true;
+        cancelStep();
+        wakeUps.release();
+    }
+
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+}

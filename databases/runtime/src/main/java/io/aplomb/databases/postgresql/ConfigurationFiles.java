@@ -1,0 +1,166 @@
+package io.aplomb.databases.postgresql;
+
+import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.host.security.Pem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Aplomb's part of the server's configuration: parameters in postgresql.auto.conf, a marked block
+ * in pg_hba.conf and in pg_ident.conf, the password file and the certificate. Not thread-safe.
+ */
+final class ConfigurationFiles {
+    /** The file with the replication password, relative to the data directory. */
+    static final String PASSWORD_FILE = "aplomb.pgpass";
+
+    private static final String CERTIFICATE_FILE = "aplomb.pem";
+    private static final String BEGIN = "# Begin of the lines that Aplomb maintains\n";
+    private static final String END = "# End of the lines that Aplomb maintains\n";
+
+    private final Environment environment;
+    private final Installation installation;
+    private final Account account;
+    private final Path automatic;
+
+    ConfigurationFiles(Environment environment, Installation installation) {
+        this.environment = environment;
+        this.installation = installation;
+        this.account = installation.account();
+        this.automatic = installation.data().resolve("postgresql.auto.conf");
+    }
+
+    /**
+     * Writes everything that does not depend on the server's role.
+     *
+     * @param bootstrap whether the daemon may also connect as {@code postgres}, to create its roles
+     */
+    void install(boolean bootstrap) throws IOException, InterruptedException {
+        String password = environment.secret(environment.settings().replicationSecret());
+        account.write(
+                installation.data().resolve(PASSWORD_FILE),
+                "*:*:*:%s:%s\n".formatted(Session.REPLICATION, password));
+        Map<String, String> parameters = fixedParameters();
+        if (account.read(automatic).contains(CERTIFICATE_FILE)
+                || installation.configured("ssl").equals("off")) {
+            writeCertificate();
+            parameters.putAll(
+                    Map.of(
+                            "ssl",
+                            "on",
+                            "ssl_cert_file",
+                            CERTIFICATE_FILE,
+                            "ssl_key_file",
+                            CERTIFICATE_FILE));
+        }
+        set(parameters);
+        String users = bootstrap ? Session.MONITOR + ",postgres" : Session.MONITOR;
+        replaceBlock(Path.of(installation.configured("hba_file")), accessRules(users));
+        String daemon = System.getProperty("user.name");
+        replaceBlock(
+                Path.of(installation.configured("ident_file")),
+                "aplomb %s %s\naplomb %s postgres\n".formatted(daemon, Session.MONITOR, daemon));
+        Path startMode = installation.configuration().resolveSibling("start.conf");
+        if (Files.exists(startMode)) {
+            account.write(startMode, "# Aplomb starts and stops this server.\nmanual\n");
+            String _ = account.run("chmod", "644", startMode.toString());
+        }
+    }
+
+    private Map<String, String> fixedParameters() {
+        Settings settings = environment.settings();
+        boolean all = settings.text(Option.LISTEN).equals("all");
+        Map<String, String> parameters = new TreeMap<>();
+        parameters.put("listen_addresses", all ? "*" : environment.address(environment.node()));
+        parameters.put("port", Integer.toString(settings.port()));
+        parameters.put("hot_standby", "on");
+        parameters.put("fsync", "on");
+        parameters.put("synchronous_commit", "on");
+        parameters.put("wal_log_hints", "on"); // for pg_rewind
+        parameters.put("restart_after_crash", "off"); // a failover is faster than a recovery
+        parameters.put("recovery_target_timeline", "latest");
+        parameters.put("max_slot_wal_keep_size", settings.text(Option.MAX_RETAINED_LOG) + "MB");
+        // A promoted standby has had no slots, and must still have the log for the others.
+        int keptMb = Math.min(settings.number(Option.MAX_RETAINED_LOG), 128);
+        parameters.put("wal_keep_size", keptMb + "MB");
+        parameters.put("wal_retrieve_retry_interval", "500ms");
+        parameters.put("wal_receiver_timeout", "10s");
+        parameters.put("wal_sender_timeout", "10s");
+        return parameters;
+    }
+
+    private void writeCertificate() throws IOException, InterruptedException {
+        HostIdentity identity = environment.certificate();
+        try {
+            account.write(
+                    installation.data().resolve(CERTIFICATE_FILE),
+                    Pem.of(identity.certificate()) + Pem.of(identity.key()));
+        } catch (GeneralSecurityException unusable) {
+            throw new IOException(
+                    "the certificate is unusable: " + unusable.getMessage(), unusable);
+        }
+    }
+
+    private String accessRules(String localUsers) {
+        StringBuilder rules = new StringBuilder();
+        rules.append("local postgres %s peer map=aplomb\n".formatted(localUsers));
+        Set<String> sources = new TreeSet<>();
+        for (Member member : environment.set().members()) {
+            String address = environment.address(member.node());
+            // Connections to any loopback address come from the first one.
+            sources.add(address.startsWith("127.") ? "127.0.0.1" : address);
+        }
+        for (String address : sources) {
+            rules.append(
+                    "hostssl replication,postgres %s %s/%d scram-sha-256\n"
+                            .formatted(
+                                    Session.REPLICATION,
+                                    address,
+                                    address.contains(":") ? 128 : 32));
+        }
+        Settings settings = environment.settings();
+        if (!settings.text(Option.DATABASE).isEmpty()) {
+            rules.append(
+                    "host \"%s\" \"%s\" all scram-sha-256\n"
+                            .formatted(settings.text(Option.DATABASE), settings.user()));
+        }
+        return rules.toString();
+    }
+
+    /** The block comes first, because the server uses the first line that matches. */
+    private void replaceBlock(Path file, String lines) throws IOException, InterruptedException {
+        String known = account.read(file);
+        String others =
+                known.replaceFirst("(?s)" + Pattern.quote(BEGIN) + ".*?" + Pattern.quote(END), "");
+        String wanted = BEGIN + lines + END + others;
+        if (!wanted.equals(known)) {
+            account.write(file, wanted);
+        }
+    }
+
+    /** Sets parameters as ALTER SYSTEM does, without the server. */
+    void set(Map<String, String> parameters) throws IOException, InterruptedException {
+        String known = account.read(automatic);
+        StringBuilder text = new StringBuilder();
+        known.lines()
+                .filter(line -> !parameters.containsKey(line.strip().split("[\\s=]", 2)[0]))
+                .forEach(line -> text.append(line).append('\n'));
+        new TreeMap<>(parameters)
+                .forEach((name, value) -> text.append("%s = '%s'\n".formatted(name, value)));
+        if (!Set.copyOf(known.lines().toList())
+                .equals(Set.copyOf(text.toString().lines().toList()))) {
+            account.write(automatic, text.toString());
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package io.aplomb.databases.postgresql;
+
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.Inspection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The inspection of a node, and the preparation of the first primary. Not thread-safe. */
+final class Initializer {
+    private static final String SUPERUSER = "postgres";
+
+    /** The functions that pg_rewind and {@link SqlBaseBackup} call on the primary. */
+    private static final String GRANTED_FUNCTIONS =
+            "'pg_ls_dir', 'pg_stat_file', 'pg_read_binary_file', 'pg_ls_waldir',"
+                    + " 'pg_backup_start', 'pg_backup_stop'";
+
+    private final Environment environment;
+    private final Instance instance;
+    private final Installation installation;
+    private final DataDirectory data;
+
+    Initializer(Environment environment, Instance instance) {
+        this.environment = environment;
+        this.instance = instance;
+        this.installation = instance.installation();
+        this.data = instance.data();
+    }
+
+    Inspection inspect() throws IOException, InterruptedException {
+        List<String> errors = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        String identity = data.identity();
+        Path parent = Objects.requireNonNull(installation.data().getParent());
+        if (Files.exists(installation.data())
+                && !Files.getAttribute(installation.data(), "unix:dev")
+                        .equals(Files.getAttribute(parent, "unix:dev"))) {
+            errors.add(
+                    "%s is a mount point, so a clone cannot replace it; use a directory below it"
+                            .formatted(installation.data()));
+        }
+        if (!identity.isEmpty()) {
+            diagnose(errors, warnings);
+        }
+        Inspection.Role running =
+                data.isStandby() ? Inspection.Role.REPLICA : Inspection.Role.PRIMARY;
+        return new Inspection(
+                Integer.toString(installation.version()),
+                installation.data().toString(),
+                identity,
+                data.hasUserData(),
+                data.postmaster().isPresent() ? running : Inspection.Role.STOPPED,
+                errors,
+                warnings);
+    }
+
+    private void diagnose(List<String> errors, List<String> warnings)
+            throws IOException, InterruptedException {
+        if (installation.configured("wal_level").equals("minimal")) {
+            errors.add("wal_level = minimal allows no replication; set it to replica");
+        }
+        if (installation.configured("max_replication_slots").equals("0")) {
+            errors.add("max_replication_slots is 0; set it to 10");
+        }
+        Path rules = Path.of(installation.configured("hba_file"));
+        if (installation
+                .account()
+                .read(rules)
+                .lines()
+                .anyMatch(line -> line.matches("[^#]*\\smd5\\b.*"))) {
+            warnings.add(
+                    "%s has the method md5, which is deprecated; replace it by scram-sha-256"
+                            .formatted(rules));
+        }
+        if (installation.account().switched()
+                && data.postmaster().isPresent()
+                && !Files.exists(installation.configuration().resolveSibling("start.conf"))) {
+            warnings.add("Aplomb will start the server from now on; disable its systemd unit");
+        }
+    }
+
+    String initialize() throws IOException, InterruptedException {
+        if (data.isEmpty()) {
+            createCluster();
+        }
+        if (data.identity().isEmpty() || data.isStandby()) {
+            throw new IOException(installation.data() + " does not hold the data of a primary");
+        }
+        instance.install(true);
+        if (instance.isRunning()) {
+            instance.awaitConnection(SUPERUSER);
+        } else {
+            instance.start(Instance.DETACHED, Quorum.NONE, SUPERUSER);
+        }
+        boolean restarts;
+        try (Session session = instance.connect(SUPERUSER, Session.TIMEOUT.multipliedBy(12))) {
+            // The statements contain passwords.
+            session.execute("SET log_statement = none; SET log_min_error_statement = panic");
+            session.execute("SET log_min_duration_statement = -1");
+            session.execute("SET password_encryption = 'scram-sha-256'");
+            createRoles(session);
+            createApplication(session);
+            restarts = needsRestart(session);
+        }
+        instance.install(false);
+        if (restarts) {
+            instance.stop();
+        }
+        return data.identity();
+    }
+
+    /** A primary that has replicas is in use, and works without the new parameters. */
+    private static boolean needsRestart(Session session) throws IOException {
+        return session.holds("NOT EXISTS (SELECT FROM pg_stat_replication)");
+    }
+
+    private void createCluster() throws IOException, InterruptedException {
+        Account account = installation.account();
+        account.createDirectory(Objects.requireNonNull(installation.data().getParent()));
+        account.createDirectory(installation.data());
+        environment.progress("creating the data directory");
+        List<String> initdb =
+                List.of(
+                        installation.program("initdb"),
+                        "--pgdata=" + installation.data(),
+                        "--username=" + SUPERUSER,
+                        "--encoding=UTF8",
+                        "--data-checksums",
+                        "--auth-local=peer",
+                        "--auth-host=scram-sha-256");
+        String _ = account.run(initdb, Map.of(), "", Instance.LONG_LIMIT);
+        if (account.switched()) {
+            new ConfigurationFiles(environment, installation)
+                    .set(Map.of("unix_socket_directories", "/var/run/postgresql"));
+        }
+    }
+
+    private void createRoles(Session session) throws IOException {
+        String password = environment.secret(environment.settings().replicationSecret());
+        createRole(session, Session.MONITOR, "SUPERUSER LOGIN PASSWORD NULL");
+        createRole(
+                session,
+                Session.REPLICATION,
+                "REPLICATION LOGIN PASSWORD " + Session.literal(password));
+        session.execute(
+                """
+                CREATE SCHEMA IF NOT EXISTS aplomb;
+                CREATE TABLE IF NOT EXISTS aplomb.heartbeat (epoch bigint, timeline integer, at_ms bigint);
+                DELETE FROM aplomb.heartbeat;
+                INSERT INTO aplomb.heartbeat VALUES (0, 0, 0);
+                CREATE OR REPLACE FUNCTION aplomb.checkpoint() RETURNS void
+                    LANGUAGE sql SECURITY DEFINER SET search_path = pg_catalog AS 'CHECKPOINT';
+                REVOKE ALL ON FUNCTION aplomb.checkpoint() FROM PUBLIC;
+                GRANT USAGE ON SCHEMA aplomb TO %1$s;
+                GRANT SELECT ON aplomb.heartbeat TO %1$s;
+                GRANT EXECUTE ON FUNCTION aplomb.checkpoint() TO %1$s
+                """
+                        .formatted(Session.REPLICATION));
+        String functions =
+                session.text(
+                        ("SELECT string_agg(oid::regprocedure::text, ', ') FROM pg_proc WHERE"
+                                        + " pronamespace = 'pg_catalog'::regnamespace AND proname IN (%s)")
+                                .formatted(GRANTED_FUNCTIONS));
+        session.execute(
+                "GRANT EXECUTE ON FUNCTION %s TO %s".formatted(functions, Session.REPLICATION));
+    }
+
+    private static void createRole(Session session, String name, String options)
+            throws IOException {
+        String verb = hasRole(session, name) ? "ALTER" : "CREATE";
+        session.execute("%s ROLE \"%s\" %s".formatted(verb, name, options));
+    }
+
+    private static boolean hasRole(Session session, String name) throws IOException {
+        return session.holds("EXISTS (SELECT FROM pg_roles WHERE rolname = '%s')".formatted(name));
+    }
+
+    /** An existing user keeps its password, because applications may be using it. */
+    private void createApplication(Session session) throws IOException {
+        Settings settings = environment.settings();
+        String database = settings.text(Option.DATABASE);
+        if (database.isEmpty()) {
+            return;
+        }
+        if (!hasRole(session, settings.user())) {
+            String password = environment.secret(settings.text(Option.PASSWORD_SECRET));
+            createRole(session, settings.user(), "LOGIN PASSWORD " + Session.literal(password));
+        }
+        if (!session.holds(
+                "EXISTS (SELECT FROM pg_database WHERE datname = '%s')".formatted(database))) {
+            session.execute(
+                    "CREATE DATABASE \"%s\" OWNER \"%s\"".formatted(database, settings.user()));
+        }
+    }
+}

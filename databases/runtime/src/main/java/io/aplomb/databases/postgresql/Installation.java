@@ -1,0 +1,125 @@
+package io.aplomb.databases.postgresql;
+
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.Environment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The programs and files of the local PostgreSQL server. Immutable.
+ *
+ * @param version the major version
+ * @param configuration the main configuration file, which Debian keeps outside the data directory
+ */
+record Installation(Account account, Path programs, int version, Path data, Path configuration) {
+    /** The first version in which a standby can change its primary without a restart. */
+    private static final int OLDEST_VERSION = 13;
+
+    private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
+    private static final Path DEBIAN_DATA = Path.of("/var/lib/postgresql");
+    private static final Path DEBIAN_CONFIGURATION = Path.of("/etc/postgresql");
+
+    /** Beyond the newest version that is searched for. */
+    private static final int VERSION_LIMIT = 40;
+
+    /**
+     * Locates the server from the settings, or else where the packages of Debian and of the
+     * PostgreSQL project put it.
+     */
+    static Installation find(Environment environment) throws IOException, InterruptedException {
+        Optional<Path> chosen = environment.path(Option.PROGRAM_DIRECTORY);
+        Path programs =
+                chosen.map(Stream::of)
+                        .orElseGet(Installation::usualDirectories)
+                        .filter(each -> Files.isExecutable(each.resolve("postgres")))
+                        .findFirst()
+                        .orElseThrow(() -> notInstalled(chosen));
+        Account account = Account.of("postgres");
+        Matcher text = VERSION.matcher(account.run(programs + "/postgres", "--version"));
+        int version = text.find() ? Integer.parseInt(text.group(1)) : 0;
+        if (version < OLDEST_VERSION) {
+            throw new IOException("PostgreSQL %d or later is required".formatted(OLDEST_VERSION));
+        }
+        Path data = environment.path(Option.DATA_DIRECTORY).orElse(usualData(version));
+        Path configuration =
+                environment.path(Option.CONFIGURATION_FILE).orElse(usualConfiguration(data));
+        return new Installation(account, programs, version, data, configuration);
+    }
+
+    private static IOException notInstalled(Optional<Path> chosen) {
+        return new IOException(
+                chosen.map(directory -> "there is no program " + directory + "/postgres")
+                        .orElse(
+                                "PostgreSQL is not installed; install the package postgresql, or"
+                                        + " specify --program-directory"));
+    }
+
+    private static Stream<Path> usualDirectories() {
+        Stream<String> versioned =
+                IntStream.iterate(VERSION_LIMIT, each -> each > 0, each -> each - 1)
+                        .boxed()
+                        .flatMap(
+                                each ->
+                                        Stream.of(
+                                                "/usr/lib/postgresql/" + each + "/bin",
+                                                "/usr/pgsql-" + each + "/bin"));
+        return Stream.concat(versioned, Stream.of("/usr/local/pgsql/bin", "/usr/bin"))
+                .map(Path::of);
+    }
+
+    private static Path usualData(int version) {
+        Path versioned = Path.of("/var/lib/pgsql/" + version);
+        if (Files.isDirectory(versioned)) {
+            return versioned.resolve("data");
+        }
+        return Files.isDirectory(Path.of("/var/lib/pgsql"))
+                ? Path.of("/var/lib/pgsql/data")
+                : DEBIAN_DATA.resolve(version + "/main");
+    }
+
+    private static Path usualConfiguration(Path data) {
+        if (data.startsWith(DEBIAN_DATA)) {
+            Path debian = DEBIAN_CONFIGURATION.resolve(DEBIAN_DATA.relativize(data));
+            if (Files.exists(debian.resolve("postgresql.conf"))) {
+                return debian.resolve("postgresql.conf");
+            }
+        }
+        return data.resolve("postgresql.conf");
+    }
+
+    /** Returns the path of one of the server's programs. */
+    String program(String name) {
+        return programs.resolve(name).toString();
+    }
+
+    boolean hasProgram(String name) {
+        return Files.isExecutable(programs.resolve(name));
+    }
+
+    /** Returns the command line of the server, with further arguments. */
+    List<String> postgres(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(program("postgres")));
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("-D", data.toString(), "-c", "config_file=" + configuration));
+        return command;
+    }
+
+    /** Returns the value that the configuration files give to a parameter. */
+    String configured(String parameter) throws IOException, InterruptedException {
+        return account.run(postgres("-C", parameter).toArray(String[]::new)).strip();
+    }
+
+    /** Returns a path beside the data directory, which is on the same file system. */
+    Path sibling(String suffix) {
+        return data.resolveSibling(data.getFileName() + "." + suffix);
+    }
+}

@@ -1,0 +1,247 @@
+package io.aplomb.databases.postgresql;
+
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.ServerProcesses;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The local server's process, and the daemon's connection to it. Only {@link #connect}, {@link
+ * #isRunning} and {@link #kill} are thread-safe.
+ */
+final class Instance implements AutoCloseable {
+    /** The limit of work that depends on the size of the database, such as a recovery. */
+    static final Duration LONG_LIMIT = Duration.ofHours(24);
+
+    /** The parameters of a standby that is attached to no primary. */
+    static final Map<String, String> DETACHED = Map.of("primary_conninfo", "");
+
+    private static final int SIGHUP = 1;
+    private static final int SIGINT = 2;
+    private static final Path SYSTEM_SOCKETS = Path.of("/var/run/postgresql");
+
+    /** Time after which a fast shutdown is ended by SIGKILL. */
+    private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(60);
+
+    private final Environment environment;
+    private final Installation installation;
+    private final DataDirectory data;
+    private final ConfigurationFiles files;
+    private final ServerProcesses processes;
+    private @Nullable Session session;
+    private boolean installed;
+
+    Instance(Environment environment, Installation installation) {
+        this.environment = environment;
+        this.installation = installation;
+        this.data = new DataDirectory(installation);
+        this.files = new ConfigurationFiles(environment, installation);
+        this.processes = environment.processes();
+    }
+
+    Installation installation() {
+        return installation;
+    }
+
+    DataDirectory data() {
+        return data;
+    }
+
+    /** Returns whether the server is running, whoever has started it. */
+    boolean isRunning() {
+        if (!processes.isRunning()) {
+            data.postmaster().ifPresent(found -> processes.adopt(found.pid()));
+        }
+        return processes.isRunning();
+    }
+
+    /** Opens a new connection. */
+    Session connect(String user, Duration timeout) throws IOException {
+        DataDirectory.Postmaster postmaster =
+                data.postmaster().orElseThrow(() -> new IOException("the server has no socket"));
+        return Session.local(postmaster.socket(), user, timeout);
+    }
+
+    /** Returns the lasting connection, which is opened if necessary. */
+    Session session() throws IOException {
+        Session known = session;
+        if (known == null || !known.isOpen()) {
+            known = connect(Session.MONITOR, Session.TIMEOUT);
+            session = known;
+        }
+        return known;
+    }
+
+    /** Checks that the data directory is a complete copy of the set's data. */
+    void requireOwnData() throws IOException {
+        String identity = data.identity();
+        if (identity.isEmpty() || Files.exists(incompleteMarker())) {
+            throw new IOException(installation.data() + " has no complete copy of the data");
+        }
+        if (!identity.equals(environment.identity())) {
+            throw foreignData();
+        }
+    }
+
+    IOException foreignData() {
+        return new IOException(
+                "%s holds other data; to replace that: aplomb db clone %s %s"
+                        .formatted(
+                                installation.data(),
+                                environment.settings().name(),
+                                environment.node()));
+    }
+
+    /** Returns the file that exists from the start of a rewind or clone until the result works. */
+    Path incompleteMarker() {
+        return installation.sibling("incomplete");
+    }
+
+    /** Writes the files that do not depend on the role, and has a running server read them. */
+    void install(boolean bootstrap) throws IOException, InterruptedException {
+        files.install(bootstrap);
+        installed = true;
+        if (isRunning()) {
+            processes.signal(SIGHUP);
+        }
+    }
+
+    /** Calls {@link #install} unless this object has done so. */
+    void ensureInstalled() throws IOException, InterruptedException {
+        if (!installed) {
+            install(false);
+        }
+    }
+
+    /** Starts the server as a standby, and waits until it accepts connections. */
+    void startStandby(Map<String, String> upstream) throws IOException, InterruptedException {
+        if (!data.isStandby()) {
+            installation.account().write(data.resolve("standby.signal"), "");
+        }
+        start(upstream, SynchronousStandbys.BLOCKED, Session.MONITOR);
+    }
+
+    /** Starts the server in the role that its data has, and waits until a user can connect. */
+    void start(Map<String, String> upstream, Quorum quorum, String user)
+            throws IOException, InterruptedException {
+        kill();
+        ensureInstalled();
+        Map<String, String> parameters = new HashMap<>(upstream);
+        parameters.put(SynchronousStandbys.PARAMETER, SynchronousStandbys.format(quorum));
+        files.set(parameters);
+        close();
+        processes.start(installation.account(), installation.postgres(socketArguments()));
+        awaitConnection(user);
+    }
+
+    /** Without root, the directory that the packages use for sockets is not writable. */
+    private String[] socketArguments() throws IOException {
+        if (installation.account().switched()) {
+            installation.account().createDirectory(SYSTEM_SOCKETS);
+            Path _ =
+                    Files.setPosixFilePermissions(
+                            SYSTEM_SOCKETS, PosixFilePermissions.fromString("rwxrwxr-x"));
+            return new String[0];
+        }
+        // The path of a socket is limited to 107 bytes, so it cannot be beside the data.
+        Path directory =
+                Path.of("/tmp/aplomb-postgresql-%08x".formatted(installation.data().hashCode()));
+        installation.account().createDirectory(directory);
+        if (!Files.getAttribute(directory, "unix:uid", LinkOption.NOFOLLOW_LINKS)
+                .equals(installation.account().uid())) {
+            throw new IOException(directory + " belongs to another user");
+        }
+        return new String[] {"-k", directory.toString()};
+    }
+
+    /** Waits until a user can connect, which takes as long as the server's recovery. */
+    void awaitConnection(String user) throws IOException, InterruptedException {
+        Poll poll = new Poll(LONG_LIMIT);
+        while (true) {
+            try {
+                connect(user, Session.TIMEOUT).close();
+                return;
+            } catch (IOException refused) {
+                if (!isRunning()) {
+                    throw new IOException("the server has exited: " + lastError(), refused);
+                }
+                if (isPermanent(refused) && poll.elapsed().compareTo(Session.TIMEOUT) > 0) {
+                    throw refused;
+                }
+                environment.progress(
+                        "starting or recovering for %d s".formatted(poll.elapsed().toSeconds()));
+                poll.pauseOrFail("the server has not started");
+            }
+        }
+    }
+
+    /** SQLSTATE class 28 is "invalid authorization specification". */
+    private static boolean isPermanent(IOException refused) {
+        return refused.getCause() instanceof SQLException cause
+                && String.valueOf(cause.getSQLState()).startsWith("28");
+    }
+
+    private String lastError() {
+        return processes.logTail().reversed().stream()
+                .filter(line -> line.contains("FATAL") || line.contains("PANIC"))
+                .filter(line -> !line.contains("the database system is"))
+                .findFirst()
+                .map(line -> line.replaceFirst(".*?(FATAL|PANIC):\\s*", ""))
+                .orElse("see " + processes.log());
+    }
+
+    /** Changes parameters of the running server, and waits until it has read them. */
+    void configure(Map<String, String> parameters) throws IOException, InterruptedException {
+        List<String> conditions = new ArrayList<>();
+        for (Map.Entry<String, String> each : parameters.entrySet()) {
+            String value = Session.literal(each.getValue());
+            String condition = "current_setting('%s') = %s".formatted(each.getKey(), value);
+            if (!session().holds(condition)) {
+                session().execute("ALTER SYSTEM SET %s = %s".formatted(each.getKey(), value));
+                conditions.add(condition);
+            }
+        }
+        if (!conditions.isEmpty()) {
+            processes.signal(SIGHUP);
+            Poll poll = new Poll(Session.TIMEOUT);
+            while (!session().holds(String.join(" AND ", conditions))) {
+                poll.pauseOrFail("the server has not read its configuration; see its log");
+            }
+        }
+    }
+
+    /** Does a fast shutdown, in which a commit that waits for a replica gets no answer. */
+    void stop() throws IOException, InterruptedException {
+        close();
+        if (isRunning()) {
+            processes.signal(SIGINT);
+            boolean _ = processes.awaitExit(SHUTDOWN_LIMIT);
+        }
+        kill();
+    }
+
+    void kill() throws IOException, InterruptedException {
+        if (!processes.kill(data::isServerProcess)) {
+            throw new IOException("the server's processes do not exit; its disk may be hung");
+        }
+    }
+
+    @Override
+    public void close() {
+        if (session != null) {
+            session.close();
+            session = null;
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package io.aplomb.databases.postgresql;
+
+import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.DiskSpace;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.Inspection;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A PostgreSQL server with streaming replication and quorum commit. */
+public final class PostgresqlServer implements DatabaseServer {
+    private static final String STATE =
+            """
+            SELECT pg_is_in_recovery(),
+                   CASE WHEN pg_is_in_recovery()
+                        THEN greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
+                        ELSE pg_current_wal_flush_lsn() END,
+                   (SELECT coalesce(max(at_ms), 0) FROM aplomb.heartbeat),
+                   EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'),
+                   current_setting('synchronous_standby_names'),
+                   (SELECT string_agg(application_name, ',') FROM pg_stat_replication
+                    WHERE state IN ('streaming', 'catchup') AND usename = '%s'),
+                   (SELECT string_agg(slot_name, ', ' ORDER BY slot_name) FROM pg_replication_slots
+                    WHERE slot_type = 'logical')
+            """
+                    .formatted(Session.REPLICATION);
+
+    private final Environment environment;
+    private final Instance instance;
+    private final Standby standby;
+    private final Primary primary;
+
+    private PostgresqlServer(Environment environment, Instance instance) {
+        this.environment = environment;
+        this.instance = instance;
+        this.standby = new Standby(environment, instance);
+        this.primary = new Primary(environment, instance);
+    }
+
+    /**
+     * Locates the local server.
+     *
+     * @throws IOException if it is not installed
+     */
+    public static PostgresqlServer open(Environment environment)
+            throws IOException, InterruptedException {
+        return new PostgresqlServer(
+                environment, new Instance(environment, Installation.find(environment)));
+    }
+
+    @Override
+    public Inspection inspect() throws IOException, InterruptedException {
+        return new Initializer(environment, instance).inspect();
+    }
+
+    @Override
+    public String initialize() throws IOException, InterruptedException {
+        return new Initializer(environment, instance).initialize();
+    }
+
+    @Override
+    public Observation observe() {
+        if (!instance.isRunning()) {
+            instance.close();
+            return new Observation.Stopped();
+        }
+        try {
+            return observation(instance.session().rows(STATE).getFirst());
+        } catch (IOException failed) {
+            return instance.isRunning()
+                    ? new Observation.Unavailable(String.valueOf(failed.getMessage()))
+                    : new Observation.Stopped();
+        }
+    }
+
+    private Observation observation(List<String> row) {
+        long lastWriteMs = Long.parseLong(row.get(2));
+        Position position = Lsn.parse(row.get(1)).toPosition(lastWriteMs);
+        String problem = DiskSpace.of(instance.installation().data()).problem();
+        if (row.getFirst().equals("t")) {
+            long lagMs = Math.max(0, System.currentTimeMillis() - lastWriteMs);
+            return new Observation.Replica(position, row.get(3).equals("t"), lagMs, problem);
+        }
+        if (problem.isEmpty() && !row.get(6).isEmpty()) {
+            problem = "a failover will lose the logical replication slots " + row.get(6);
+        }
+        Set<String> attached = Set.copyOf(List.of(row.get(5).split(",", -1)));
+        return new Observation.Primary(
+                position, SynchronousStandbys.parse(row.get(4)), attached, problem);
+    }
+
+    @Override
+    public Health probe(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
+        if (!instance.isRunning()) {
+            return Health.ALIVE;
+        }
+        try (Session session = instance.connect(Session.MONITOR, hangLimit)) {
+            if (session.holds("pg_is_in_recovery()")) {
+                return Health.ALIVE;
+            }
+            session.execute("UPDATE aplomb.heartbeat SET at_ms = " + System.currentTimeMillis());
+            if (!session.text("SHOW " + SynchronousStandbys.PARAMETER).isEmpty()
+                    && !Primary.awaitReplication(session, replicaLimit)) {
+                return Health.UNACKNOWLEDGED;
+            }
+            return DiskSpace.of(instance.installation().data()) == DiskSpace.EXHAUSTED
+                    ? Health.DISK_FULL
+                    : Health.ALIVE;
+        } catch (IOException failed) {
+            return Session.isTimeout(failed) ? Health.UNRESPONSIVE : Health.ALIVE;
+        }
+    }
+
+    @Override
+    public Position freeze() throws IOException, InterruptedException {
+        standby.ensureRunning();
+        Lsn end = standby.detach();
+        String lastWriteMs =
+                instance.session().text("SELECT coalesce(max(at_ms), 0) FROM aplomb.heartbeat");
+        return end.toPosition(Long.parseLong(lastWriteMs));
+    }
+
+    @Override
+    public void promote(long epoch, Quorum quorum, Position floor)
+            throws IOException, InterruptedException {
+        instance.requireOwnData();
+        if (instance.data().isStandby()) {
+            standby.ensureRunning();
+            requireLog(standby.detach(), floor);
+            instance.configure(
+                    Map.of(SynchronousStandbys.PARAMETER, SynchronousStandbys.format(quorum)));
+            standby.promote();
+        } else {
+            if (instance.isRunning()) {
+                instance.awaitConnection(Session.MONITOR);
+            } else {
+                instance.start(Instance.DETACHED, quorum, Session.MONITOR);
+            }
+            requireLog(
+                    Lsn.parse(instance.session().text("SELECT pg_current_wal_flush_lsn()")), floor);
+            primary.setQuorum(quorum);
+        }
+        primary.beginEpoch(epoch);
+    }
+
+    private static void requireLog(Lsn end, Position floor) throws IOException {
+        if (!end.toPosition(0).includes(floor)) {
+            throw new IOException("its log ends at %s, before %s".formatted(end, floor.text()));
+        }
+    }
+
+    @Override
+    public void setQuorum(Quorum quorum) throws IOException, InterruptedException {
+        primary.setQuorum(quorum);
+    }
+
+    @Override
+    public boolean awaitReplication(Duration limit) throws IOException, InterruptedException {
+        return Primary.awaitReplication(instance.session(), limit);
+    }
+
+    @Override
+    public void prepareHandOver() throws IOException {
+        try (Session session = instance.connect(Session.MONITOR, Duration.ofMinutes(1))) {
+            session.execute("CHECKPOINT");
+        }
+    }
+
+    @Override
+    public Position handOver(Phase.SwitchingOver switchover)
+            throws IOException, InterruptedException {
+        return primary.handOver(switchover);
+    }
+
+    @Override
+    public void follow(Step.Follow upstream) throws IOException, InterruptedException {
+        new Follower(environment, instance, upstream).follow();
+    }
+
+    @Override
+    public void stop() throws IOException, InterruptedException {
+        instance.stop();
+    }
+
+    @Override
+    public void kill() throws IOException, InterruptedException {
+        instance.kill();
+    }
+
+    @Override
+    public void close() {
+        instance.close();
+    }
+}

@@ -1,0 +1,155 @@
+package io.aplomb.databases.postgresql;
+
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.server.Environment;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** The operations on the local server while it accepts writes. Not thread-safe. */
+final class Primary {
+    private static final String CLIENTS =
+            ("FROM pg_stat_activity WHERE backend_type = 'client backend'"
+                            + " AND usename NOT IN ('%s', '%s')")
+                    .formatted(Session.MONITOR, Session.REPLICATION);
+
+    /** The interval at which sessions are examined during a switchover. */
+    private static final long DRAIN_POLL_MS = 1;
+
+    private final Environment environment;
+    private final Instance instance;
+
+    Primary(Environment environment, Instance instance) {
+        this.environment = environment;
+        this.instance = instance;
+    }
+
+    /** Labels the timeline, reserves the log for the replicas, and lets them attach. */
+    void beginEpoch(long epoch) throws IOException, InterruptedException {
+        int timeline = instance.data().timeline();
+        labelTimeline(timeline, epoch);
+        String slots =
+                environment.set().replicas().stream()
+                        .map(each -> "('" + Upstream.slot(each.node()) + "')")
+                        .collect(Collectors.joining(", "));
+        Session session = instance.session();
+        session.execute(
+                ("SELECT pg_create_physical_replication_slot(name, true) FROM (VALUES %s) AS wanted"
+                                + " (name) WHERE name NOT IN (SELECT slot_name FROM pg_replication_slots)")
+                        .formatted(slots));
+        session.execute(
+                "UPDATE aplomb.heartbeat SET epoch = %d, timeline = %d, at_ms = %d"
+                        .formatted(epoch, timeline, System.currentTimeMillis()));
+    }
+
+    /**
+     * See {@link TimelineHistory}. A timeline on which an epoch has begun is not changed, because
+     * replicas may have copied it.
+     */
+    private void labelTimeline(int timeline, long epoch) throws IOException, InterruptedException {
+        DataDirectory data = instance.data();
+
+        String text = data.history(timeline);
+        boolean labelled = text.lines().reduce((_, last) -> last).orElse("#").startsWith("#");
+        boolean begun =
+                instance.session()
+                        .holds(
+                                "(SELECT timeline FROM aplomb.heartbeat) IN (0, %d)"
+                                        .formatted(timeline));
+        if (!labelled && !begun) {
+            instance.installation()
+                    .account()
+                    .write(
+                            data.resolve(TimelineHistory.file(timeline)),
+                            text + "# epoch " + epoch + "\n");
+        }
+    }
+
+    void setQuorum(Quorum quorum) throws IOException, InterruptedException {
+        Session session = instance.session();
+        boolean waited = !session.text("SHOW " + SynchronousStandbys.PARAMETER).isEmpty();
+        instance.configure(
+                Map.of(SynchronousStandbys.PARAMETER, SynchronousStandbys.format(quorum)));
+        if (quorum.required() && !waited) {
+            // Commits begin to wait when the checkpointer has read the parameter. It does so before
+            // it starts a checkpoint, and there is no other way to know.
+            checkpoint();
+        }
+        String excluded =
+                "FROM pg_stat_replication WHERE sync_priority > 0 AND application_name NOT IN ('%s')"
+                        .formatted(String.join("', '", quorum.nodes()));
+        Poll poll = new Poll(Session.TIMEOUT);
+        while (session.holds("EXISTS (SELECT %s)".formatted(excluded))) {
+            session.execute("SELECT pg_terminate_backend(pid) " + excluded);
+            poll.pauseOrFail("a former voter is still connected");
+        }
+    }
+
+    void checkpoint() throws IOException {
+        var _ = instance.session().rowsWithin(Duration.ofHours(1), "CHECKPOINT");
+    }
+
+    /**
+     * Waits until a synchronous standby has flushed the log that exists now.
+     *
+     * @param limit the time for which no standby may make progress
+     */
+    static boolean awaitReplication(Session session, Duration limit)
+            throws IOException, InterruptedException {
+        Lsn end = Lsn.parse(session.text("SELECT pg_current_wal_flush_lsn()"));
+        Lsn reached = new Lsn(0);
+        Poll poll = new Poll(limit);
+        do {
+            String text =
+                    session.text(
+                            "SELECT max(flush_lsn) FROM pg_stat_replication WHERE sync_priority > 0");
+            if (!text.isEmpty() && Lsn.parse(text).isAfter(reached)) {
+                reached = Lsn.parse(text);
+                poll = new Poll(limit);
+            }
+        } while (end.isAfter(reached) && poll.pause());
+        return !end.isAfter(reached);
+    }
+
+    Position handOver(Phase.SwitchingOver switchover) throws IOException, InterruptedException {
+        String target =
+                "EXISTS (SELECT FROM pg_stat_replication WHERE state = 'streaming' AND application_name = %s)"
+                        .formatted(Session.literal(switchover.target()));
+        if (!instance.session().holds(target)) {
+            throw new IOException(switchover.target() + " is not streaming");
+        }
+        drain(switchover);
+        // A shutdown ends when the attached standbys have confirmed its checkpoint.
+        instance.stop();
+        Lsn checkpoint =
+                instance.data()
+                        .shutdownCheckpoint()
+                        .orElseThrow(() -> new IOException("the server did not shut down cleanly"));
+        return new Position(
+                checkpoint.value() + 1, checkpoint.toString(), System.currentTimeMillis());
+    }
+
+    private void drain(Phase.SwitchingOver switchover) throws IOException, InterruptedException {
+        Session session = instance.session();
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(switchover.drainMs());
+        String query =
+                "SELECT count(*) FILTER (WHERE CASE WHEN state = 'idle' THEN NOT"
+                        + " pg_terminate_backend(pid) ELSE true END) "
+                        + CLIENTS;
+        for (String open = session.text(query); !open.equals("0"); open = session.text(query)) {
+            if (System.nanoTime() - deadlineNs >= 0) {
+                if (switchover.cut()) {
+                    return;
+                }
+                throw new IOException(
+                        "%s transaction(s) did not end within %d ms"
+                                .formatted(open, switchover.drainMs()));
+            }
+            Thread.sleep(DRAIN_POLL_MS);
+        }
+    }
+}

@@ -1,0 +1,190 @@
+package io.aplomb.databases.postgresql;
+
+import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.CopyProgress;
+import io.aplomb.databases.server.Environment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The replacement of the local data by a rewind or a clone. Not thread-safe.
+ *
+ * <p>{@link Instance#incompleteMarker} exists from the first change of the data directory until the
+ * server streams again. While it does, the directory is not started, and is cloned anew.
+ */
+final class Rebuild {
+    private static final Logger LOG = LoggerFactory.getLogger(Rebuild.class);
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
+
+    private final Environment environment;
+    private final Instance instance;
+    private final Installation installation;
+    private final Account account;
+    private final Upstream upstream;
+
+    Rebuild(Environment environment, Instance instance, Upstream upstream) {
+        this.environment = environment;
+        this.instance = instance;
+        this.installation = instance.installation();
+        this.account = installation.account();
+        this.upstream = upstream;
+    }
+
+    /** Saves the WAL after the fork, and rewinds. If that is impossible, it clones. */
+    void rewind(int timeline, Lsn fork, Lsn end, long segmentBytes)
+            throws IOException, InterruptedException {
+        environment.rebuilding();
+        instance.stop();
+        saveDivergedLog(timeline, fork, end, segmentBytes);
+        if (installation.hasProgram("pg_rewind")) {
+            account.write(instance.incompleteMarker(), "");
+            try {
+                environment.progress("rewinding to " + fork);
+                runWithPassword(
+                        installation.program("pg_rewind"),
+                        "--target-pgdata=" + installation.data(),
+                        "--source-server=dbname=postgres " + upstream.connection());
+                startAttached();
+                return;
+            } catch (IOException failed) {
+                LOG.warn("the rewind has failed; cloning instead: {}", failed.getMessage());
+            }
+        }
+        cloneData(false);
+    }
+
+    private void saveDivergedLog(int timeline, Lsn fork, Lsn end, long segmentBytes)
+            throws IOException, InterruptedException {
+        Path saved = installation.sibling("diverged-" + STAMP.format(Instant.now()));
+        String first = "%08X".formatted(timeline) + fork.segment(segmentBytes);
+        String last = "%08X".formatted(timeline) + end.segment(segmentBytes);
+        List<String> copy = new ArrayList<>(List.of("cp", "-t", saved.toString(), "--"));
+        instance.data().segments().stream()
+                .filter(name -> name.compareTo(first) >= 0 && name.compareTo(last) <= 0)
+                .forEach(name -> copy.add(instance.data().resolve("pg_wal/" + name).toString()));
+        if (!Files.exists(instance.data().resolve("pg_wal/" + first))) {
+            // The log has been recycled, so only the tables have the diverged writes.
+            run("cp", "-a", installation.data().toString(), saved.toString());
+            run("sync", "-f", saved.toString());
+            environment.diverged(
+                    "the data with the writes from %s to %s is saved in %s"
+                            .formatted(fork, end, saved));
+            return;
+        }
+        run("mkdir", "-m700", saved.toString());
+        run(copy.toArray(String[]::new));
+        String commits = listCommits(saved, timeline, fork, end);
+        run("sync", "-f", saved.toString());
+        environment.diverged(
+                "the WAL from %s to %s%s is saved in %s".formatted(fork, end, commits, saved));
+    }
+
+    /**
+     * Lists the diverged records in records.txt, and returns a clause with the number of commits.
+     */
+    private String listCommits(Path saved, int timeline, Lsn fork, Lsn end)
+            throws InterruptedException {
+        String script =
+                "\"$1\" -p \"$2\" -t \"$3\" -s \"$4\" -e \"$5\" >\"$2/records.txt\""
+                        + " && { grep -c 'desc: COMMIT' \"$2/records.txt\" || true; }";
+        try {
+            String count =
+                    account.run(
+                            "sh",
+                            "-c",
+                            script,
+                            "sh",
+                            installation.program("pg_waldump"),
+                            saved.toString(),
+                            Integer.toString(timeline),
+                            fork.toString(),
+                            end.toString());
+            return ", with %s commit(s),".formatted(count.strip());
+        } catch (IOException unavailable) {
+            LOG.info("the diverged records are not listed: {}", unavailable.getMessage());
+            return "";
+        }
+    }
+
+    /**
+     * Copies the primary's data beside the local data, and then exchanges the two.
+     *
+     * @param diverged whether the local data has writes that the primary lacks, and must be kept
+     */
+    void cloneData(boolean diverged) throws IOException, InterruptedException {
+        environment.rebuilding();
+        instance.stop();
+        account.createDirectory(Objects.requireNonNull(installation.data().getParent()));
+        Path copy = installation.sibling("clone");
+        run("rm", "-rf", "--", copy.toString());
+        try (CopyProgress _ = CopyProgress.watch(copy, environment::progress)) {
+            if (installation.hasProgram("pg_basebackup")) {
+                runWithPassword(
+                        installation.program("pg_basebackup"),
+                        "--pgdata=" + copy,
+                        "--dbname=" + upstream.connection(),
+                        "--slot=" + Upstream.slot(environment.node()),
+                        "--checkpoint=fast",
+                        "--no-manifest");
+            } else {
+                new SqlBaseBackup(upstream, account, copy).copy();
+            }
+        }
+        moveOldData(diverged);
+        run("mv", "-T", copy.toString(), installation.data().toString());
+        startAttached();
+    }
+
+    /**
+     * An earlier attempt may have moved the old data already, and left a copy that never worked.
+     */
+    private void moveOldData(boolean diverged) throws IOException, InterruptedException {
+        String data = installation.data().toString();
+        Path old = installation.sibling("old");
+        if (diverged) {
+            Path saved = installation.sibling("diverged-" + STAMP.format(Instant.now()));
+            environment.diverged(
+                    "the data of a timeline that the primary lacks is saved in " + saved);
+            run("mv", "-T", data, saved.toString());
+        }
+        account.write(instance.incompleteMarker(), "");
+        if (Files.exists(installation.data()) && !Files.exists(old)) {
+            run("mv", "-T", data, old.toString());
+        }
+        run("rm", "-rf", "--", data);
+    }
+
+    private void startAttached() throws IOException, InterruptedException {
+        instance.install(false);
+        instance.startStandby(upstream.parameters());
+    }
+
+    /** Removes the old data, once the server is streaming. */
+    void complete() throws IOException, InterruptedException {
+        if (Files.exists(instance.incompleteMarker())) {
+            run("rm", "--", instance.incompleteMarker().toString());
+            run("sync", "--", String.valueOf(installation.data().getParent()));
+            run("rm", "-rf", "--", installation.sibling("old").toString());
+        }
+    }
+
+    private void run(String... program) throws IOException, InterruptedException {
+        String _ = account.run(List.of(program), Map.of(), "", Instance.LONG_LIMIT);
+    }
+
+    private void runWithPassword(String... program) throws IOException, InterruptedException {
+        Map<String, String> password = Map.of("PGPASSWORD", upstream.password());
+        String _ = account.run(List.of(program), password, "", Instance.LONG_LIMIT);
+    }
+}

@@ -1,0 +1,184 @@
+package io.aplomb.databases.postgresql;
+
+import io.aplomb.databases.server.UnixSocketFactory;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/**
+ * A connection to a PostgreSQL server, whose failures are {@link IOException}s. Not thread-safe.
+ */
+final class Session implements AutoCloseable {
+    /** The superuser as which the daemon connects through the Unix socket. */
+    static final String MONITOR = "aplomb_monitor";
+
+    /** The user as which replicas connect to the primary. */
+    static final String REPLICATION = "aplomb_replication";
+
+    /** The {@code application_name} of all these sessions. */
+    static final String APPLICATION = "aplomb";
+
+    /** The limit of a statement that does little work. */
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Driver DRIVER = new org.postgresql.Driver();
+
+    private final Connection connection;
+
+    private Session(Connection connection) {
+        this.connection = connection;
+    }
+
+    /** Connects through a Unix socket. Commits of the session wait for no replica. */
+    static Session local(Path socket, String user, Duration timeout) throws IOException {
+        Properties properties = properties(user, timeout);
+        properties.setProperty("socketFactory", UnixSocketFactory.class.getName());
+        properties.setProperty("socketFactoryArg", socket.toString());
+        properties.setProperty("sslmode", "disable");
+        properties.setProperty(
+                "options",
+                "-c synchronous_commit=local -c statement_timeout=0 -c lock_timeout=1s"
+                        + " -c search_path=pg_catalog -c default_transaction_read_only=off");
+        return open("127.0.0.1", properties);
+    }
+
+    /** Connects to another node. Channel binding authenticates the server by the password. */
+    static Session remote(Upstream upstream) throws IOException {
+        Properties properties = properties(REPLICATION, TIMEOUT);
+        properties.setProperty("password", upstream.password());
+        properties.setProperty("sslmode", "require");
+        properties.setProperty("channelBinding", "require");
+        properties.setProperty("connectTimeout", "2");
+        properties.setProperty("options", "-c search_path=pg_catalog");
+        String host = upstream.address();
+        return open(
+                (host.contains(":") ? '[' + host + ']' : host) + ':' + upstream.port(), properties);
+    }
+
+    private static Properties properties(String user, Duration timeout) {
+        Properties properties = new Properties();
+        properties.setProperty("user", user);
+        properties.setProperty("ApplicationName", APPLICATION);
+        properties.setProperty("assumeMinServerVersion", "13");
+        properties.setProperty("gssEncMode", "disable");
+        properties.setProperty("socketTimeout", Long.toString(Math.max(1, timeout.toSeconds())));
+        return properties;
+    }
+
+    private static Session open(String host, Properties properties) throws IOException {
+        try {
+            return new Session(
+                    DRIVER.connect("jdbc:postgresql://" + host + "/postgres", properties));
+        } catch (SQLException failed) {
+            throw converted(failed);
+        }
+    }
+
+    /** Returns whether a failure means that the server has not answered in time. */
+    static boolean isTimeout(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(SocketTimeoutException.class::isInstance);
+    }
+
+    /** Returns a string constant of SQL. */
+    static String literal(String text) {
+        return "E'" + text.replace("\\", "\\\\").replace("'", "''") + "'";
+    }
+
+    /** Returns the rows of a statement as texts. A null value is empty. */
+    List<List<String>> rows(String sql) throws IOException {
+        try (Statement statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
+            return statement.execute(sql) ? texts(statement.getResultSet()) : List.of();
+        } catch (SQLException failed) {
+            throw converted(failed);
+        }
+    }
+
+    private static List<List<String>> texts(ResultSet result) throws SQLException {
+        List<List<String>> rows = new ArrayList<>();
+        while (result.next()) {
+            List<String> row = new ArrayList<>();
+            for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+                row.add(Objects.requireNonNullElse(result.getString(i), ""));
+            }
+            rows.add(row);
+        }
+        return rows;
+    }
+
+    /** Returns the first value of a query, which is empty if there is none. */
+    String text(String sql) throws IOException {
+        List<List<String>> rows = rows(sql);
+        return rows.isEmpty() ? "" : rows.getFirst().getFirst();
+    }
+
+    /** Evaluates a Boolean expression. */
+    boolean holds(String expression) throws IOException {
+        return text("SELECT " + expression).equals("t");
+    }
+
+    /** Returns the value of a query of type bytea, or empty if it is null. */
+    Optional<byte[]> bytes(String sql) throws IOException {
+        try (Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery(sql)) {
+            return result.next() ? Optional.ofNullable(result.getBytes(1)) : Optional.empty();
+        } catch (SQLException failed) {
+            throw converted(failed);
+        }
+    }
+
+    void execute(String sql) throws IOException {
+        var _ = rows(sql);
+    }
+
+    /** Runs a statement that may take as long as the disk needs, such as a checkpoint. */
+    List<List<String>> rowsWithin(Duration limit, String sql) throws IOException {
+        try {
+            int usualMs = connection.getNetworkTimeout();
+            connection.setNetworkTimeout(Runnable::run, (int) limit.toMillis());
+            List<List<String>> rows = rows(sql);
+            connection.setNetworkTimeout(Runnable::run, usualMs);
+            return rows;
+        } catch (SQLException failed) {
+            throw converted(failed);
+        }
+    }
+
+    boolean isOpen() {
+        try {
+            return !connection.isClosed();
+        } catch (SQLException _) {
+            return false;
+        }
+    }
+
+    private static IOException converted(SQLException failed) {
+        String message =
+                isTimeout(failed)
+                        ? "the server does not answer in time"
+                        : String.valueOf(failed.getMessage()).lines().findFirst().orElse("");
+        return new IOException(message, failed);
+    }
+
+    @Override
+    public void close() {
+        try {
+            connection.close();
+        } catch (SQLException _) {
+            // The connection is gone either way.
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.aplomb.databases.postgresql;
+
+import io.aplomb.databases.server.Account;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * A base backup through SQL functions, for installations without pg_basebackup. It needs PostgreSQL
+ * 15 and supports no tablespaces. The standby fetches the WAL itself, from its replication slot.
+ *
+ * <p>Source: PostgreSQL manual, "Making a Base Backup Using the Low Level API".
+ */
+record SqlBaseBackup(Upstream upstream, Account account, Path target) {
+    private static final int CHUNK_BYTES = 1 << 20;
+
+    private static final Set<String> EMPTIED_DIRECTORIES =
+            Set.of(
+                    "pg_wal",
+                    "pg_replslot",
+                    "pg_dynshmem",
+                    "pg_notify",
+                    "pg_serial",
+                    "pg_snapshots",
+                    "pg_stat_tmp",
+                    "pg_subtrans");
+
+    private static final Pattern OMITTED =
+            Pattern.compile("postmaster\\.(pid|opts)|pg_internal\\.init.*|pgsql_tmp.*");
+
+    void copy() throws IOException, InterruptedException {
+        try (Session primary = Session.remote(upstream)) {
+            if (primary.holds("EXISTS (SELECT FROM pg_tablespace WHERE oid >= 16384)")) {
+                throw new IOException("cloning tablespaces needs pg_basebackup; install it");
+            }
+            var _ =
+                    primary.rowsWithin(
+                            Duration.ofHours(1), "SELECT pg_backup_start('aplomb', true)");
+            // The account gets the directory last, so that it cannot plant links where root writes.
+            Path _ =
+                    Files.createDirectory(
+                            target,
+                            PosixFilePermissions.asFileAttribute(
+                                    PosixFilePermissions.fromString("rwx------")));
+            copyDirectory(primary, ".");
+            String label = primary.text("SELECT labelfile FROM pg_backup_stop(false)");
+            account.own(Files.writeString(target.resolve("backup_label"), label));
+            account.own(target);
+        }
+        String _ = account.run("sync", "-f", target.toString());
+    }
+
+    private void copyDirectory(Session primary, String directory)
+            throws IOException, InterruptedException {
+        String listing =
+                "SELECT name, (pg_stat_file(%1$s || '/' || name, true)).isdir FROM pg_ls_dir(%1$s, true, false) AS name"
+                        .formatted(Session.literal(directory));
+        boolean onlyHistory = directory.equals("./pg_wal");
+        for (List<String> entry : primary.rows(listing)) {
+            String name = entry.getFirst();
+            String path = directory + '/' + name;
+            if (name.contains("/") || name.equals("..") || OMITTED.matcher(name).matches()) {
+                continue;
+            }
+            if (entry.get(1).equals("t")) {
+                account.own(Files.createDirectory(target.resolve(path)));
+                if (name.equals("pg_wal") || !EMPTIED_DIRECTORIES.contains(name)) {
+                    copyDirectory(primary, path);
+                }
+            } else if (!directory.startsWith("./pg_wal")
+                    || (onlyHistory && name.endsWith(".history"))) {
+                copyFile(primary, path);
+            }
+        }
+    }
+
+    /** A file that changes or vanishes meanwhile is repaired by the replay. */
+    private void copyFile(Session primary, String path) throws IOException, InterruptedException {
+        Path file = target.resolve(path);
+        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
+            int length = CHUNK_BYTES;
+            for (long offset = 0; length == CHUNK_BYTES; offset += length) {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
+                String query =
+                        "SELECT pg_read_binary_file(%s, %d, %d, true)"
+                                .formatted(Session.literal(path), offset, CHUNK_BYTES);
+                byte[] chunk = primary.bytes(query).orElse(new byte[0]);
+                out.write(chunk);
+                length = chunk.length;
+            }
+        }
+        account.own(
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------")));
+    }
+}

@@ -1,0 +1,113 @@
+package io.aplomb.databases.postgresql;
+
+import io.aplomb.databases.server.Environment;
+import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.ProcessStatus;
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.linux.Processes;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The detaching and the promotion of the local standby. Not thread-safe. */
+final class Standby {
+    /** Time for which a query may hold up the replay before it is ended. */
+    private static final Duration CONFLICT_LIMIT = Duration.ofMillis(200);
+
+    private static final String RECEIVERS =
+            "FROM pg_stat_activity WHERE backend_type = 'walreceiver'";
+
+    /** The received position is null after a restart, and may be in the middle of a record. */
+    private static final String REPLAY_STATE =
+            """
+            SELECT pg_last_wal_replay_lsn(), pg_last_wal_receive_lsn(),
+                   pg_last_wal_replay_lsn() = pg_last_wal_receive_lsn()
+                       OR wait_event = 'RecoveryRetrieveRetryInterval',
+                   wait_event_type IN ('Lock', 'BufferPin') OR wait_event LIKE 'RecoveryConflict%',
+                   (SELECT pid FROM pg_stat_activity WHERE backend_type = 'walreceiver')
+            FROM pg_stat_activity WHERE backend_type = 'startup'
+            """;
+
+    private final Environment environment;
+    private final Instance instance;
+
+    Standby(Environment environment, Instance instance) {
+        this.environment = environment;
+        this.instance = instance;
+    }
+
+    /** Makes the server run as a standby. One that accepts writes is killed first. */
+    void ensureRunning() throws IOException, InterruptedException {
+        instance.requireOwnData();
+        if (instance.isRunning() && instance.data().isStandby()) {
+            instance.ensureInstalled();
+            try {
+                instance.session().execute("SELECT 1");
+            } catch (IOException notYet) {
+                instance.awaitConnection(Session.MONITOR);
+            }
+        } else {
+            instance.startStandby(Instance.DETACHED);
+        }
+    }
+
+    /**
+     * Ends the replication, and waits until all WAL on the disk is replayed.
+     *
+     * @return the end of the last complete record
+     */
+    Lsn detach() throws IOException, InterruptedException {
+        instance.configure(Instance.DETACHED);
+        Session session = instance.session();
+        session.execute("SELECT pg_wal_replay_resume()");
+        Poll poll = new Poll(Instance.LONG_LIMIT);
+        String previous = "";
+        while (true) {
+            List<List<String>> rows = session.rows(REPLAY_STATE);
+            if (rows.isEmpty()) {
+                throw new IOException("the server has left recovery");
+            }
+            List<String> state = rows.getFirst();
+            boolean receiving = !state.get(4).isEmpty();
+            boolean finished = !receiving && state.get(2).equals("t");
+            // The columns are not read at one instant, so the result must occur twice.
+            if (finished && state.getFirst().equals(previous)) {
+                return Lsn.parse(previous);
+            }
+            previous = finished ? state.getFirst() : "";
+            if (receiving) {
+                // The server stops the receiver itself only when the replay has caught up.
+                boolean _ = Processes.signal(receiverPid(state.get(4)), ChildProcess.SIGTERM);
+            } else if (state.get(3).equals("t") && poll.elapsed().compareTo(CONFLICT_LIMIT) > 0) {
+                session.execute(
+                        "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type ="
+                                + " 'client backend' AND xact_start IS NOT NULL AND pid <> pg_backend_pid()");
+            }
+            if (!finished) {
+                environment.progress(
+                        "replaying WAL: at %s of %s".formatted(state.get(0), state.get(1)));
+                poll.pauseOrFail("the replay has not finished");
+            }
+        }
+    }
+
+    /** The server's answer is checked, because root sends the signal. */
+    private int receiverPid(String text) throws IOException {
+        int pid = Integer.parseInt(text);
+        Optional<ProcessStatus> process = ProcessTable.running(pid);
+        if (process.isPresent() && !instance.data().isServerProcess(process.get())) {
+            throw new IOException("process %d does not belong to the server".formatted(pid));
+        }
+        return pid;
+    }
+
+    /** Ends the recovery. */
+    void promote() throws IOException, InterruptedException {
+        instance.session().execute("SELECT pg_promote(false)");
+        Poll poll = new Poll(Instance.LONG_LIMIT);
+        while (instance.session().holds("pg_is_in_recovery()")) {
+            poll.pauseOrFail("the promotion has not finished");
+        }
+    }
+}

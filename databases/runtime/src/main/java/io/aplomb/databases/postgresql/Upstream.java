@@ -1,0 +1,47 @@
+package io.aplomb.databases.postgresql;
+
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The primary that a node replicates from. Immutable.
+ *
+ * @param node the name of the replica, which it gives as its {@code application_name}
+ */
+record Upstream(String node, String address, int port, String password) {
+    /** The prefix of the replication slots that Aplomb manages. */
+    static final String SLOT_PREFIX = "aplomb_";
+
+    private static final int MAX_SLOT_NODE_CHARS = 40;
+
+    /** Returns the name of a node's replication slot. */
+    static String slot(String node) {
+        String plain = node.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "_");
+        return plain.equals(node) && plain.length() <= MAX_SLOT_NODE_CHARS
+                ? SLOT_PREFIX + node
+                : SLOT_PREFIX
+                        + plain.substring(0, Math.min(plain.length(), MAX_SLOT_NODE_CHARS))
+                        + "_%08x".formatted(node.hashCode());
+    }
+
+    /** Returns the libpq connection string for programs, which get the password separately. */
+    String connection() {
+        return "host=%s port=%d user=%s sslmode=require channel_binding=require connect_timeout=3"
+                .formatted(address, port, Session.REPLICATION);
+    }
+
+    /** Returns the parameters that attach a standby. */
+    Map<String, String> parameters() {
+        return Map.of(
+                "primary_conninfo",
+                "%s passfile=%s application_name=%s"
+                        .formatted(connection(), ConfigurationFiles.PASSWORD_FILE, node),
+                "primary_slot_name",
+                slot(node));
+    }
+
+    @Override
+    public String toString() {
+        return "Upstream[" + address + "]";
+    }
+}

@@ -1,0 +1,29 @@
+package io.aplomb.databases.server;
+
+import java.nio.file.Path;
+
+/** The free space of the file system that holds a server's data. */
+public enum DiskSpace {
+    SUFFICIENT,
+    /** Less than 5 % and less than 5 GiB are free. */
+    LOW,
+    /** Less than 2 % and less than 1 GiB are free. */
+    EXHAUSTED;
+
+    private static final long GIB = 1L << 30;
+
+    /** Measures the file system of a directory. One that cannot be measured is sufficient. */
+    public static DiskSpace of(Path directory) {
+        long total = directory.toFile().getTotalSpace();
+        long free = directory.toFile().getUsableSpace();
+        if (free < Math.min(total / 50, GIB)) {
+            return EXHAUSTED;
+        }
+        return free < Math.min(total / 20, 5 * GIB) ? LOW : SUFFICIENT;
+    }
+
+    /** Returns the problem to report, which is empty if there is none. */
+    public String problem() {
+        return this == SUFFICIENT ? "" : "the disk of the data directory is almost full";
+    }
+}

@@ -1,0 +1,121 @@
+package io.aplomb.system.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.databases.cli.SetStatus;
+import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.lab.machine.Signal;
+
+/**
+ * Failures that every engine must survive. Each begins and ends with a healthy set, and ends with
+ * the check of all writes.
+ */
+public record CommonScenarios(DatabaseLab lab) {
+    /** The server of the primary is killed, and its machine lives on. */
+    public void killPrimaryServer() throws Exception {
+        SetStatus before = lab.status();
+        lab.signalServer(lab.primary(), "KILL");
+        lab.await("a new epoch begins", now -> now.epoch() > before.epoch());
+        lab.awaitHealthy();
+    }
+
+    /** The machine of the primary loses power, and boots after the failover. */
+    public void powerOffPrimary() throws Exception {
+        LabMachine old = lab.primary();
+        old.powerOff();
+        assertThat(lab.awaitWrite()).isNotEqualTo(old.name());
+        lab.cluster().bootAgain(old);
+        assertThat(lab.awaitHealthy().primary())
+                .as("there is no fail-back")
+                .isNotEqualTo(old.name());
+    }
+
+    /** The primary is cut off from the other nodes, but not from its clients. */
+    public void partitionPrimary() throws Exception {
+        LabMachine old = lab.primary();
+        for (LabMachine other : lab.cluster().machines()) {
+            if (other != old) {
+                lab.cluster().loseFrames(old, other);
+                lab.cluster().loseFrames(other, old);
+            }
+        }
+        long cutNs = System.nanoTime();
+        assertThat(lab.awaitWrite()).isNotEqualTo(old.name());
+        assertThat(lab.writesSince(old, cutNs)).isZero();
+        lab.cluster().heal();
+        lab.awaitHealthy();
+    }
+
+    /** The servers of the primary and of a replica are killed together. */
+    public void killPrimaryAndReplica() throws Exception {
+        SetStatus before = lab.status();
+        LabMachine primary = lab.primary();
+        lab.signalServer(lab.replicas().getFirst(), "KILL");
+        lab.signalServer(primary, "KILL");
+        lab.await("a new epoch begins", now -> now.epoch() > before.epoch());
+        lab.awaitHealthy();
+    }
+
+    /** A replica's machine loses power, which causes no election. */
+    public void powerOffReplica() throws Exception {
+        SetStatus before = lab.status();
+        LabMachine replica = lab.replicas().getLast();
+        replica.powerOff();
+        assertThat(lab.awaitWrite()).isEqualTo(before.primary());
+        lab.await("the replica is no voter", now -> !member(now, replica).voter());
+        lab.cluster().bootAgain(replica);
+        assertThat(lab.awaitHealthy().epoch()).isEqualTo(before.epoch());
+    }
+
+    /** The primary's daemon is killed and started again, which causes no election. */
+    public void restartDaemon() throws Exception {
+        SetStatus before = lab.status();
+        lab.cluster().restartDaemon(lab.primary(), Signal.KILL);
+        assertThat(lab.awaitHealthy().epoch()).isEqualTo(before.epoch());
+    }
+
+    /** The administrator moves the primary. */
+    public void switchover() throws Exception {
+        String target = lab.replicas().getFirst().name();
+        lab.db("switchover main " + target);
+        assertThat(lab.awaitHealthy().primary()).isEqualTo(target);
+    }
+
+    /** The administrator puts the primary's node in standby, which causes a switchover. */
+    public void standby() throws Exception {
+        LabMachine old = lab.primary();
+        lab.cluster().pcs(old, "node standby " + old.name());
+        lab.await(
+                "another node serves",
+                now -> now.phase().equals("serving") && member(now, old).state().equals("offline"));
+        lab.cluster().pcs(old, "node unstandby " + old.name());
+        lab.awaitHealthy();
+    }
+
+    /** The main process of the primary is stopped by a signal. */
+    public void hangPrimary() throws Exception {
+        SetStatus before = lab.status();
+        lab.signalServer(lab.primary(), "STOP");
+        lab.await("a new epoch begins", now -> now.epoch() > before.epoch());
+        lab.awaitHealthy();
+    }
+
+    /** All machines lose power at once. */
+    public void powerOffAll() throws Exception {
+        for (LabMachine machine : lab.cluster().machines()) {
+            machine.powerOff();
+        }
+        for (LabMachine machine : lab.cluster().machines()) {
+            lab.cluster().bootAgain(machine);
+        }
+        lab.awaitHealthy();
+    }
+
+    /** Returns the status of one node. */
+    public static SetStatus.MemberStatus member(SetStatus status, LabMachine machine) {
+        return status.members().stream()
+                .filter(each -> each.node().equals(machine.name()))
+                .findFirst()
+                .orElseThrow();
+    }
+}

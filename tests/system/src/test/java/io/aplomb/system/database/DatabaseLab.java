@@ -1,0 +1,318 @@
+package io.aplomb.system.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.databases.cli.SetStatus;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.system.cluster.AdminSocket;
+import io.aplomb.system.cluster.AdminSocket.Result;
+import io.aplomb.system.cluster.ClusterLab;
+import io.aplomb.testkit.Polling;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cluster of three machines, of which two or three run the replica set {@code main} on the
+ * default settings, under a {@link WriteChecker}. Not thread-safe.
+ */
+public final class DatabaseLab implements AutoCloseable {
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(150);
+    private static final Duration SETUP_LIMIT = Duration.ofMinutes(5);
+    private static final int POLL_MS = 200;
+
+    private final ClusterLab lab;
+    private final Engine engine;
+    private final List<LabMachine> servers;
+    private @Nullable WriteChecker writes;
+
+    private DatabaseLab(ClusterLab lab, Engine engine, int count) {
+        this.lab = lab;
+        this.engine = engine;
+        this.servers = lab.machines().subList(0, count);
+    }
+
+    /** Forms the cluster, without a replica set. */
+    public static DatabaseLab boot(Path directory, Path aplomb, Engine engine, int servers)
+            throws Exception {
+        List<String> names = List.of("db1", "db2", "db3");
+        ClusterLab lab = ClusterLab.boot(directory, aplomb, names, List.of("192.168.1."));
+        try {
+            lab.startDaemons(lab.machines());
+            LabMachine first = lab.machines().getFirst();
+            StringBuilder setup = new StringBuilder("cluster setup databases");
+            lab.machines()
+                    .forEach(
+                            each ->
+                                    setup.append(
+                                            " %s addr=%s".formatted(each.name(), each.address())));
+            lab.pcs(first, setup.toString());
+            lab.pcs(first, "cluster start --all --wait=60");
+            lab.pcs(first, "cluster enable --all");
+            lab.await(
+                    "the password is stored",
+                    () ->
+                            AdminSocket.of(first)
+                                    .runWithInput("app", "secret", "set", "app")
+                                    .succeeded());
+            return new DatabaseLab(lab, engine, servers);
+        } catch (Exception | AssertionError failure) {
+            lab.close();
+            throw failure;
+        }
+    }
+
+    /**
+     * Creates the set with {@code db setup} or {@code db adopt}, and starts the writers.
+     *
+     * @param options further arguments, separated by spaces
+     */
+    public void create(String command, String options) throws Exception {
+        String nodes = servers.stream().map(LabMachine::name).collect(Collectors.joining(","));
+        db(
+                "%s main --engine %s --nodes %s --database app --password-secret app %s"
+                        .formatted(command, engine.label(), nodes, options)
+                        .strip());
+        execute(primary(), "CREATE TABLE writes (id bigint PRIMARY KEY)");
+        writes = new WriteChecker(this);
+        awaitHealthy();
+    }
+
+    public ClusterLab cluster() {
+        return lab;
+    }
+
+    public List<LabMachine> servers() {
+        return servers;
+    }
+
+    private WriteChecker writes() {
+        return Objects.requireNonNull(writes);
+    }
+
+    /** Runs {@code aplomb db}, requires it to succeed, and returns its output. */
+    public String db(String arguments) throws IOException {
+        Result result = tryDb(arguments);
+        assertThat(result.exitCode())
+                .as(() -> "db %s: %s%n%s".formatted(arguments, result.text(), details()))
+                .isZero();
+        return result.output();
+    }
+
+    /** Runs {@code aplomb db} on a machine that has quorum. */
+    public Result tryDb(String arguments) throws IOException {
+        return AdminSocket.of(memberWithQuorum())
+                .within(SETUP_LIMIT)
+                .ask(("db " + arguments).split(" "));
+    }
+
+    private LabMachine memberWithQuorum() throws IOException {
+        for (LabMachine machine : lab.machines().reversed()) {
+            if (machine.isOn() && ClusterLab.status(machine).contains("partition with quorum")) {
+                return machine;
+            }
+        }
+        throw new IOException("no machine has quorum");
+    }
+
+    public SetStatus status() throws IOException {
+        Result result = tryDb("status main --json");
+        if (!result.succeeded()) {
+            throw new IOException(result.text());
+        }
+        return PlatformJson.read(result.output(), SetStatus.class);
+    }
+
+    public LabMachine primary() throws IOException {
+        return lab.machine(status().primary());
+    }
+
+    public List<LabMachine> replicas() throws IOException {
+        LabMachine primary = primary();
+        return servers.stream().filter(each -> each != primary).toList();
+    }
+
+    /** Connects from the client machine as the application. */
+    public Connection connect(LabMachine server) throws SQLException, IOException {
+        boolean postgresql = engine == Engine.POSTGRESQL;
+        String url =
+                postgresql
+                        ? "jdbc:postgresql://%s/app?connectTimeout=2&socketTimeout=30&sslmode=disable"
+                        : "jdbc:mariadb://%s/app?connectTimeout=2000&socketTimeout=30000&allowPublicKeyRetrieval=true";
+        return lab.machine("client")
+                .call(
+                        () ->
+                                DriverManager.getConnection(
+                                        url.formatted(server.address()), "app", "app"));
+    }
+
+    /** Runs a statement as the application. */
+    public void execute(LabMachine server, String sql) throws SQLException, IOException {
+        try (Connection connection = connect(server);
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    /** Sends a signal, such as {@code KILL}, to the main process of a machine's server. */
+    public void signalServer(LabMachine machine, String signal) throws IOException {
+        String pidFile = machine.directory() + "/state/run/aplomb-database-main.pid";
+        machine.runChecked("sh", "-c", "kill -%s $(cat %s)".formatted(signal, pidFile));
+    }
+
+    /** Waits until the status meets a condition. */
+    public SetStatus await(String description, Predicate<SetStatus> condition) throws Exception {
+        AtomicReference<SetStatus> last = new AtomicReference<>();
+        Polling.await(
+                description,
+                WAIT_LIMIT,
+                POLL_MS,
+                () -> {
+                    try {
+                        last.set(status());
+                        return condition.test(last.get());
+                    } catch (IOException _) {
+                        return false;
+                    }
+                },
+                this::details);
+        return Objects.requireNonNull(last.get());
+    }
+
+    /** Waits until a write that is sent from now on is acknowledged, and returns the node. */
+    public String awaitWrite() throws Exception {
+        long sinceNs = System.nanoTime();
+        Supplier<Optional<WriteChecker.Write>> found =
+                () ->
+                        writes().acknowledged().reversed().stream()
+                                .filter(each -> each.sentNs() - sinceNs > 0)
+                                .findFirst();
+        Polling.await(
+                "a write is acknowledged",
+                WAIT_LIMIT,
+                POLL_MS,
+                () -> found.get().isPresent(),
+                this::details);
+        return found.get().orElseThrow().node();
+    }
+
+    /** Returns the number of acknowledged writes that were sent to a node after a time. */
+    public long writesSince(LabMachine server, long sinceNs) {
+        return writes().acknowledged().stream()
+                .filter(each -> each.node().equals(server.name()) && each.sentNs() - sinceNs > 0)
+                .count();
+    }
+
+    /** Excuses the writes from before a forced failover that the primary lacks, and counts them. */
+    public int acceptLoss(long beforeNs) throws Exception {
+        return writes().forgetAllBut(ids(primary()), beforeNs);
+    }
+
+    /**
+     * Waits until every replica votes, and checks the writes: every server has all that were
+     * acknowledged and none that was refused, and only one node has acknowledged in each epoch.
+     */
+    public SetStatus awaitHealthy() throws Exception {
+        SetStatus status = await("all replicas stream and vote", DatabaseLab::isHealthy);
+        String _ = awaitWrite();
+        Set<Long> expected =
+                writes().acknowledged().stream()
+                        .map(WriteChecker.Write::id)
+                        .collect(Collectors.toSet());
+        Set<Long> refused = writes().refused();
+        Set<Long> reference = ids(lab.machine(status.primary()));
+        Set<Long> lost = new TreeSet<>(expected);
+        lost.removeAll(reference);
+        assertThat(lost).as(() -> "lost writes\n" + details()).isEmpty();
+        assertThat(Collections.disjoint(reference, refused)).as("no refused write exists").isTrue();
+        for (LabMachine server : servers) {
+            Polling.await(
+                    server.name() + " has the primary's rows",
+                    WAIT_LIMIT,
+                    POLL_MS,
+                    () -> ids(server).containsAll(reference),
+                    this::details);
+            Set<Long> own = ids(server);
+            assertThat(ids(lab.machine(status.primary())).containsAll(own))
+                    .as("the primary has the rows of " + server.name())
+                    .isTrue();
+        }
+        assertThat(writes().writerChanges()).as(this::details).isLessThan((int) status().epoch());
+        return status;
+    }
+
+    private static boolean isHealthy(SetStatus status) {
+        return status.phase().equals("serving")
+                && status.protectedByReplica()
+                && status.members().stream()
+                        .allMatch(
+                                each ->
+                                        each.node().equals(status.primary())
+                                                ? !each.position().isEmpty()
+                                                : each.voter()
+                                                        && each.state().equals("streaming")
+                                                        && !each.position().isEmpty());
+    }
+
+    private Set<Long> ids(LabMachine server) throws SQLException, IOException {
+        Set<Long> ids = new HashSet<>();
+        try (Connection connection = connect(server);
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT id FROM writes")) {
+            while (rows.next()) {
+                ids.add(rows.getLong(1));
+            }
+        }
+        return ids;
+    }
+
+    /** Returns the status, the history and the logs, for diagnosing a failure. */
+    public String details() {
+        StringBuilder text = new StringBuilder();
+        try {
+            text.append(tryDb("status").text()).append(tryDb("history main").text());
+            for (LabMachine server : servers) {
+                Path log = server.directory().resolve("state/agent-logs/main.log");
+                List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
+                text.append("== the server on ").append(server.name()).append('\n');
+                lines.reversed().stream()
+                        .filter(line -> !line.contains("read-only") && !line.contains("STATEMENT"))
+                        .limit(12)
+                        .toList()
+                        .reversed()
+                        .forEach(line -> text.append(line).append('\n'));
+            }
+        } catch (IOException failed) {
+            text.append(failed).append('\n');
+        }
+        return text + lab.logs();
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (writes != null) {
+            writes.close();
+        }
+        lab.close();
+    }
+}
