@@ -140,7 +140,16 @@ public final class DaemonRun {
                     return;
                 }
                 // The daemon's signals make none of the other requests.
-                case RELOAD, DRAIN, PAUSE, RESUME, WRITE_DATA, WRITE_STATISTICS, ENDED ->
+                case RELOAD,
+                        DRAIN,
+                        PAUSE,
+                        RESUME,
+                        REOPEN,
+                        UPGRADE,
+                        SUSPEND,
+                        WRITE_DATA,
+                        WRITE_STATISTICS,
+                        ENDED ->
                         systemd.reloading("reading the configuration directory");
             }
         }

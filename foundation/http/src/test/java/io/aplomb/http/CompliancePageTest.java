@@ -20,8 +20,9 @@ class CompliancePageTest {
             response is answered to the client with 502. *relaxed* means: refused by default, let pass with
             `option accept-invalid-http-request` (for requests) or `option accept-invalid-http-response` (for
             responses). *tolerated* means: let pass in every mode, repaired where the row says so.
-            *unambiguous* means: let pass as HAProxy does; *relaxed* in configurations of nginx and with
-            `h1-dialect rfc`.
+            *unambiguous* means: let pass as HAProxy does; *relaxed* with `h1-dialect rfc`.
+            An nginx configuration accepts the *relaxed* and *unambiguous* requests that nginx accepts, if
+            their framing is clear, and refuses Content-Length with Transfer-Encoding.
 
             | row | in | wrong | section | treatment |
             |---|---|---|---|---|

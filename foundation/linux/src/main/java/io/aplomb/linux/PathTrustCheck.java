@@ -71,7 +71,7 @@ public record PathTrustCheck(int untrustedUid) {
      *     create it
      */
     public Path resolve(Path path) throws IOException {
-        Path real = follow(path);
+        Path real = resolveLinks(path);
         if (Node.at(real).isShared()) {
             throw shared(real);
         }
@@ -85,7 +85,7 @@ public record PathTrustCheck(int untrustedUid) {
      *     there
      */
     public void checkTemporaryDirectory(Path directory) throws IOException {
-        Path real = follow(directory);
+        Path real = resolveLinks(directory);
         Node node = Node.at(real);
         if (node.isShared() && (node.mode() & STICKY) == 0) {
             throw new UntrustedPathException(
@@ -93,7 +93,8 @@ public record PathTrustCheck(int untrustedUid) {
         }
     }
 
-    private Path follow(Path path) throws IOException {
+    /** Like {@link #resolve}, but the user may be able to write to the target. */
+    Path resolveLinks(Path path) throws IOException {
         Deque<Path> remaining = new ArrayDeque<>();
         path.toAbsolutePath().forEach(remaining::add);
         Path root = path.toAbsolutePath().getRoot();

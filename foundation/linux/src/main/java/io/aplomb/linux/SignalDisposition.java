@@ -7,6 +7,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
+import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
@@ -24,9 +25,11 @@ public final class SignalDisposition {
 
     private SignalDisposition() {}
 
-    /** Lazy holder for signal(2), which few processes need. */
+    /** Lazy holder for signal(2) and alarm(2), which few processes need. */
     private static final class Holder {
         static final MethodHandle SIGNAL = Libc.pointerFunction("signal", JAVA_INT, ADDRESS);
+
+        static final MethodHandle ALARM = Libc.intFunction("alarm", JAVA_INT);
 
         private Holder() {}
     }
@@ -59,6 +62,24 @@ public final class SignalDisposition {
     /** Ignores a signal, overriding any JVM handler. Child processes inherit the disposition. */
     public static void ignore(int signal) {
         set(signal, SIG_IGN);
+    }
+
+    /**
+     * Makes a signal start the process's alarm timer, for as many seconds as its number. This is
+     * the way to notice SIGQUIT, for which the JVM allows no handler in Java: alarm(2) is itself a
+     * valid handler, since it takes one integer and is async-signal-safe.
+     */
+    public static void startAlarmOn(int signal) {
+        set(signal, Linker.nativeLinker().defaultLookup().findOrThrow("alarm"));
+    }
+
+    /** Cancels the alarm timer, and returns whether it was running. */
+    public static boolean cancelAlarm() {
+        try (Arena arena = Arena.ofConfined()) {
+            return (int) Holder.ALARM.invokeExact(callState(arena), 0) != 0;
+        } catch (Throwable thrown) {
+            throw impossible(thrown);
+        }
     }
 
     private static void set(int signal, MemorySegment disposition) {

@@ -221,6 +221,12 @@ public sealed interface HttpAction {
      */
     record CacheStore(String cache) implements HttpAction {}
 
+    /**
+     * {@code nginx-limit-req}: applies the {@code limit_req} lines of the request's {@link
+     * NginxScope}.
+     */
+    record LimitRequests() implements HttpAction {}
+
     /** {@code set-max-body}: rejects a longer request body with 413; 0 for no limit. */
     record SetMaxBody(long bytes) implements HttpAction {}
 

@@ -4,6 +4,7 @@ import io.aplomb.balancer.expr.pattern.PatternSets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Complete, validated configuration, which a reload replaces atomically.
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param patterns the patterns of ACLs and maps, which rules and the runtime API may modify
  * @param acmeCertificates the certificates to obtain through ACME
  * @param parser the parser for runtime additions
+ * @param nginx null unless the language is nginx's
  */
 public record ProxyConfig(
         GlobalSettings global,
@@ -32,7 +34,8 @@ public record ProxyConfig(
         Map<String, String> environment,
         PatternSets patterns,
         List<AcmeCertificate> acmeCertificates,
-        RuntimeParser parser) {
+        RuntimeParser parser,
+        @Nullable NginxSettings nginx) {
 
     public ProxyConfig {
         proxies = List.copyOf(proxies);
@@ -58,7 +61,26 @@ public record ProxyConfig(
                 environment,
                 patterns,
                 acmeCertificates,
-                parser);
+                parser,
+                nginx);
+    }
+
+    /** Returns a copy with the settings of an nginx configuration. */
+    public ProxyConfig withNginx(NginxSettings settings) {
+        return new ProxyConfig(
+                global,
+                proxies,
+                peers,
+                userLists,
+                caches,
+                logs,
+                resolvers,
+                httpClient,
+                environment,
+                patterns,
+                acmeCertificates,
+                parser,
+                settings);
     }
 
     /** Returns the backend or listen section with this name. */

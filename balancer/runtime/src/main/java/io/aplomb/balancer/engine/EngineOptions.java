@@ -3,6 +3,7 @@ package io.aplomb.balancer.engine;
 import io.aplomb.balancer.expr.facts.UserLists;
 import io.aplomb.balancer.listener.SessionServices;
 import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.routing.stream.NginxServices;
 import io.aplomb.balancer.routing.stream.TrackingTable;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.RunningProxies;
@@ -31,6 +32,11 @@ public record EngineOptions(
 
         /** Returns the user lists of a configuration. */
         UserLists userLists(ProxyConfig config);
+
+        /** Returns the services for nginx configurations, or null if there are none. */
+        default @Nullable NginxServices nginx() {
+            return null;
+        }
 
         /** Accepts a line from the {@code debug} converter. Must not block. */
         default void debug(String sink, String line) {}

@@ -2,6 +2,7 @@ package io.aplomb.balancer.engine;
 
 import io.aplomb.balancer.expr.facts.ProcessFacts;
 import io.aplomb.balancer.expr.facts.UserLists;
+import io.aplomb.balancer.routing.stream.NginxServices;
 import io.aplomb.balancer.routing.stream.ProcessVariables;
 import io.aplomb.balancer.routing.stream.StreamEnvironment;
 import io.aplomb.balancer.routing.stream.TrackingTable;
@@ -129,5 +130,10 @@ final class LoopEnvironment implements StreamEnvironment {
     @Override
     public void alert(BackendRuntime backend, String line) {
         process.ruleResources().alert(backend, line);
+    }
+
+    @Override
+    public @Nullable NginxServices nginx() {
+        return process.ruleResources().nginx();
     }
 }

@@ -522,7 +522,7 @@ public final class ProxyEngine {
     /**
      * Duplicates all listening sockets for a successor process. The caller must close the copies.
      */
-    synchronized List<Integer> copyListeningSockets() throws IOException {
+    public synchronized List<Integer> copyListeningSockets() throws IOException {
         return SocketTransfer.copies(open);
     }
 

@@ -6,8 +6,10 @@ import io.aplomb.balancer.admin.CommandSession;
 import io.aplomb.balancer.admin.MasterControl;
 import io.aplomb.balancer.admin.dynamic.SavedStates;
 import io.aplomb.balancer.model.LogTarget;
+import io.aplomb.balancer.model.NginxSettings;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.model.StatsSocket;
+import io.aplomb.balancer.observability.log.LogFiles;
 import io.aplomb.balancer.observability.stats.StatsSnapshot;
 import io.aplomb.balancer.routing.stick.StickTable;
 import io.aplomb.balancer.state.RunningProxies;
@@ -18,6 +20,9 @@ import io.aplomb.balancer.transport.BindFailure;
 import io.aplomb.balancer.transport.InheritedSockets;
 import io.aplomb.balancer.upstream.check.HealthChecks;
 import io.aplomb.base.Clock;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,10 +66,11 @@ public final class ProxyServer {
     public record Startup(
             InheritedSockets sockets,
             RouteTable routes,
+            LogFiles logFiles,
             Runnable beforeServing,
             boolean underDaemon) {
         public static Startup of(InheritedSockets sockets) {
-            return new Startup(sockets, RouteTable.EMPTY, () -> {}, false);
+            return new Startup(sockets, RouteTable.EMPTY, new LogFiles(), () -> {}, false);
         }
     }
 
@@ -103,7 +109,11 @@ public final class ProxyServer {
         SavedStates saved = SavedStates.read(config, List.of(), nowMs);
         InitialAddresses names = InitialAddresses.resolve(config, null, saved);
         LoadedTlsContexts tls = tlsOf(config);
-        ServerServices services = new ServerServices(config, options, clock, startup.underDaemon());
+        openLogs(config, startup.logFiles());
+        ServerServices services =
+                new ServerServices(
+                        config, options, clock, startup.underDaemon(), startup.logFiles());
+        services.configureLogging(config);
         services.use(services.tablesFor(config));
         try {
             services.intake().prepare(config.logs().forwards());
@@ -167,6 +177,32 @@ public final class ProxyServer {
         return engine.loops().countResponsive(timeoutMs) == engine.loopCount();
     }
 
+    /** Reopens the log files that this process has opened itself, after they were rotated. */
+    public synchronized void reopenLogs() throws ServerStartException {
+        openLogs(config, services.logFiles());
+    }
+
+    /** Writes a message about the process to the {@code error_log} of an nginx configuration. */
+    public void logError(int level, String message) {
+        NginxSettings nginx = engine.proxies().config().nginx();
+        if (nginx != null) {
+            services.nginx()
+                    .logError(
+                            nginx.errorLogs(),
+                            level,
+                            Instant.ofEpochMilli(clock.wallMs()).atZone(ZoneId.systemDefault()),
+                            message);
+        }
+    }
+
+    private static void openLogs(ProxyConfig config, LogFiles files) throws ServerStartException {
+        try {
+            files.open(config.nginx() == null ? Set.of() : config.nginx().logFiles());
+        } catch (IOException failure) {
+            throw new ServerStartException(null, String.valueOf(failure.getMessage()), failure);
+        }
+    }
+
     /** Returns a snapshot of all statistics. */
     public StatsSnapshot statistics() {
         return services.reader().read(engine.proxies());
@@ -209,6 +245,7 @@ public final class ProxyServer {
         SavedStates saved = SavedStates.read(next, engine.proxies().backends(), services.nowMs());
         InitialAddresses names = InitialAddresses.resolve(next, engine.proxies(), saved);
         LoadedTlsContexts tls = tlsOf(next);
+        openLogs(next, services.logFiles());
         Map<String, StickTable> tables = services.tablesFor(next);
         ProxyEngine.Plan plan = new ProxyEngine.Plan(next, tls, services.listeners(next, tls));
         HealthChecks previous = checks;
@@ -305,6 +342,7 @@ public final class ProxyServer {
         checks.close();
         engine.stop();
         services.leavePeers();
+        services.logFiles().flush();
     }
 
     /** Waits for the engine to stop, then releases the remaining resources. */

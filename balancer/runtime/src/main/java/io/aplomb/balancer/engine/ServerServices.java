@@ -26,8 +26,10 @@ import io.aplomb.balancer.model.StatsSocket;
 import io.aplomb.balancer.observability.events.RequestEventEmitter;
 import io.aplomb.balancer.observability.events.ServerEventEmitter;
 import io.aplomb.balancer.observability.log.LogDispatcher;
+import io.aplomb.balancer.observability.log.LogFiles;
 import io.aplomb.balancer.observability.log.LogIdentity;
 import io.aplomb.balancer.observability.log.LogIntake;
+import io.aplomb.balancer.observability.log.NginxLogs;
 import io.aplomb.balancer.observability.log.RequestLog;
 import io.aplomb.balancer.observability.stats.InfoField;
 import io.aplomb.balancer.observability.stats.MetricsService;
@@ -46,6 +48,7 @@ import io.aplomb.balancer.routing.reply.PreparedReply;
 import io.aplomb.balancer.routing.reply.Replies;
 import io.aplomb.balancer.routing.rules.RegexLimitReporter;
 import io.aplomb.balancer.routing.stick.StickTable;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.TrackingTable;
 import io.aplomb.balancer.state.BackendRuntime;
@@ -104,6 +107,8 @@ final class ServerServices
     private final Clock clock;
     private final LogDispatcher logs;
     private final RequestLog requestLog;
+    private final LogFiles logFiles;
+    private final NginxLogs nginxLogs;
     private final Traces traces = new Traces(this::debug);
     private final LogIntake intake;
     private final StickTableRegistry tables;
@@ -127,7 +132,13 @@ final class ServerServices
     private final RegexLimitReporter abandonedSearches =
             new RegexLimitReporter(this::nowMs, this::warnGlobally);
 
-    ServerServices(ProxyConfig config, ServerOptions options, Clock clock, boolean underDaemon) {
+    ServerServices(
+            ProxyConfig config,
+            ServerOptions options,
+            Clock clock,
+            boolean underDaemon,
+            LogFiles logFiles) {
+        this.logFiles = logFiles;
         this.options = options;
         this.clock = clock;
         this.renewals =
@@ -138,6 +149,7 @@ final class ServerServices
         this.logs = new LogDispatcher(identity(config));
         this.intake = new LogIntake(logs, this::wallUs);
         this.requestLog = new RequestLog(logs);
+        this.nginxLogs = new NginxLogs(logFiles, logs, hostName);
         this.tables = new StickTableRegistry(() -> clock.monotonicNs() / NS_PER_MS);
         this.peers =
                 new Peers(
@@ -186,6 +198,18 @@ final class ServerServices
      */
     void configureLogging(ProxyConfig config) {
         logs.use(identity(config), InitialAddresses.logTargets(config));
+        if (config.nginx() != null) {
+            nginxLogs.use(config.nginx());
+        }
+    }
+
+    LogFiles logFiles() {
+        return logFiles;
+    }
+
+    @Override
+    public NginxLogs nginx() {
+        return nginxLogs;
     }
 
     /** Prepares the stick tables of a configuration. */
@@ -365,7 +389,7 @@ final class ServerServices
                         InfoField.STOPPING,
                         () -> stopping ? 1 : 0,
                         InfoField.DROPPED_LOGS,
-                        logs::dropped,
+                        () -> logs.dropped() + logFiles.dropped(),
                         InfoField.CUM_RECV_LOGS,
                         intake::received,
                         InfoField.FAILED_RESOLUTIONS,
@@ -435,6 +459,7 @@ final class ServerServices
         intake.close();
         peers.close();
         logs.close();
+        logFiles.close();
     }
 
     @Override
@@ -446,6 +471,10 @@ final class ServerServices
     @Override
     public void log(Stream stream) {
         requestLog.ended(stream);
+        NginxRequest nginx = stream.nginx();
+        if (nginx != null) {
+            nginxLogs.ended(stream, nginx);
+        }
         traces.ended(stream);
     }
 

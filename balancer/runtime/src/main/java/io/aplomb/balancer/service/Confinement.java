@@ -7,6 +7,7 @@ import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.GlobalSettings;
 import io.aplomb.balancer.model.HealthCheck;
 import io.aplomb.balancer.model.LogTarget;
+import io.aplomb.balancer.model.NginxSettings;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
 import io.aplomb.host.process.Privileges;
@@ -86,6 +87,15 @@ record Confinement(
             rules.add(new Landlock.Rule(Path.of("/"), Landlock.Access.READ));
         }
         if (!rules.isEmpty()) {
+            if (config.nginx() != null) {
+                config.nginx()
+                        .temporaryDirectories()
+                        .forEach(
+                                name ->
+                                        rules.add(
+                                                new Landlock.Rule(
+                                                        Path.of(name), Landlock.Access.MODIFY)));
+            }
             writtenFiles(config)
                     .forEach(
                             file ->
@@ -124,6 +134,16 @@ record Confinement(
                                 .orElse(null);
         return Privileges.resolve(
                 new Privileges.Identity(user, process.group(), process.uid(), process.gid()));
+    }
+
+    /**
+     * Returns the user of {@code aplomb proxy} for a configuration that names none; empty to stay
+     * as it is.
+     */
+    static Optional<String> standAloneUser(ProxyConfig config) {
+        return config.nginx() == null || config.nginx().singleProcess()
+                ? Optional.empty()
+                : Optional.of(NginxSettings.DEFAULT_USER);
     }
 
     /** Returns the files that the process creates or replaces. */

@@ -3,6 +3,7 @@ package io.aplomb.balancer.service;
 import io.aplomb.balancer.nginx.NginxFiles;
 import io.aplomb.balancer.tls.StartupFiles;
 import io.aplomb.base.Bytes;
+import io.aplomb.base.net.IpAddress;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -32,6 +33,18 @@ public record DiskFiles(Path directory) implements NginxFiles {
                     .orElse(null);
         } catch (UnknownHostException _) {
             return null;
+        }
+    }
+
+    @Override
+    public List<String> addresses(String host) {
+        try {
+            return Arrays.stream(InetAddress.getAllByName(host))
+                    .map(each -> IpAddress.ofBytes(each.getAddress()).toString())
+                    .distinct()
+                    .toList();
+        } catch (UnknownHostException _) {
+            return List.of();
         }
     }
 

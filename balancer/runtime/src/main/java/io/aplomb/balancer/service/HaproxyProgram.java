@@ -14,11 +14,14 @@ import io.aplomb.balancer.transport.InheritedSockets;
 import io.aplomb.balancer.transport.SocketTransfer;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.Privileges;
+import io.aplomb.linux.Descriptors;
+import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +49,10 @@ public final class HaproxyProgram implements ProxyProgram {
      * mode continues without them.
      */
     private static InheritedSockets inherit(Setup setup, boolean master) throws StartException {
+        String descriptors = setup.environment().getOrDefault(INHERITED_SOCKETS, "");
+        if (descriptors.matches("[0-9]{1,9}( [0-9]{1,9})*")) {
+            return inherit(Stream.of(descriptors.split(" ")).map(Integer::valueOf).toList());
+        }
         if (setup.formerSocket().isEmpty()) {
             return InheritedSockets.none();
         }
@@ -61,6 +68,21 @@ public final class HaproxyProgram implements ProxyProgram {
             }
             LOG.warn("{}", why);
             return InheritedSockets.none();
+        }
+    }
+
+    private static InheritedSockets inherit(List<Integer> descriptors) throws StartException {
+        if (!Epoll.isAvailable()) {
+            throw new StartException("inherited sockets need Netty's epoll library");
+        }
+        try {
+            for (int descriptor : descriptors) {
+                Descriptors.closeOnExec(descriptor, true);
+            }
+            return new InheritedSockets(descriptors);
+        } catch (IOException unusable) {
+            throw new StartException(
+                    "the inherited sockets are unusable: " + unusable.getMessage(), unusable);
         }
     }
 
@@ -99,6 +121,11 @@ public final class HaproxyProgram implements ProxyProgram {
         }
 
         @Override
+        public boolean isNginx() {
+            return loaded.kind() == DataPlane.Kind.NGINX;
+        }
+
+        @Override
         public boolean quiet() {
             return process().map(GlobalSettings.ProcessSettings::quiet).orElse(false);
         }
@@ -131,7 +158,11 @@ public final class HaproxyProgram implements ProxyProgram {
 
         private Running start(ProxyConfig config) throws StartException, IOException {
             GlobalSettings.ProcessSettings process = config.global().process();
-            boolean dropsRoot = Privileges.targetUid(Confinement.identity(process)).isPresent();
+            boolean dropsRoot =
+                    Privileges.targetUid(
+                                    Confinement.identity(
+                                            process, Confinement.standAloneUser(config)))
+                            .isPresent();
             ProxyInstance.prepareProcess(config, dropsRoot);
             boolean master = setup.master() || master() || loaded.kind() == DataPlane.Kind.NGINX;
             boolean supervised = (master && dropsRoot) || process.chroot() != null;
@@ -139,13 +170,16 @@ public final class HaproxyProgram implements ProxyProgram {
                 Optional<String> obstacle =
                         supervised ? WorkerCommand.obstacle() : Optional.empty();
                 if (supervised && obstacle.isEmpty()) {
-                    return new SupervisedProxy(setup, loaded.kind(), inherited);
+                    return new SupervisedProxy(
+                            setup, loaded.kind(), Confinement.standAloneUser(config), inherited);
                 }
                 obstacle.ifPresent(
                         why ->
                                 LOG.warn(
                                         "{}: 'chroot' has no effect, and reloads have the privileges of 'user'",
                                         why));
+                NginxResources.createDirectories(
+                        config, Confinement.identity(process, Confinement.standAloneUser(config)));
                 EventJournal events = EventJournal.open(setup.environment(), "proxy");
                 return new InProcessProxy(
                         setup,

@@ -40,7 +40,11 @@ final class InProcessProxy implements ProxyProgram.Running, ManagedProxy.ConfigS
         try {
             warning =
                     ProxyInstance.dropPrivileges(
-                            Confinement.identity(process), process.limits().dumpable());
+                            proxy.config().nginx() == null
+                                    ? Confinement.identity(process)
+                                    : Confinement.identity(
+                                            process, Confinement.standAloneUser(proxy.config())),
+                            process.limits().dumpable());
         } catch (IOException refused) {
             throw new StartException(String.valueOf(refused.getMessage()), refused);
         }
@@ -120,5 +124,15 @@ final class InProcessProxy implements ProxyProgram.Running, ManagedProxy.ConfigS
         proxy.awaitEnd();
         programs.stop();
         controlSocket.close();
+    }
+
+    @Override
+    public void reopenLogs() {
+        proxy.reopenLogs();
+    }
+
+    @Override
+    public List<Integer> copyListeningSockets() throws IOException {
+        return proxy.server().engine().copyListeningSockets();
     }
 }

@@ -4,6 +4,7 @@ import io.aplomb.api.event.EventKind;
 import io.aplomb.balancer.engine.ProxyServer;
 import io.aplomb.balancer.engine.ServerOptions;
 import io.aplomb.balancer.engine.ServerStartException;
+import io.aplomb.balancer.model.NginxLog;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.service.cli.ProxyProgram.Notice;
@@ -122,6 +123,22 @@ final class ProxyInstance implements ManagedProxy.ConfigSet {
 
     /** Reloads, taking the sockets of new bind lines from {@code bound} where it has them. */
     synchronized Reload reload(Setup nextSetup, InheritedSockets bound) {
+        Reload result = apply(nextSetup, bound);
+        result.notices().stream()
+                .filter(notice -> !result.applied() && notice.severity() == Severity.ALERT)
+                .forEach(notice -> server.logError(NginxLog.EMERGENCY, notice.text()));
+        return result;
+    }
+
+    void reopenLogs() {
+        try {
+            server.reopenLogs();
+        } catch (ServerStartException failure) {
+            server.logError(NginxLog.EMERGENCY, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private Reload apply(Setup nextSetup, InheritedSockets bound) {
         Configuration next = Configuration.load(nextSetup, kind, Map.of());
         ProxyConfig config = next.config();
         if (config == null) {

@@ -24,13 +24,17 @@ final class SupervisedProxy implements ProxyProgram.Running {
 
     private volatile int exitStatus;
 
-    SupervisedProxy(Setup setup, DataPlane.Kind kind, InheritedSockets inherited)
+    SupervisedProxy(
+            Setup setup,
+            DataPlane.Kind kind,
+            Optional<String> defaultUser,
+            InheritedSockets inherited)
             throws IOException {
         Supervisor.Options options =
                 new Supervisor.Options(
                         setup,
                         kind,
-                        Optional.empty(),
+                        defaultUser,
                         Optional.of(RemoteMaster.operations(control::join)));
         supervisor =
                 new Supervisor(
@@ -96,5 +100,15 @@ final class SupervisedProxy implements ProxyProgram.Running {
     public void awaitEnd() throws InterruptedException {
         supervisor.awaitEnd();
         stop();
+    }
+
+    @Override
+    public void reopenLogs() {
+        supervisor.reopenLogs();
+    }
+
+    @Override
+    public List<Integer> copyListeningSockets() throws IOException {
+        return supervisor.copyListeningSockets();
     }
 }

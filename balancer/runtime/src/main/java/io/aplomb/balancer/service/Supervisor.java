@@ -13,7 +13,10 @@ import io.aplomb.balancer.service.cli.ProxyProgram.Severity;
 import io.aplomb.balancer.tls.PrivilegedFileSet;
 import io.aplomb.balancer.tls.acme.AcmeReport;
 import io.aplomb.balancer.transport.InheritedSockets;
+import io.aplomb.balancer.transport.SocketTransfer;
 import io.aplomb.base.Check;
+import io.aplomb.host.process.Privileges;
+import io.aplomb.host.rpc.Message;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.linux.PathTrustCheck;
@@ -55,6 +58,7 @@ final class Supervisor {
     private final Workers workers;
     private final ProgramSupervisor programs;
     private final ListeningSockets sockets = new ListeningSockets();
+    private final NginxResources nginx = new NginxResources();
     private final CountDownLatch ended = new CountDownLatch(1);
 
     /** Set by a soft or hard stop and by detaching, after which no process is started. */
@@ -153,6 +157,7 @@ final class Supervisor {
                     && !needsNewProcess(next)
                     && next.files().hasContentOf(accepted.files())) {
                 record(current, next);
+                reopenLogs();
             } else {
                 // Another version may have other names for the same sockets.
                 try (InheritedSockets byAddress = new InheritedSockets(sockets.copies())) {
@@ -204,13 +209,20 @@ final class Supervisor {
             throws IOException {
         List<String> keep = sockets.names();
         try {
-            sockets.bind(
-                    options.setup(),
-                    Check.present(preparation.loaded().config(), "a valid configuration"),
-                    inherited);
+            ProxyConfig config =
+                    Check.present(preparation.loaded().config(), "a valid configuration");
+            sockets.bind(options.setup(), config, inherited);
+            NginxResources.createDirectories(
+                    config,
+                    new Privileges.Identity(
+                            null, null, next.confinement().uid(), next.confinement().gid()));
+            boolean replaces = needsNewProcess(next);
+            if (!replaces) {
+                supplyLogs(config);
+            }
             Applied applied =
-                    needsNewProcess(next)
-                            ? startWorker(next)
+                    replaces
+                            ? startWorker(next, config)
                             : workers.load(serving(), next.files(), sockets);
             if (applied.result().applied()) {
                 keep = applied.sockets();
@@ -250,9 +262,43 @@ final class Supervisor {
                         && WorkerCommand.buildOnDisk().equals(WorkerCommand.OWN_BUILD));
     }
 
-    private Applied startWorker(Deployment deployment) throws IOException {
+    /** Reopens the log files, after they were rotated. */
+    synchronized void reopenLogs() {
+        try {
+            supplyLogs(trusted);
+        } catch (IOException failure) {
+            LOG.error("the log files stay as they are: {}", failure.getMessage());
+        }
+    }
+
+    private void supplyLogs(@Nullable ProxyConfig config) throws IOException {
+        Message<WorkerProtocol.LogPaths> logs = nginx.openLogs(config, distrusted());
+        workers.sendLogs(logs);
+        SocketTransfer.closeAll(logs.descriptors());
+    }
+
+    /** The daemon's signals have other meanings, so it detects a rotation itself. */
+    private synchronized void followRotation() {
+        if (!ending && options.master().isEmpty() && nginx.isRotated()) {
+            reopenLogs();
+        }
+    }
+
+    synchronized List<Integer> copyListeningSockets() throws IOException {
+        return sockets.copies();
+    }
+
+    private Applied startWorker(Deployment deployment, @Nullable ProxyConfig config)
+            throws IOException {
         Optional<WorkerProcess> previous = workers.serving();
-        Applied applied = workers.start(deployment, sockets, restarting);
+        Message<WorkerProtocol.LogPaths> logs =
+                nginx.openLogs(config, Preparation.trustCheck(deployment.confinement().uid()));
+        Applied applied;
+        try {
+            applied = workers.start(deployment, sockets, logs, restarting);
+        } finally {
+            SocketTransfer.closeAll(logs.descriptors());
+        }
         startedNs = System.nanoTime();
         if (applied.result().applied()) {
             previous.ifPresent(
@@ -292,6 +338,7 @@ final class Supervisor {
                                 while (!ended.await(
                                         WATCH_PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
                                     supplyChangedFiles();
+                                    followRotation();
                                 }
                             } catch (InterruptedException interrupted) {
                                 Thread.currentThread().interrupt();
@@ -351,7 +398,8 @@ final class Supervisor {
                                                                 .keySet()
                                                                 .containsAll(
                                                                         supplied.withheld()
-                                                                                .keySet())))
+                                                                                .keySet())),
+                                        trusted)
                                 .result();
                 if (result.applied()) {
                     LOG.warn(

@@ -8,6 +8,7 @@ import io.aplomb.balancer.engine.RouteTable;
 import io.aplomb.balancer.engine.ServerStartException;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.observability.log.DatagramPort;
+import io.aplomb.balancer.observability.log.LogFiles;
 import io.aplomb.balancer.service.WorkerProtocol.Applied;
 import io.aplomb.balancer.service.cli.ProxyProgram.Reload;
 import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
@@ -64,6 +65,7 @@ final class Worker {
     private final ProcessSignals signals = ProcessSignals.installForProxy();
     private final CompletableFuture<ProxyInstance> started = new CompletableFuture<>();
     private final Operations operations = new Operations();
+    private final LogFiles logFiles = new LogFiles();
     private final Object routesLock = new Object();
     private volatile RouteTable routes = RouteTable.EMPTY;
     private volatile boolean reloadFailed;
@@ -90,6 +92,7 @@ final class Worker {
         operations
                 .onMessage(WorkerProtocol.START, this::start)
                 .onMessage(WorkerProtocol.LOAD, this::load)
+                .onMessage(WorkerProtocol.LOGS, this::supplyLogs)
                 .onMessage(WorkerProtocol.SOCKETS, _ -> heldSockets())
                 .on(WorkerProtocol.ROUTES, this::route)
                 .on(WorkerProtocol.FILES, files -> done(() -> StartupFiles.supply(files)))
@@ -190,7 +193,8 @@ final class Worker {
                             loaded,
                             ProgramVersion.number(),
                             events,
-                            new ProxyServer.Startup(bound, routes, drop, request.master() == 0));
+                            new ProxyServer.Startup(
+                                    bound, routes, logFiles, drop, request.master() == 0));
             if (request.master() != 0) {
                 MasterControl master =
                         new RemoteMaster(
@@ -260,6 +264,13 @@ final class Worker {
             sockets.commit(before);
         }
         return applied(result);
+    }
+
+    private Message<Empty> supplyLogs(Message<WorkerProtocol.LogPaths> message) throws IOException {
+        for (int i = 0; i < message.descriptors().size(); i++) {
+            logFiles.supply(message.value().paths().get(i), message.descriptors().get(i));
+        }
+        return Message.of(EMPTY);
     }
 
     private void keepSockets(Setup setup) {

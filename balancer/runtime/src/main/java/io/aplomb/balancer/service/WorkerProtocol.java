@@ -27,6 +27,10 @@ final class WorkerProtocol {
     static final Operation<PrivilegedFileSet, Empty> FILES =
             new Operation<>("files", PrivilegedFileSet.class, Empty.class);
 
+    /** Supplies or replaces log files. Carries their descriptors. May precede {@link #START}. */
+    static final Operation<LogPaths, Empty> LOGS =
+            new Operation<>("log-files", LogPaths.class, Empty.class);
+
     /** Returns the listening sockets, for a supervisor that adopts the process. */
     static final Operation<Empty, SocketNames> SOCKETS =
             new Operation<>("sockets", Empty.class, SocketNames.class);
@@ -88,4 +92,6 @@ final class WorkerProtocol {
     record SocketNames(List<String> names, boolean retired) {}
 
     record Accept(boolean enabled) {}
+
+    record LogPaths(List<String> paths) {}
 }

@@ -34,6 +34,9 @@ import org.slf4j.LoggerFactory;
 final class Workers {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.proxy");
 
+    /** Below the kernel's limit of 253 descriptors in one message. */
+    private static final int LOGS_PER_MESSAGE = 200;
+
     private final Supervisor.Options options;
     private final SupervisorFiles files;
     private final Runnable onExit;
@@ -109,7 +112,11 @@ final class Workers {
      *
      * @param recovery whether it replaces a process that has died
      */
-    Applied start(Deployment deployment, ListeningSockets sockets, boolean recovery)
+    Applied start(
+            Deployment deployment,
+            ListeningSockets sockets,
+            Message<WorkerProtocol.LogPaths> logs,
+            boolean recovery)
             throws IOException {
         Launch underDaemon = recovery ? Launch.RECOVERY : Launch.PLANNED;
         Launch launch = options.master().isPresent() ? Launch.STAND_ALONE : underDaemon;
@@ -127,17 +134,22 @@ final class Workers {
                         options.setup().files());
             }
             worker.monitor(routes::get, this::exited);
-            return activate(worker, deployment, sockets);
+            return activate(worker, deployment, sockets, logs);
         } finally {
             SupervisorFiles.delete(temporary);
         }
     }
 
-    private Applied activate(WorkerProcess worker, Deployment deployment, ListeningSockets sockets)
+    private Applied activate(
+            WorkerProcess worker,
+            Deployment deployment,
+            ListeningSockets sockets,
+            Message<WorkerProtocol.LogPaths> logs)
             throws IOException {
         boolean serves = false;
         try {
             worker.sendRoutes(routes::get);
+            sendLogs(worker, logs);
             Applied applied = sendStart(worker, deployment, sockets);
             serves = applied.result().applied();
             return applied;
@@ -173,6 +185,35 @@ final class Workers {
                     worker.exchange(WorkerProtocol.START, new Message<>(start, descriptors)));
         } finally {
             SocketTransfer.closeAll(toMaster);
+        }
+    }
+
+    /** Gives log files to all processes, including those that are being replaced. */
+    void sendLogs(Message<WorkerProtocol.LogPaths> logs) {
+        for (WorkerProcess worker : all) {
+            try {
+                sendLogs(worker, logs);
+            } catch (IOException failure) {
+                LOG.debug(
+                        "log files for data plane {}: {}",
+                        worker.identity().pid(),
+                        failure.getMessage());
+            }
+        }
+    }
+
+    private static void sendLogs(WorkerProcess worker, Message<WorkerProtocol.LogPaths> logs)
+            throws IOException {
+        for (int from = 0; from < logs.descriptors().size(); from += LOGS_PER_MESSAGE) {
+            int to = Math.min(from + LOGS_PER_MESSAGE, logs.descriptors().size());
+            SocketTransfer.closeAll(
+                    worker.exchange(
+                                    WorkerProtocol.LOGS,
+                                    new Message<>(
+                                            new WorkerProtocol.LogPaths(
+                                                    logs.value().paths().subList(from, to)),
+                                            logs.descriptors().subList(from, to)))
+                            .descriptors());
         }
     }
 

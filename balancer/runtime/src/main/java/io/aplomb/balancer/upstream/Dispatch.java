@@ -6,6 +6,7 @@ import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.RetryCondition;
 import io.aplomb.balancer.model.Timeouts;
 import io.aplomb.balancer.routing.reply.ErrorKind;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.PersistenceState;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.Termination.Phase;
@@ -90,6 +91,7 @@ public final class Dispatch {
     private final Loop loop;
     private final Stream stream;
     private final Owner owner;
+    private final @Nullable NginxRequest nginx;
     private final ServerRequest serverRequest;
     private final Assignment assignment = new Assignment();
     private final Deadline deadline =
@@ -128,6 +130,7 @@ public final class Dispatch {
         this.stream = stream;
         this.serverRequest = serverRequest;
         this.owner = owner;
+        this.nginx = stream.nginx();
         this.hold = new Hold(loop, stream);
     }
 
@@ -259,7 +262,12 @@ public final class Dispatch {
             }
             case QUEUED -> queued(Check.present(assignment.ticket(), "ticket"));
             case QUEUE_FULL -> queueFull(Check.present(assignment.server(), "full server"));
-            case NO_SERVER -> fail(ErrorKind.NO_SERVER);
+            case NO_SERVER -> {
+                if (nginx != null) {
+                    nginx.noServer(target.name());
+                }
+                fail(ErrorKind.NO_SERVER);
+            }
         }
     }
 
@@ -389,6 +397,9 @@ public final class Dispatch {
         if (results != null) {
             results.start(target);
         }
+        if (nginx != null) {
+            nginx.connecting(target);
+        }
         owner.dial(target);
     }
 
@@ -398,6 +409,9 @@ public final class Dispatch {
         loop.disarm(deadline);
         state = State.CONNECTED;
         hold.served();
+        if (nginx != null) {
+            nginx.connected();
+        }
         if (results != null) {
             results.connected();
         }
@@ -407,6 +421,9 @@ public final class Dispatch {
 
     /** Reports the head of the server's final response. */
     public void responseReceived(HttpHead response) {
+        if (nginx != null) {
+            nginx.responseReceived(response);
+        }
         if (results != null) {
             results.answered(response);
         }
@@ -427,7 +444,9 @@ public final class Dispatch {
      * budget.
      */
     private boolean takeRetry() {
-        return attempts < retries() && (results == null || results.mayRetry());
+        return attempts < retries()
+                && (nginx == null || nginx.mayRetry())
+                && (results == null || results.mayRetry());
     }
 
     private void endAttempts(boolean unreachable) {
@@ -443,6 +462,9 @@ public final class Dispatch {
         loop.disarm(deadline);
         ServerRuntime failed = Check.present(server, "dialled server");
         failed.observer().connectionFailed();
+        if (nginx != null) {
+            nginx.connectFailed(failure == ErrorKind.CONNECT_TIMEOUT);
+        }
         noResponse();
         if (!backend().part().retryOn().contains(RetryCondition.CONN_FAILURE) || !takeRetry()) {
             if (hold.mayWait(owner.waitingBytes())) {
@@ -680,6 +702,9 @@ public final class Dispatch {
         server = null;
         if (held != null) {
             stream.metrics().leftServer(held.backendRuntime().release(held));
+            if (nginx != null) {
+                nginx.serverReleased();
+            }
         }
     }
 

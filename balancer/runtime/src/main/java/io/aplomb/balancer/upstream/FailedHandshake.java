@@ -1,6 +1,7 @@
 package io.aplomb.balancer.upstream;
 
 import io.aplomb.balancer.expr.facts.TlsFacts;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.StreamConnection;
 import io.aplomb.balancer.tls.TlsFailure;
@@ -27,6 +28,10 @@ public final class FailedHandshake extends SSLException {
 
     /** Records a failed attempt in the stream, for {@code bc_err} and {@code ssl_bc_err}. */
     public static void record(Throwable cause, Stream stream) {
+        NginxRequest nginx = stream.nginx();
+        if (nginx != null) {
+            nginx.connectError(cause);
+        }
         StreamConnection side = stream.serverSide();
         stream.serverConnected(cause instanceof FailedHandshake || cause instanceof FailedDial);
         if (cause instanceof FailedDial failed) {

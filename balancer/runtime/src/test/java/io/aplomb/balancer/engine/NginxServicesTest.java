@@ -126,7 +126,7 @@ class NginxServicesTest {
     @CsvSource({
         "grpc, grpcs, a.test, HTTP/2.0 a.test",
         "grpc, grpcs, other.test, 502",
-        "proxy, https, a.test, HTTP/1.1 a.test"
+        "proxy, https, a.test, HTTP/1.0 a.test"
     })
     @SystemTest
     void sslName_isSentAndVerified_alsoInsideOfAnIf(

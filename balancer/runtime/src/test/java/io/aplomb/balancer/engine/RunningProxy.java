@@ -109,7 +109,8 @@ public final class RunningProxy implements AutoCloseable {
                 config.environment(),
                 config.patterns(),
                 config.acmeCertificates(),
-                config.parser());
+                config.parser(),
+                config.nginx());
     }
 
     private static GlobalSettings onAnyPort(GlobalSettings global) {

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Runs the process in the background, for {@code -D} and {@code daemon}.
@@ -87,11 +88,23 @@ public final class Daemon {
 
     /** Starts the child and blocks until it is serving or has failed. */
     public static LaunchResult launch() throws IOException {
+        return launch(List.of());
+    }
+
+    /**
+     * Like {@link #launch()}, with further {@code NAME=VALUE} entries in the child's environment.
+     */
+    public static LaunchResult launch(List<String> variables) throws IOException {
         Descriptors.Pipe pipe = Descriptors.pipe();
         int pid;
         try {
             Descriptors.closeOnExec(pipe.writeFd(), false);
-            pid = Processes.spawnSelf(List.of(MARKER + "=" + pipe.writeFd()));
+            pid =
+                    Processes.spawnSelf(
+                            Stream.concat(
+                                            variables.stream(),
+                                            Stream.of(MARKER + "=" + pipe.writeFd()))
+                                    .toList());
         } finally {
             Descriptors.close(pipe.writeFd());
         }

@@ -2,7 +2,9 @@ package io.aplomb.host.process;
 
 import io.aplomb.linux.SignalDisposition;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Translates signals into a queue of requests for a running server. Thread-safe.
@@ -36,6 +38,10 @@ public final class ProcessSignals {
     static final int MON_STOP_GRACE_MS = 15_000;
 
     private static final int NO_GRACE = 0;
+    private static final int SIGQUIT = 3;
+
+    /** SIGQUIT only starts an alarm of 3 s; checking for one makes it take effect sooner. */
+    private static final int QUIT_POLL_MS = 100;
 
     /** The offset that shells add to a signal number in an exit status. */
     private static final int SIGNALLED = 128;
@@ -72,6 +78,12 @@ public final class ProcessSignals {
         PAUSE,
         /** Resume the listeners (SIGTTIN, proxy only). */
         RESUME,
+        /** Reopen the log files (SIGUSR1, nginx only). */
+        REOPEN,
+        /** Start a new process on the same sockets (SIGUSR2, nginx only). */
+        UPGRADE,
+        /** Stop accepting connections until the next reload (SIGWINCH, nginx only). */
+        SUSPEND,
         /** Dump the state (SIGUSR1, VRRP only). */
         WRITE_DATA,
         /** Dump the statistics (SIGUSR2, VRRP only). */
@@ -135,6 +147,33 @@ public final class ProcessSignals {
      */
     public static ProcessSignals detached() {
         return new ProcessSignals(NO_GRACE);
+    }
+
+    /**
+     * Replaces HAProxy's meanings of the signals with nginx's. Does nothing to a {@link #detached}
+     * queue.
+     */
+    public void useNginxMeanings() {
+        if (stopGraceMs == NO_GRACE) {
+            return;
+        }
+        handle("USR1", 10, Request.REOPEN);
+        handle("USR2", 12, Request.UPGRADE);
+        handle("WINCH", 28, Request.SUSPEND);
+        handle("ALRM", 14, Request.DRAIN);
+        SignalDisposition.startAlarmOn(SIGQUIT);
+        var _ =
+                Executors.newSingleThreadScheduledExecutor(
+                                Thread.ofPlatform().daemon().name("sigquit").factory())
+                        .scheduleWithFixedDelay(
+                                () -> {
+                                    if (SignalDisposition.cancelAlarm()) {
+                                        request(Request.DRAIN);
+                                    }
+                                },
+                                0,
+                                QUIT_POLL_MS,
+                                TimeUnit.MILLISECONDS);
     }
 
     /** Makes {@link #exitCode} reflect the stop signal, as HAProxy's master does. */

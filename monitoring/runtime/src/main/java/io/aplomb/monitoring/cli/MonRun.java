@@ -182,7 +182,15 @@ public final class MonRun {
                 case RELOAD -> {
                     var _ = reload.reload();
                 }
-                case DETACH, DRAIN, PAUSE, RESUME, WRITE_DATA, WRITE_STATISTICS -> {
+                case DETACH,
+                        DRAIN,
+                        PAUSE,
+                        RESUME,
+                        REOPEN,
+                        UPGRADE,
+                        SUSPEND,
+                        WRITE_DATA,
+                        WRITE_STATISTICS -> {
                     // These requests do not apply to monitoring.
                 }
             }

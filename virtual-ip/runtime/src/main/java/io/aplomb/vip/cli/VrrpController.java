@@ -71,7 +71,7 @@ final class VrrpController {
                 case WRITE_DATA -> write(reports::writeData);
                 case WRITE_STATISTICS -> write(reports::writeStatistics);
                 // These requests do not apply to virtual IPs.
-                case DETACH, DRAIN, PAUSE, RESUME -> {}
+                case DETACH, DRAIN, PAUSE, RESUME, REOPEN, UPGRADE, SUSPEND -> {}
             }
         }
     }

@@ -80,7 +80,8 @@ final class Assembler {
                 withSockets(environment),
                 load.expressions().patterns(),
                 List.copyOf(load.shared().acmeCertificates.values()),
-                parser);
+                parser,
+                null);
     }
 
     /** Adds {@code HAPROXY_CLI}, through which programs find the runtime sockets (manual 2.3). */

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.base.Bytes;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Access to the files that a configuration refers to. Called on the loading thread. */
@@ -15,6 +16,11 @@ public interface FileResolver {
     /** Returns the IPv4 address of a host named in an ACL, or null if it cannot be resolved. */
     default @Nullable String address(String host) {
         return null;
+    }
+
+    /** Returns all addresses of a host, or none if it cannot be resolved. */
+    default List<String> addresses(String host) {
+        return List.of();
     }
 
     /** Kind of file at a path. */

@@ -5,6 +5,7 @@ import io.aplomb.balancer.haproxy.value.SizeValue;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.http.Dialect;
 import java.util.List;
 
 /** Parsers for {@code http-request mirror}, {@code set-max-body} and {@code set-min-rate}. */
@@ -22,6 +23,7 @@ final class TransferActions {
     static void register(ActionTable<HttpAction> request, LoadContext load) {
         request.on("mirror", (line, _) -> mirror(line, load));
         request.on("set-max-body", (line, _) -> maxBody(line));
+        request.on("nginx-limit-req", (line, _) -> limitRequests(line, load));
         request.on("set-min-rate", (line, _) -> minRate(line));
     }
 
@@ -52,5 +54,16 @@ final class TransferActions {
         long graceMs =
                 line.takeIf("grace") ? ResilienceDirectives.positiveTimeMs(line) : DEFAULT_GRACE_MS;
         return new HttpAction.SetMinRate(rate, graceMs);
+    }
+
+    private static HttpAction limitRequests(Line line, LoadContext load)
+            throws InvalidLineException {
+        if (load.global().dialect != Dialect.RFC) {
+            throw line.error(
+                    line.last(),
+                    "this action is the translation of limit_req in nginx.conf",
+                    "use track-sc0 with a stick table");
+        }
+        return new HttpAction.LimitRequests();
     }
 }

@@ -1,11 +1,13 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.haproxy.value.SizeValue;
+import io.aplomb.balancer.model.NginxLog;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -53,12 +55,34 @@ final class AccessRules {
      * Writes the address and password checks. Both must pass, or either with {@code satisfy any}.
      */
     void write(Level level, RuleCondition guard) throws InvalidLineException {
+        Directive except =
+                level.own().stream()
+                        .filter(each -> each.is("limit_except"))
+                        .findFirst()
+                        .orElse(null);
+        if (except == null) {
+            check(level, guard);
+            return;
+        }
+        List<String> methods = new ArrayList<>(List.of("method"));
+        except.arguments().forEach(token -> methods.add(token.text().toUpperCase(Locale.ROOT)));
+        if (methods.contains("GET")) {
+            methods.add("HEAD");
+        }
+        check(level, guard.and(methods.toArray(String[]::new)));
+        check(level.inside(except), guard.andNot(methods.toArray(String[]::new)));
+    }
+
+    private void check(Level level, RuleCondition guard) throws InvalidLineException {
         ConfigToken realm =
                 level.value("auth_basic").filter(token -> !token.is("off")).orElse(null);
         ConfigToken file = level.value("auth_basic_user_file").orElse(null);
         List<Denial> denials = denials(level, guard);
         if (realm == null || file == null || !satisfiesAny(level)) {
-            denials.forEach(each -> responses.error(level, each.guard(), each.at(), 403));
+            for (Denial each : denials) {
+                rules.logError(each.guard(), each.at(), NginxLog.ERROR, "access forbidden by rule");
+                responses.error(level, each.guard(), each.at(), 403);
+            }
         }
         if (realm == null || file == null) {
             return;

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.nginx.compile;
 
+import io.aplomb.balancer.haproxy.compile.FileResolver;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.balancer.nginx.syntax.Directive;
@@ -21,6 +22,7 @@ final class Backends {
 
     private final Map<String, Upstream> upstreams;
     private final Set<String> taken;
+    private final FileResolver hosts;
     private final NginxDiagnostics findings;
     private final Map<List<List<String>>, String> suffixes = new LinkedHashMap<>();
     private final Map<String, Section> sections = new LinkedHashMap<>();
@@ -31,7 +33,12 @@ final class Backends {
      * @param taken the names of other sections, since {@code http} and {@code stream} have separate
      *     upstreams
      */
-    Backends(Map<String, Upstream> upstreams, Set<String> taken, NginxDiagnostics findings) {
+    Backends(
+            Map<String, Upstream> upstreams,
+            Set<String> taken,
+            FileResolver hosts,
+            NginxDiagnostics findings) {
+        this.hosts = hosts;
         this.taken = taken;
         this.upstreams = upstreams;
         this.findings = findings;
@@ -98,21 +105,25 @@ final class Backends {
     private Section section(
             String name, Upstream upstream, UpstreamSettings settings, SectionDraft rules) {
         ConfigToken at = upstream.at();
+        List<Upstream.Member> servers =
+                upstream.servers().stream()
+                        .flatMap(each -> each.perAddress(hosts).stream())
+                        .toList();
         SectionDraft section = new SectionDraft(SectionKind.BACKEND, at, name);
         section.append(rules);
         settings.lines().forEach(line -> section.add(at, line));
         upstream.balancing().forEach(line -> section.add(at, line));
-        section.add(at, "retries", Integer.toString(settings.tries(upstream.servers().size()) - 1));
+        section.add(at, "retries", Integer.toString(settings.tries(servers.size()) - 1));
         if (upstream.idleConnections() > 0 && settings.keepsConnections()) {
             section.add(at, "option", "http-keep-alive").add(at, "http-reuse", "always");
         } else if (settings.http()) {
             section.add(at, "option", "http-server-close");
         }
-        for (Upstream.Member server : upstream.servers()) {
+        for (Upstream.Member server : servers) {
             List<String> tokens = new ArrayList<>(List.of("server"));
             tokens.addAll(server.tokens());
             tokens.addAll(settings.serverOptionsIn(upstream));
-            if (upstream.servers().size() > 1) {
+            if (servers.size() > 1) {
                 tokens.addAll(server.failureOptions());
             }
             if (upstream.idleConnections() > 0) {

@@ -37,7 +37,16 @@ final class Binding {
             tokens.add("ssl");
             certificates(listen, servers).forEach(file -> tokens.addAll(List.of("crt", file)));
             Level level = servers.getFirst().level();
-            versions(level, tokens);
+            versions(level, "ssl_protocols", tokens, findings);
+            if (!level.isOn("ssl_session_tickets", true)) {
+                tokens.add("no-tls-tickets");
+            }
+            if (!level.isOn("ssl_prefer_server_ciphers", false)) {
+                tokens.add("prefer-client-ciphers");
+            }
+            level.value("ssl_ecdh_curve")
+                    .filter(it -> !it.is("auto"))
+                    .ifPresent(it -> tokens.addAll(List.of("curves", it.text())));
             tokens.addAll(ClientCertificates.bindTokens(servers, this::absolute, findings));
             level.value("ssl_ciphers")
                     .ifPresent(it -> tokens.addAll(List.of("ciphers", it.text())));
@@ -76,8 +85,10 @@ final class Binding {
                 .replaceAll("/+", "/");
     }
 
-    private void versions(Level level, List<String> tokens) throws InvalidLineException {
-        Directive protocols = level.one("ssl_protocols").orElse(null);
+    /** Adds the options for a directive that lists TLS versions. */
+    static void versions(Level level, String name, List<String> tokens, NginxDiagnostics findings)
+            throws InvalidLineException {
+        Directive protocols = level.one(name).orElse(null);
         if (protocols == null) {
             return;
         }

@@ -169,9 +169,7 @@ final class ErrorResponses {
                     LocalResponses.reply(
                             sent, type, "lf-string", format(body, body.text(), inResponse));
             case Page.Redirect(int sent, ConfigToken target) -> {
-                String address =
-                        (target.text().startsWith("/") ? LocalResponses.ORIGIN : "")
-                                + target.text();
+                String address = target.text();
                 yield List.of(
                         "status",
                         "" + sent,

@@ -31,7 +31,7 @@ final class Frontend {
     private final VirtualServer fallback;
     private final NginxDiagnostics findings;
     private final SectionDraft section;
-    private final AccessLog log;
+    private final Scopes.Selection scopes;
     private final SectionDraft preprocessing;
     private final SectionDraft savedValues;
     private final SectionDraft rules;
@@ -58,7 +58,7 @@ final class Frontend {
         this.fallback = fallback;
         this.findings = site.findings();
         this.section = new SectionDraft(SectionKind.FRONTEND, at, name);
-        this.log = new AccessLog(section, site.logFormats(), findings);
+        this.scopes = site.scopes().of(name, fallback.name(), fallback.level());
         this.preprocessing = new SectionDraft(SectionKind.FRONTEND, at, name);
         this.savedValues = new SectionDraft(SectionKind.FRONTEND, at, name);
         this.rules = new SectionDraft(SectionKind.FRONTEND, at, name);
@@ -67,7 +67,7 @@ final class Frontend {
                 new ErrorResponses(
                         rules, new Interpolator(variables, Map.of()), site.files(), findings);
         this.responses = new LocalResponses(rules, errors, findings);
-        this.rewriting = new Rewriting(rules, variables, responses, findings);
+        this.rewriting = new Rewriting(rules, scopes, variables, responses, findings);
         this.passing = new ProxyPass(rules, rules, site.backends(), site.caches(), findings);
         this.mirroring = new Mirroring(rules, site.backends(), findings);
         this.limits = site.limits();
@@ -81,7 +81,7 @@ final class Frontend {
     record Site(
             Backends backends,
             Map<String, Directive> maps,
-            Map<String, Directive> logFormats,
+            Scopes scopes,
             Limits limits,
             CacheZones caches,
             UserFiles users,
@@ -96,7 +96,7 @@ final class Frontend {
         first.configureHeaderNames(at, variables);
         Interpolator anywhere = new Interpolator(variables, Map.of());
         variables.registerLazy("server_name", this::setServerNames);
-        findings.each(() -> log.write(fallback.level(), anywhere, Map.of()));
+
         section.add(at, "http-request", "set-var(txn.uri)", "path,path_clean");
         section.add(at, "http-request", "set-var(txn.host)", "req.fhdr(host),host_only,rtrim(.)");
         if (servers.stream()
@@ -110,9 +110,11 @@ final class Frontend {
         }
         for (VirtualServer server : servers) {
             RuleCondition guard = guardOf(server);
+            scopes.enterServer(server, guard, preprocessing);
             findings.each(() -> first.write(server, guard));
             server(server, guard);
         }
+        scopes.finish(anywhere);
         if (rewriting.hasChanges()) {
             variables.noticeMapsOfTarget();
         }
@@ -162,10 +164,11 @@ final class Frontend {
         long sendMs = level.timeMs("send_timeout", 60_000, findings);
         long idleMs = level.timeMs("keepalive_timeout", 75_000, findings);
         section.add(at, "timeout", "http-request", headMs + "ms");
+        section.add(at, "option", "http-ignore-probes");
+        // The runtime rejects those of the tolerated requests that nginx rejects.
+        section.add(at, "option", "accept-invalid-http-request");
         section.add(at, "timeout", "client", Math.max(bodyMs, sendMs) + "ms");
-        if (idleMs == 0) {
-            section.add(at, "option", "httpclose");
-        } else {
+        if (idleMs > 0) {
             section.add(at, "timeout", "http-keep-alive", idleMs + "ms");
         }
     }
@@ -227,7 +230,7 @@ final class Frontend {
             // Covers responses of the server block itself and requests that match no location.
             RuleCondition withoutLocation = guard.andNot(LocationChoice.LOCATION, "-m", "found");
             headers.write(server.level(), withoutLocation, text);
-            log.silence(server.level(), withoutLocation);
+
             choice.write(server, guard, text);
         }
         if (!redirecting.isEmpty()) {
@@ -235,6 +238,7 @@ final class Frontend {
         }
         for (Location location : locations) {
             RuleCondition inside = single ? guard : LocationChoice.inside(location);
+            scopes.enterLocation(server, location, inside, rules);
             findings.each(() -> mirroring.write(server, location, inside, text));
             findings.each(() -> location(location, inside, Rewriting.inside(location, text)));
         }
@@ -260,6 +264,7 @@ final class Frontend {
                 "int(" + location.number() + ")");
         rewriting.resetLocationState(name, sent, 0);
         rules.add(sent, name, "http-request", "unset-var(txn.named)");
+        scopes.enterLocation(server, location, LocationChoice.inside(location), rules);
         mirroring.write(server, location, LocationChoice.inside(location), text);
         location(location, LocationChoice.inside(location), text);
     }
@@ -284,6 +289,7 @@ final class Frontend {
                 RuleCondition inside = LocationChoice.inside(location);
                 RuleCondition due =
                         round == 0 ? inside : inside.and(Rewriting.ROUND, "-m", "int", "" + round);
+                scopes.enterLocation(server, location, due, rules);
                 rejectExternal(location, due);
                 rewriting.ofLocation(location, due, Rewriting.inside(location, text));
             }
@@ -305,7 +311,7 @@ final class Frontend {
             throws InvalidLineException {
         boolean named = location.kind() == Location.Kind.NAMED;
         errors.reportUnservable(location.level());
-        log.silence(location.level(), guard);
+
         if (!named) {
             rejectExternal(location, guard);
             access.size(location, guard);

@@ -10,8 +10,8 @@ import java.util.List;
  */
 final class HeadSizes {
 
-    /** The default limit. */
-    private static final long STANDARD_BYTES = 15 << 10;
+    /** The default of {@code large_client_header_buffers}: 4 of 8k. */
+    private static final long STANDARD_BYTES = 32 << 10;
 
     /** Space reserved for headers that rules add. */
     private static final long RESERVE_BYTES = 1 << 10;
@@ -26,10 +26,8 @@ final class HeadSizes {
 
     static void write(List<Directive> directives, SectionDraft global, NginxDiagnostics findings)
             throws InvalidLineException {
-        long bytes = Math.min(largestConfigured(directives, findings), MAX_BYTES);
-        if (bytes > STANDARD_BYTES) {
-            global.add(directives.getFirst().name(), "tune.bufsize", "" + (bytes + RESERVE_BYTES));
-        }
+        long bytes = Math.clamp(largestConfigured(directives, findings), STANDARD_BYTES, MAX_BYTES);
+        global.add(directives.getFirst().name(), "tune.bufsize", "" + (bytes + RESERVE_BYTES));
     }
 
     private static long largestConfigured(List<Directive> directives, NginxDiagnostics findings)

@@ -40,15 +40,15 @@ final class HttpBlock {
         this.findings = findings;
     }
 
-    List<Section> sections(CacheZones caches) {
+    List<Section> sections(CacheZones caches, Scopes scopes) {
+        level.all("proxy_cache_path").forEach(line -> scopes.writesTo(line.text(0)));
         caches.declare(level, directory);
-        Backends backends = new Backends(upstreams(level, findings), Set.of(), findings);
+        Backends backends = new Backends(upstreams(level, findings), Set.of(), files, findings);
         Map<String, Directive> maps = Maps.of(level);
-        Map<String, Directive> logFormats = AccessLog.formats(level);
+
         Limits limits = new Limits(zones(), findings);
         Frontend.Site site =
-                new Frontend.Site(
-                        backends, maps, logFormats, limits, caches, users, files, findings);
+                new Frontend.Site(backends, maps, scopes, limits, caches, users, files, findings);
         List<Section> sections = new ArrayList<>();
         for (Shared shared : shared(servers())) {
             String name = shared.binds().getFirst().address().replaceAll("[^A-Za-z0-9_.:-]", "");
@@ -74,7 +74,7 @@ final class HttpBlock {
     private Map<String, Directive> zones() {
         Map<String, Directive> all = new HashMap<>();
         for (Directive each : level.own()) {
-            if (each.is("limit_req_zone") || each.is("limit_conn_zone")) {
+            if (each.is("limit_conn_zone")) {
                 all.put(Limits.zone(each), each);
             }
         }
@@ -129,6 +129,13 @@ final class HttpBlock {
         }
         if (listens.isEmpty()) {
             listens.add(Listen.standard(block.name()));
+        }
+        if (inside.isOn("ssl", false)) {
+            findings.warning(
+                    inside.value("ssl").orElseThrow(),
+                    "'ssl on' is deprecated",
+                    "write: listen 443 ssl");
+            listens.replaceAll(Listen::withTls);
         }
         return new VirtualServer(
                 number, block.name(), inside, first, names, listens, serverLocations);

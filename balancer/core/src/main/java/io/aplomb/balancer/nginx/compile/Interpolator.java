@@ -15,6 +15,7 @@ final class Interpolator {
             Pattern.compile("\\$(?:\\{(\\w+)}|([A-Za-z_]\\w*|[0-9]))");
 
     private final Variables variables;
+    private final boolean onlyResponse;
     private final Map<String, String> locals;
 
     /**
@@ -24,6 +25,11 @@ final class Interpolator {
      *     server_name} or {@code 1}
      */
     Interpolator(Variables variables, Map<String, String> locals) {
+        this(variables, locals, false);
+    }
+
+    private Interpolator(Variables variables, Map<String, String> locals, boolean onlyResponse) {
+        this.onlyResponse = onlyResponse;
         this.variables = variables;
         this.locals = Map.copyOf(locals);
     }
@@ -32,7 +38,12 @@ final class Interpolator {
     Interpolator with(Map<String, String> more) {
         Map<String, String> all = new HashMap<>(locals);
         all.putAll(more);
-        return new Interpolator(variables, all);
+        return new Interpolator(variables, all, onlyResponse);
+    }
+
+    /** Returns a scope that translates all text for use in response rules. */
+    Interpolator inResponse() {
+        return new Interpolator(variables, locals, true);
     }
 
     /** Returns a matcher for the variables in the text. Use {@link #name} to get each name. */
@@ -85,7 +96,7 @@ final class Interpolator {
                 format.append(known);
             } else {
                 String sample =
-                        inResponse
+                        inResponse || onlyResponse
                                 ? variables.sampleForResponse(token, name)
                                 : variables.sample(token, name);
                 format.append("%[").append(sample).append(']');

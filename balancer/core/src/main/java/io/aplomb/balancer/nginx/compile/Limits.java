@@ -2,40 +2,27 @@ package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
+import io.aplomb.balancer.model.NginxLog;
+import io.aplomb.balancer.model.NginxScope;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * Translator of {@code limit_req} and {@code limit_conn} to stick tables.
- *
- * <p>With a rate of R per second and a burst of B, nginx admits B + 1 requests at once and then one
- * every 1/R seconds. Here B + 1 requests are admitted in any (B + 1)/R seconds, which is the same
- * on average. Only admitted requests count, so a client that keeps exceeding the rate still gets
- * its share.
+ * Writer of the rules for {@code limit_req}, which the runtime applies, and translator of {@code
+ * limit_conn} to stick tables.
  */
 final class Limits {
 
-    private static final Pattern RATE = Pattern.compile("rate=(\\d{1,6})r/([sm])");
     private static final String ZONE = "zone=";
-    private static final String BURST = "burst=";
 
     /** Number of counters that a request can track at once. */
     private static final int COUNTERS = 3;
 
     private static final int MAX_COUNT = 1_000_000;
-
-    /**
-     * Minimum period for rates of one request per millisecond or more. Tables count in whole
-     * milliseconds and lose one per period: half the rate in the shortest period, but only a
-     * twentieth in this one.
-     */
-    private static final long SHORTEST_PERIOD_MS = 20;
 
     private final Map<String, Directive> zones;
     private final NginxDiagnostics findings;
@@ -44,7 +31,7 @@ final class Limits {
     /**
      * Creates a translator.
      *
-     * @param zones the {@code limit_req_zone} and {@code limit_conn_zone} lines by zone name
+     * @param zones the {@code limit_conn_zone} lines by zone name
      */
     Limits(Map<String, Directive> zones, NginxDiagnostics findings) {
         this.zones = zones;
@@ -73,24 +60,17 @@ final class Limits {
             SectionDraft rules,
             LocalResponses responses)
             throws InvalidLineException {
-        int counter = 0;
-        for (Directive line : level.all("limit_req")) {
-            int burst = burst(line);
-            Directive zone = zone(line, counter);
-            String table = "limit-%s-%d".formatted(zone(line), burst);
-            Window window = window(burst + 1, zone);
-            long periodMs = window.periodMs();
-            table(zone, table, periodMs, "gpc0,gpc0_rate(" + periodMs + "ms)");
-            RuleCondition here = track(zone, counter, table, guard, text, rules);
-            String passed = "sc%d_gpc0_rate(%s)".formatted(counter, table);
+        ConfigToken limited = level.value("limit_req").orElse(null);
+        if (limited != null) {
+            String rejected = "var(" + NginxScope.RequestLimits.REJECTED + ")";
+            rules.add(guard, limited, "http-request", "nginx-limit-req");
             responses.error(
                     level,
-                    here.and(passed, "ge", "" + window.requests()),
-                    line.at(0),
+                    guard.and(rejected, "-m", "bool"),
+                    limited,
                     status(level, "limit_req_status"));
-            rules.add(here, line.at(0), "http-request", "sc-inc-gpc0(" + counter + ")");
-            counter++;
         }
+        int counter = 0;
         for (Directive line : level.all("limit_conn")) {
             int max = Quantities.number(line.at(1), line.text(1), 1, MAX_COUNT, findings);
             Directive zone = zone(line, counter);
@@ -98,11 +78,17 @@ final class Limits {
             table(zone, table, 60_000, "conn_cur");
             RuleCondition here = track(zone, counter, table, guard, text, rules);
             String open = "sc%d_conn_cur(%s)".formatted(counter, table);
-            responses.error(
-                    level,
-                    here.and(open, "gt", "" + max),
+            RuleCondition exceeded = here.and(open, "gt", "" + max);
+            boolean dryRun = level.isOn("limit_conn_dry_run", false);
+            rules.logError(
+                    exceeded,
                     line.at(0),
-                    status(level, "limit_conn_status"));
+                    logLevel(level, "limit_conn_log_level", findings),
+                    "limiting connections%s by zone \"%s\""
+                            .formatted(dryRun ? ", dry run," : "", zone(line)));
+            if (!dryRun) {
+                responses.error(level, exceeded, line.at(0), status(level, "limit_conn_status"));
+            }
             counter++;
         }
     }
@@ -155,31 +141,11 @@ final class Limits {
         return here;
     }
 
-    private int burst(Directive line) throws InvalidLineException {
-        for (ConfigToken token : line.arguments()) {
-            if (token.text().startsWith(BURST)) {
-                String number = token.text().substring(BURST.length());
-                return Quantities.number(token, number, 0, MAX_COUNT, findings);
-            }
-        }
-        return 0;
-    }
-
-    /** Number of requests admitted per period. */
-    private record Window(long requests, long periodMs) {}
-
-    private Window window(int requests, Directive zone) throws InvalidLineException {
-        ConfigToken last = zone.arguments().getLast();
-        Matcher rate = RATE.matcher(last.text());
-        if (!rate.matches() || Integer.parseInt(rate.group(1)) == 0) {
-            throw findings.refuse(last, "a rate is missing", "write for example rate=10r/s");
-        }
-        long unitMs = rate.group(2).equals("s") ? 1_000 : 60_000;
-        long perUnit = Integer.parseInt(rate.group(1));
-        long periodMs = requests * unitMs / perUnit;
-        return perUnit >= unitMs && periodMs < SHORTEST_PERIOD_MS
-                ? new Window(perUnit * SHORTEST_PERIOD_MS / unitMs, SHORTEST_PERIOD_MS)
-                : new Window(requests, periodMs);
+    /** Returns the severity with which rejections are logged. */
+    static int logLevel(Level level, String name, NginxDiagnostics findings)
+            throws InvalidLineException {
+        ConfigToken token = level.value(name).orElse(null);
+        return token == null ? NginxLog.ERROR : LogTargets.level(token, token.text(), findings);
     }
 
     private int status(Level level, String name) throws InvalidLineException {

@@ -48,6 +48,10 @@ record Listen(
         return new Listen(at, "*:80", false, false, false, List.of());
     }
 
+    Listen withTls() {
+        return new Listen(at, address, isDefault, true, http2, options);
+    }
+
     boolean hasProxyHeader() {
         return options.contains("accept-proxy");
     }

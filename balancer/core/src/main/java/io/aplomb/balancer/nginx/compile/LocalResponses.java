@@ -13,9 +13,6 @@ final class LocalResponses {
 
     static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
-    /** Prefix that turns a path into an absolute URL. */
-    static final String ORIGIN = "$scheme://$host$redirect_port";
-
     /** nginx's status for closing the connection without a response. */
     private static final int NO_RESPONSE = 444;
 
@@ -56,7 +53,7 @@ final class LocalResponses {
             throws InvalidLineException {
         ConfigToken first = directive.at(0);
         if (directive.arguments().size() == 1 && !first.text().matches("\\d+")) {
-            redirect(guard, first, text.format(first), 302, text);
+            redirect(guard, first, text.format(first), 302);
             return;
         }
         int status = Quantities.number(first, first.text(), 0, 999, findings);
@@ -66,7 +63,7 @@ final class LocalResponses {
         }
         boolean hasText = directive.arguments().size() == 2;
         if (REDIRECTS.contains(status) && hasText) {
-            redirect(guard, first, text.format(directive.at(1)), status, text);
+            redirect(guard, first, text.format(directive.at(1)), status);
             return;
         }
         if (status < 200 || status > 599) {
@@ -128,17 +125,15 @@ final class LocalResponses {
         return level.value("default_type").map(ConfigToken::text).orElse("text/plain");
     }
 
-    /** Writes a redirect. As in nginx, a path becomes an absolute URL. */
-    void redirect(RuleCondition guard, ConfigToken at, String target, int status, Interpolator text)
-            throws InvalidLineException {
-        String absolute = target.startsWith("/") ? text.format(at, ORIGIN) + target : target;
+    /** Writes a redirect. The runtime turns a path into an absolute URL. */
+    void redirect(RuleCondition guard, ConfigToken at, String target, int status) {
         rules.add(
                 guard,
                 at,
                 "http-request",
                 "redirect",
                 "location",
-                absolute,
+                target,
                 "code",
                 Integer.toString(status));
     }

@@ -148,7 +148,6 @@ final class LocationChoice {
                 inside(location).and(Variables.URI, "-m", "str", "--", path),
                 location.at(),
                 text.format(location.at(), location.pattern() + "$is_args$args"),
-                301,
-                text);
+                301);
     }
 }

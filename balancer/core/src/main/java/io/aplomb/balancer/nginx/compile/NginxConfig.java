@@ -8,6 +8,7 @@ import io.aplomb.balancer.haproxy.syntax.ConfigSource;
 import io.aplomb.balancer.haproxy.syntax.ConfigTree;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
+import io.aplomb.balancer.model.NginxSettings;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.nginx.NginxFiles;
 import io.aplomb.balancer.nginx.keyword.DirectiveCheck;
@@ -68,7 +69,9 @@ public final class NginxConfig {
         String directory = first.substring(0, first.lastIndexOf('/') + 1);
         NginxDiagnostics findings = new NginxDiagnostics(diagnostics);
         CacheZones caches = new CacheZones(findings);
-        List<Section> sections = sections(effective, directory, files, caches, findings);
+        Scopes scopes = new Scopes(directory, findings);
+        List<Section> sections = sections(effective, directory, files, caches, scopes, findings);
+        NginxSettings settings = scopes.settings(new Level(null, effective));
         if (diagnostics.hasErrors()) {
             return new LoadResult(null, diagnostics.all());
         }
@@ -83,7 +86,7 @@ public final class NginxConfig {
         ProxyConfig config = result.config();
         return config == null
                 ? result
-                : new LoadResult(caches.applyTo(config), result.diagnostics());
+                : new LoadResult(caches.applyTo(config).withNginx(settings), result.diagnostics());
     }
 
     /**
@@ -94,6 +97,7 @@ public final class NginxConfig {
             String directory,
             NginxFiles files,
             CacheZones caches,
+            Scopes scopes,
             NginxDiagnostics findings) {
         if (directives.isEmpty()) {
             return List.of();
@@ -102,27 +106,37 @@ public final class NginxConfig {
         SectionDraft global = new SectionDraft(SectionKind.GLOBAL, first, "");
         global.add(first, "h1-dialect", "rfc");
         findings.each(() -> HeadSizes.write(directives, global, findings));
-        for (Directive each : directives) {
-            if (each.is("user")) {
-                global.add(each.name(), "user", each.arguments().getFirst().text());
-                each.arguments().stream()
-                        .skip(1)
-                        .forEach(group -> global.add(each.name(), "group", group.text()));
-            }
-        }
+        Level main = new Level(null, directives);
+        List<Directive> blocks =
+                directives.stream()
+                        .filter(each -> each.is("http"))
+                        .flatMap(each -> each.inside().stream())
+                        .toList();
+        // The error_log of an http block replaces the one outside it.
         List<Directive> http = new ArrayList<>(directives);
-        directives.stream()
-                .filter(each -> each.is("http"))
-                .forEach(each -> http.addAll(each.inside()));
+        http.removeIf(each -> each.is("error_log"));
+        http.addAll(blocks);
+        findings.each(() -> ProcessDirectives.write(main, directory, global, findings));
         List<Section> sections =
                 new ArrayList<>(
-                        new HttpBlock(new Level(null, http), directory, files, global, findings)
-                                .sections(caches));
+                        new HttpBlock(
+                                        new Level(new Level(null, main.all("error_log")), http),
+                                        directory,
+                                        files,
+                                        global,
+                                        findings)
+                                .sections(caches, scopes));
         Set<String> taken = Set.copyOf(sections.stream().map(Section::name).toList());
         for (Directive each : directives) {
             if (each.is("stream")) {
                 sections.addAll(
-                        new StreamBlock(new Level(null, each.inside()), findings).sections(taken));
+                        new StreamBlock(
+                                        new Level(
+                                                new Level(null, main.all("error_log")),
+                                                each.inside()),
+                                        scopes,
+                                        findings)
+                                .sections(taken, files));
             }
         }
         sections.addFirst(global.build());

@@ -1,5 +1,10 @@
 package io.aplomb.balancer.nginx.compile;
 
+import io.aplomb.balancer.expr.log.LogFormat;
+import io.aplomb.balancer.expr.log.LogFormatParser;
+import io.aplomb.balancer.expr.log.LogUse;
+import io.aplomb.balancer.expr.parser.SampleParser;
+import io.aplomb.balancer.expr.pattern.SampleResources;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.config.ConfigToken;
@@ -49,5 +54,16 @@ record NginxDiagnostics(Diagnostics diagnostics) {
                 diagnostics.add(invalid.diagnostic());
             }
         }
+    }
+
+    /** Compiles a translated format for the runtime, which renders it without encoding. */
+    LogFormat compile(ConfigToken at, String format) throws InvalidLineException {
+        LogFormat compiled =
+                new LogFormatParser(new SampleParser(SampleResources.NONE))
+                        .parse(format, LogUse.DATA, at.position(), diagnostics);
+        if (compiled == null) {
+            throw new InvalidLineException();
+        }
+        return compiled;
     }
 }

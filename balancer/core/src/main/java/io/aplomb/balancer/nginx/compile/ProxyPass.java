@@ -221,6 +221,10 @@ final class ProxyPass {
                     "Host",
                     text.format(at, "$proxy_host"));
         }
+        ConfigToken method = level.value("proxy_method").orElse(null);
+        if (method != null) {
+            rules.add(guard, method, "http-request", "set-method", text.format(method));
+        }
         if (configured.stream().noneMatch(header -> isNamed(header, "upgrade"))) {
             rules.add(guard, at, "http-request", "del-header", "Upgrade");
         }

@@ -1,9 +1,12 @@
 package io.aplomb.balancer.nginx.compile;
 
+import io.aplomb.balancer.model.NginxScope;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Translator of the directives that replace upstream addresses in redirects and cookies with the
@@ -31,14 +34,24 @@ final class ResponseRewrites {
         if (directives.isEmpty()
                 || directives.stream().anyMatch(each -> each.text(0).equals("default"))) {
             String from = path.isEmpty() ? address + "/" : address;
-            redirect(location.at(), from, path.isEmpty() ? "/" : location.pattern(), guard, text);
+            redirect(
+                    location.at(),
+                    from,
+                    path.isEmpty() ? "/" : location.pattern(),
+                    guard,
+                    location.level(),
+                    text);
         }
     }
 
     /** Writes the directives with an explicit pattern and replacement. */
     void write(Level level, RuleCondition guard, Interpolator text) throws InvalidLineException {
         for (Directive each : pairs(level, "proxy_redirect")) {
-            redirect(each.at(1), each.text(0), each.text(1), guard, text);
+            if (each.text(0).startsWith("~")) {
+                redirectMatching(each, guard, level, text);
+            } else {
+                redirect(each.at(1), each.text(0), each.text(1), guard, level, text);
+            }
         }
         cookies(
                 pairs(level, "proxy_cookie_domain"),
@@ -53,7 +66,9 @@ final class ResponseRewrites {
         List<Directive> pairs =
                 level.all(name).stream().filter(each -> each.arguments().size() == 2).toList();
         for (Directive each : pairs) {
-            if (each.text(0).startsWith("~") || Interpolator.hasVariables(each.text(0))) {
+            if (each.text(0).startsWith("~")
+                    ? !each.is("proxy_redirect")
+                    : Interpolator.hasVariables(each.text(0))) {
                 throw findings.refuse(
                         each.at(0),
                         "only literal text can be replaced here",
@@ -86,18 +101,64 @@ final class ResponseRewrites {
     }
 
     private void redirect(
-            ConfigToken at, String from, String to, RuleCondition guard, Interpolator text)
+            ConfigToken at,
+            String from,
+            String to,
+            RuleCondition guard,
+            Level level,
+            Interpolator text)
             throws InvalidLineException {
-        // As in nginx, a replacement that is a path becomes an absolute URL.
-        String absolute = to.startsWith("/") ? "$scheme://$host${redirect_port}" + to : to;
+        replace(
+                at,
+                "^" + quoteRegex(from) + "(.*)$",
+                text.formatForResponse(at, to) + "\\1",
+                guard,
+                level,
+                text);
+    }
+
+    /** Rewrites Location. As in nginx, a path becomes an absolute URL. */
+    private void replace(
+            ConfigToken at,
+            String pattern,
+            String format,
+            RuleCondition guard,
+            Level level,
+            Interpolator text)
+            throws InvalidLineException {
+        NginxScope.Redirects redirects = ScopeReader.redirects(level);
+        String origin =
+                !format.startsWith("/") || !redirects.absolute()
+                        ? ""
+                        : "$scheme://"
+                                + (redirects.usesServerName() ? "${server_name}" : "${host}")
+                                + (redirects.usesPort() ? "${redirect_port}" : "");
         rules.add(
                 guard,
                 at,
                 "http-response",
                 "replace-header",
                 "Location",
-                "^" + quoteRegex(from) + "(.*)$",
-                text.formatForResponse(at, absolute) + "\\1");
+                pattern,
+                text.formatForResponse(at, origin) + format);
+    }
+
+    /** Writes a {@code proxy_redirect} whose pattern is a regular expression. */
+    private void redirectMatching(
+            Directive line, RuleCondition guard, Level level, Interpolator text)
+            throws InvalidLineException {
+        String expression = line.text(0).replaceFirst("^~\\*", "~(?i)").substring(1);
+        Map<String, String> groups = new HashMap<>();
+        for (int group = 1; group <= 9; group++) {
+            groups.put("" + group, "\\" + group);
+        }
+        replace(
+                line.at(0),
+                "^.*?(?:" + expression + ").*$",
+                text.with(groups).formatForResponse(line.at(1)),
+                guard,
+                level,
+                text);
     }
 
     /** Returns a regular expression that matches the text literally. */

@@ -33,6 +33,7 @@ final class Rewriting {
     private static final List<String> FLAGS = List.of("last", "break", "redirect", "permanent");
 
     private final SectionDraft rules;
+    private final Scopes.Selection scopes;
     private final Variables variables;
     private final LocalResponses responses;
     private final NginxDiagnostics findings;
@@ -41,10 +42,12 @@ final class Rewriting {
 
     Rewriting(
             SectionDraft rules,
+            Scopes.Selection scopes,
             Variables variables,
             LocalResponses responses,
             NginxDiagnostics findings) {
         this.rules = rules;
+        this.scopes = scopes;
         this.variables = variables;
         this.responses = responses;
         this.findings = findings;
@@ -184,6 +187,7 @@ final class Rewriting {
         String held = site.inLocation() ? "txn.branch" : "txn.server_branch";
         rules.add(test.guard(), at, "http-request", "set-var(" + held + ")", "int(" + number + ")");
         RuleCondition inside = site.guard().and("var(" + held + ")", "-m", "int", number);
+        scopes.enterBranch(site.level(), block, inside, rules);
         run(
                 block.inside(),
                 new Site(
@@ -235,10 +239,9 @@ final class Rewriting {
             String escaped =
                     target(replacement, withGroups(site, expression, ",path_enc"), inQuery);
             if (!escaped.equals(plain)) {
-                responses.redirect(
-                        encoded(matching, replacement), replacement, escaped, status, text);
+                responses.redirect(encoded(matching, replacement), replacement, escaped, status);
             }
-            responses.redirect(matching, replacement, plain, status, text);
+            responses.redirect(matching, replacement, plain, status);
             return;
         }
         changes = true;

@@ -3,6 +3,7 @@ package io.aplomb.balancer.nginx.compile;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.balancer.haproxy.syntax.Statement;
+import io.aplomb.balancer.model.NginxSettings;
 import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,16 @@ final class SectionDraft {
         List<String> all = new ArrayList<>(List.of(tokens));
         all.addAll(guard.condition());
         return add(at, all);
+    }
+
+    /** Adds a rule that writes a message of this syslog severity to the error log. */
+    void logError(RuleCondition guard, ConfigToken at, int level, String message) {
+        add(
+                guard,
+                at,
+                "http-request",
+                "set-var-fmt(" + NginxSettings.ERROR + ")",
+                level + " " + Interpolator.literal(message));
     }
 
     /** Appends all lines of another draft. */

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.nginx.compile;
 
+import io.aplomb.balancer.haproxy.compile.FileResolver;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.balancer.nginx.syntax.Directive;
@@ -17,10 +18,12 @@ final class StreamBlock {
     private static final List<String> PHASE = List.of("tcp-request", "content");
 
     private final Level level;
+    private final Scopes scopes;
     private final NginxDiagnostics findings;
 
-    StreamBlock(Level level, NginxDiagnostics findings) {
+    StreamBlock(Level level, Scopes scopes, NginxDiagnostics findings) {
         this.level = level;
+        this.scopes = scopes;
         this.findings = findings;
     }
 
@@ -29,8 +32,9 @@ final class StreamBlock {
      *
      * @param taken the names of existing sections
      */
-    List<Section> sections(Set<String> taken) {
-        Backends backends = new Backends(HttpBlock.upstreams(level, findings), taken, findings);
+    List<Section> sections(Set<String> taken, FileResolver files) {
+        Backends backends =
+                new Backends(HttpBlock.upstreams(level, findings), taken, files, findings);
         List<Section> sections = new ArrayList<>();
         for (Directive each : level.own()) {
             if (each.is("server")) {
@@ -83,11 +87,13 @@ final class StreamBlock {
             section.add(at, "tcp-request", "content", "set-dst", "so_addr");
             section.add(at, "tcp-request", "content", "set-dst-port", "so_port");
         }
-        route(inside, at, section, backends);
+        scopes.of(name, "", inside).finish(route(inside, at, section, backends));
         return section.build();
     }
 
-    private void route(Level inside, ConfigToken at, SectionDraft section, Backends backends)
+    /** Writes the rules that choose a backend, and returns their variables. */
+    private Interpolator route(
+            Level inside, ConfigToken at, SectionDraft section, Backends backends)
             throws InvalidLineException {
         for (AccessRules.Denial each : AccessRules.denials(inside, RuleCondition.ALWAYS)) {
             section.add(each.guard(), each.at(), "tcp-request", "content", "reject");
@@ -107,9 +113,7 @@ final class StreamBlock {
         }
         Interpolator text =
                 new Interpolator(new Variables(section, PHASE, Maps.of(level), findings), Map.of());
-        // A stream session has no status here.
-        new AccessLog(section, AccessLog.formats(level), findings)
-                .write(inside, text, Map.of("status", "-"));
+
         List<Destinations.Destination> all = Destinations.ofStream(at, inside, text, findings);
         UpstreamSettings settings = UpstreamSettings.ofStream(inside, findings);
         for (Destinations.Destination each : all) {
@@ -131,5 +135,6 @@ final class StreamBlock {
                     each.guard().equals(RuleCondition.ALWAYS) ? "default_backend" : "use_backend",
                     backend);
         }
+        return text;
     }
 }

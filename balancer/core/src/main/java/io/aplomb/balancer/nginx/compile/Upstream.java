@@ -1,5 +1,7 @@
 package io.aplomb.balancer.nginx.compile;
 
+import io.aplomb.balancer.haproxy.compile.FileResolver;
+import io.aplomb.balancer.model.RouteName;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
@@ -7,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +30,9 @@ record Upstream(
         int idleConnections) {
 
     private static final int DEFAULT_PORT = 80;
+    private static final Pattern HOST_NAME = Pattern.compile("(?![0-9.]+:)([\\w.-]+)(:\\d+)");
+    private static final List<String> DEFAULT_FAILURES =
+            List.of("max-fails", "1", "fail-timeout", "10s");
     private static final int MAX_WEIGHT = 256;
 
     /** The sample that is hashed. A rule sets it from {@code hashKey}. */
@@ -44,6 +51,27 @@ record Upstream(
             tokens = List.copyOf(tokens);
             failureOptions = List.copyOf(failureOptions);
         }
+
+        /** Returns one server for each address of its host name, as nginx does when it starts. */
+        List<Member> perAddress(FileResolver hosts) {
+            Matcher name = HOST_NAME.matcher(tokens.get(1));
+            boolean fixed =
+                    name.matches()
+                            && RouteName.of(name.group(1)) == null
+                            && !tokens.contains("init-addr");
+            List<String> addresses = fixed ? hosts.addresses(name.group(1)) : List.of();
+            if (addresses.size() < 2) {
+                return List.of(this);
+            }
+            List<Member> all = new ArrayList<>();
+            for (String address : addresses) {
+                List<String> own = new ArrayList<>(tokens);
+                own.set(0, tokens.getFirst() + "_" + address.replaceAll("[^A-Za-z0-9.:]", "_"));
+                own.set(1, (address.contains(":") ? "[" + address + "]" : address) + name.group(2));
+                all.add(new Member(at, own, failureOptions));
+            }
+            return all;
+        }
     }
 
     Upstream {
@@ -56,7 +84,7 @@ record Upstream(
         return new Upstream(
                 at,
                 address,
-                List.of(new Member(at, List.of(address, address), List.of())),
+                List.of(new Member(at, List.of(address, address), DEFAULT_FAILURES)),
                 List.of(),
                 null,
                 0);
@@ -70,7 +98,7 @@ record Upstream(
         int idle = 0;
         for (Directive each : block.inside()) {
             switch (each.name().text()) {
-                case "server" -> servers.add(server(each, names, findings));
+                case "server" -> servers.add(server(each, names, reuse(block, findings), findings));
                 case "least_conn" -> balancing.add(List.of("balance", "leastconn"));
                 case "ip_hash" -> balancing.add(List.of("balance", "ip-hash"));
                 case "random" -> balancing.add(random(each));
@@ -132,12 +160,41 @@ record Upstream(
                 List.of("hash-type", consistent ? "ketama" : "memcached"));
     }
 
-    private static Member server(Directive line, Set<String> names, NginxDiagnostics findings)
+    /** Returns the server options for {@code keepalive_requests} and {@code keepalive_timeout}. */
+    private static List<String> reuse(Directive block, NginxDiagnostics findings)
+            throws InvalidLineException {
+        List<String> options = new ArrayList<>();
+        for (Directive each : block.inside()) {
+            if (each.is("keepalive_requests")) {
+                options.addAll(
+                        List.of(
+                                "max-reuse",
+                                ""
+                                        + (Quantities.number(
+                                                        each.at(0),
+                                                        each.text(0),
+                                                        1,
+                                                        Integer.MAX_VALUE,
+                                                        findings)
+                                                - 1)));
+            } else if (each.is("keepalive_timeout")) {
+                options.addAll(
+                        List.of(
+                                "pool-purge-delay",
+                                Quantities.timeMs(each.at(0), findings) / 2 + "ms"));
+            }
+        }
+        return options;
+    }
+
+    private static Member server(
+            Directive line, Set<String> names, List<String> options, NginxDiagnostics findings)
             throws InvalidLineException {
         ConfigToken at = line.at(0);
         List<String> tokens = new ArrayList<>();
         tokens.add(unique(at.text(), names));
         tokens.add(address(at.text(), DEFAULT_PORT));
+        tokens.addAll(options);
         String fails = "1";
         String failTimeout = "10s";
         for (ConfigToken token : line.arguments().subList(1, line.arguments().size())) {

@@ -81,6 +81,7 @@ record UpstreamSettings(
                 level.timeMs("proxy_connect_timeout", DEFAULT_TIMEOUT_MS, findings));
         timeout(lines, "server", level.timeMs("proxy_timeout", STREAM_TIMEOUT_MS, findings));
         lines.add(List.of("option", "redispatch", "1"));
+        socketOptions(level, lines, findings);
         boolean next = level.isOn("proxy_next_upstream", true);
         List<String> options =
                 level.isOn("proxy_protocol", false) ? List.of("send-proxy") : List.of();
@@ -105,7 +106,10 @@ record UpstreamSettings(
         errors(level, lines);
         boolean next = next(level, lines, findings);
         hidden(level, lines);
-        compression(level, lines);
+        if (!level.isOn("proxy_ignore_client_abort", false)) {
+            lines.add(List.of("option", "abortonclose"));
+        }
+        socketOptions(level, lines, findings);
         boolean keeps =
                 level.all("proxy_set_header").stream()
                         .anyMatch(
@@ -239,21 +243,26 @@ record UpstreamSettings(
         }
     }
 
-    private static void compression(Level level, List<List<String>> lines) {
-        if (!level.isOn("gzip", false)) {
-            return;
+    private static void socketOptions(
+            Level level, List<List<String>> lines, NginxDiagnostics findings)
+            throws InvalidLineException {
+        if (level.isOn("proxy_socket_keepalive", false)) {
+            lines.add(List.of("option", "srvtcpka"));
         }
-        lines.add(List.of("compression", "algo", "gzip"));
-        List<String> types = new ArrayList<>(List.of("compression", "type", "text/html"));
-        level.one("gzip_types")
-                .ifPresent(
-                        each ->
-                                each.arguments().stream()
-                                        .map(ConfigToken::text)
-                                        .filter(type -> !type.equals("text/html"))
-                                        .forEach(types::add));
-        if (!types.contains("*")) {
-            lines.add(types);
+        Directive source = level.one("proxy_bind").orElse(null);
+        if (source != null && !source.at(0).is("off")) {
+            if (source.arguments().size() > 1 || Interpolator.hasVariables(source.text(0))) {
+                throw findings.refuse(
+                        source.at(0),
+                        "only a fixed source address is available",
+                        "write: proxy_bind ADDRESS;");
+            }
+            lines.add(
+                    List.of(
+                            "source",
+                            source.text(0).matches("[^\\[]*:.*:.*")
+                                    ? source.text(0) + ":"
+                                    : source.text(0)));
         }
     }
 
@@ -286,6 +295,13 @@ record UpstreamSettings(
                                     .orElse("1")));
         } else {
             options.addAll(List.of("verify", "none"));
+        }
+        Binding.versions(level, "proxy_ssl_protocols", options, findings);
+        level.value("proxy_ssl_ciphers")
+                .filter(token -> !token.is("DEFAULT"))
+                .ifPresent(token -> options.addAll(List.of("ciphers", token.text())));
+        if (!level.isOn("proxy_ssl_session_reuse", true)) {
+            options.add("no-ssl-reuse");
         }
         if (level.isOn("proxy_ssl_server_name", false)) {
             options.addAll(List.of("sni", "str(" + name + ")"));

@@ -3,6 +3,7 @@ package io.aplomb.balancer.nginx.compile;
 import static java.util.Map.entry;
 
 import io.aplomb.balancer.model.NginxCache;
+import io.aplomb.balancer.model.NginxLog;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
@@ -67,6 +68,13 @@ final class Variables {
                     entry("query_string", "query"),
                     entry("is_args", "query,regsub(.+,?)"),
                     entry("hostname", "hostname"),
+                    entry("pid", "pid"),
+                    entry("realip_remote_port", "fc_src_port"),
+                    entry("proxy_protocol_port", "var(txn.proxy_protocol_port)"),
+                    entry("time_local", "date,ltime('%d/%b/%Y:%H:%M:%S %z')"),
+                    entry("ssl_session_id", "ssl_fc_session_id,hex,lower"),
+                    entry("ssl_session_reused", "ssl_fc_is_resumed,iif(r,.)"),
+                    entry("ssl_alpn_protocol", "ssl_fc_alpn"),
                     entry("ssl_protocol", "ssl_fc_protocol"),
                     entry("ssl_cipher", "ssl_fc_cipher"),
                     entry("ssl_server_name", "ssl_fc_sni"),
@@ -121,6 +129,8 @@ final class Variables {
                             failed("20", "unable to get local issuer certificate")),
                     "ssl_client_escaped_cert",
                     List.of(List.of(""), List.of(ESCAPED_PEM, "if", "{", "ssl_c_used", "}")),
+                    "request",
+                    List.of(List.of("%[method] %[pathq] HTTP/%[req.ver]")),
                     "server_protocol",
                     List.of(List.of("HTTP/%[req.ver]")));
 
@@ -131,6 +141,7 @@ final class Variables {
     private final Map<String, String> own = new HashMap<>();
     private final Map<String, Directive> maps;
     private final Map<String, Runnable> lazy = new HashMap<>();
+    private final Set<NginxLog.Field> responseFields = new HashSet<>();
     private boolean underscores;
 
     /**
@@ -281,8 +292,57 @@ final class Variables {
                 return "res.fhdr(" + name.substring(prefix.length()).replace('_', '-') + ")";
             }
         }
+        Directive map = maps.get(name);
+        if (map != null && readsResponse(map, new HashSet<>())) {
+            return mapOfResponse(map, name);
+        }
+        if (isResponseField(name)) {
+            NginxLog.Field field = NginxLog.Field.named(name).orElseThrow();
+            responseFields.add(field);
+            return "var(" + field.variable() + ")";
+        }
         String now = sample(at, name);
         return now.startsWith("var(") ? now : save(at, "kept_" + name, now);
+    }
+
+    /** Returns the fields that the rules written so far read from variables. */
+    Set<NginxLog.Field> responseFields() {
+        return responseFields;
+    }
+
+    private boolean isResponseField(String name) {
+        return NginxLog.Field.named(name).isPresent()
+                && !PLAIN.containsKey(name)
+                && !COMPOSED.containsKey(name)
+                && !own.containsKey(name)
+                && !maps.containsKey(name);
+    }
+
+    /** Returns whether a map depends on a variable that has no value before the response. */
+    private boolean readsResponse(Directive map, Set<Directive> visited) {
+        return visited.add(map)
+                && Stream.concat(Stream.of(map), Maps.entries(map).stream())
+                        .flatMap(each -> Interpolator.variablesIn(each.text(0)).results())
+                        .map(found -> found.group().replaceAll("[${}]", ""))
+                        .anyMatch(
+                                name ->
+                                        name.matches("(?:upstream_|sent_http_).+")
+                                                || isResponseField(name)
+                                                || map(name)
+                                                        .filter(
+                                                                inner ->
+                                                                        readsResponse(
+                                                                                inner, visited))
+                                                        .isPresent());
+    }
+
+    private String mapOfResponse(Directive map, String name) throws InvalidLineException {
+        String target = "txn.response_" + name;
+        if (saved.add("response map " + name)) {
+            new Maps(savingRules, List.of("http-after-response"), findings)
+                    .write(map, target, new Interpolator(this, Map.of()).inResponse(), Set.of());
+        }
+        return "var(" + target + ")";
     }
 
     private Set<String> known() {

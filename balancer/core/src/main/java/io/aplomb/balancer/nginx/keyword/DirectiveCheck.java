@@ -22,6 +22,23 @@ public final class DirectiveCheck {
      */
     private static final Set<String> SWITCHES =
             Set.of(
+                    "absolute_redirect",
+                    "chunked_transfer_encoding",
+                    "daemon",
+                    "gzip_vary",
+                    "limit_conn_dry_run",
+                    "limit_req_dry_run",
+                    "master_process",
+                    "port_in_redirect",
+                    "proxy_buffering",
+                    "proxy_ignore_client_abort",
+                    "proxy_request_buffering",
+                    "proxy_socket_keepalive",
+                    "proxy_ssl_session_reuse",
+                    "server_name_in_redirect",
+                    "ssl",
+                    "ssl_prefer_server_ciphers",
+                    "ssl_session_tickets",
                     "grpc_ssl_server_name",
                     "grpc_ssl_verify",
                     "gzip",
@@ -113,7 +130,10 @@ public final class DirectiveCheck {
         ConfigToken name = directive.name();
         switch (rule.status()) {
             case REFUSED -> {
-                error(name, "'%s' is not available".formatted(name.text()), rule.note());
+                if (!rule.isDefault(
+                        directive.arguments().stream().map(ConfigToken::text).toList())) {
+                    error(name, "'%s' is not available".formatted(name.text()), rule.note());
+                }
                 return false;
             }
             case ACCEPTED -> {
@@ -150,7 +170,16 @@ public final class DirectiveCheck {
 
     private static boolean isBlock(DirectiveSpec rule) {
         return switch (rule.name()) {
-            case "events", "http", "stream", "upstream", "location", "if", "map", "geo" -> true;
+            case "events",
+                    "http",
+                    "stream",
+                    "upstream",
+                    "location",
+                    "if",
+                    "limit_except",
+                    "map",
+                    "geo" ->
+                    true;
             case "server" ->
                     !rule.contexts().contains(DirectiveContext.UPSTREAM)
                             && !rule.contexts().contains(DirectiveContext.STREAM_UPSTREAM);

@@ -12,6 +12,7 @@ enum DirectiveContext {
     SERVER('s', "server"),
     LOCATION('l', "location"),
     IF('i', "if"),
+    LIMIT_EXCEPT('x', "limit_except"),
     UPSTREAM('u', "upstream"),
     STREAM('t', "stream"),
     STREAM_SERVER('v', "server of stream"),
@@ -51,6 +52,7 @@ enum DirectiveContext {
             case "upstream" -> EnumSet.of(stream ? STREAM_UPSTREAM : UPSTREAM);
             case "location" -> EnumSet.of(LOCATION);
             case "if" -> EnumSet.of(IF);
+            case "limit_except" -> EnumSet.of(LIMIT_EXCEPT);
             default -> EnumSet.noneOf(DirectiveContext.class);
         };
     }

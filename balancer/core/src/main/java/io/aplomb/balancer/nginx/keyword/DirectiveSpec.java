@@ -1,6 +1,8 @@
 package io.aplomb.balancer.nginx.keyword;
 
 import io.aplomb.base.config.Status;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -21,5 +23,13 @@ record DirectiveSpec(
 
     DirectiveSpec {
         contexts = Set.copyOf(contexts);
+    }
+
+    /** Returns whether these are the default arguments of a directive that is otherwise refused. */
+    boolean isDefault(List<String> arguments) {
+        return note.toLowerCase(Locale.ROOT)
+                .endsWith(
+                        "only the default, %s, is accepted"
+                                .formatted(String.join(" ", arguments).toLowerCase(Locale.ROOT)));
     }
 }

@@ -84,6 +84,7 @@ class GoldenModelTest {
                         Map.of(),
                         config.patterns(),
                         config.acmeCertificates(),
-                        config.parser()));
+                        config.parser(),
+                        null));
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.balancer.haproxy.compile.LoadOptions;
 import io.aplomb.balancer.haproxy.compile.LoadResult;
 import io.aplomb.balancer.haproxy.syntax.ConfigSource;
-import io.aplomb.balancer.model.LogSettings;
-import io.aplomb.balancer.model.LogTarget;
+import io.aplomb.balancer.model.NginxLog;
+import io.aplomb.balancer.model.NginxSettings;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.model.TlsServer;
@@ -19,6 +19,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NginxConfigTest {
 
@@ -49,18 +50,29 @@ class NginxConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10r/s, 0, 100", "1000r/s, 0, 20", "5000r/s, 4, 20", "5000r/s, 999, 200"})
-    void limitReq_ofAnyRate_countsInAPeriodThatTablesCanMeasure(String rate, int burst, long ms) {
-        String text =
-                """
-                limit_req_zone $host zone=z:1m rate=%s;
-                server { limit_req zone=z burst=%d; location / { proxy_pass http://127.0.0.1:1; } }
-                """
-                        .formatted(rate, burst);
+    @ValueSource(
+            strings = {
+                "proxy_pass_request_headers on",
+                "limit_rate 0",
+                "ssi off",
+                "gunzip OFF",
+                "proxy_store off"
+            })
+    void load_unavailableDirectiveWithItsDefault_isAccepted(String line) {
+        assertThat(errors("server { location / { %s; return 204; } }".formatted(line))).isEmpty();
+    }
 
-        Proxy table = valid(text, Map.of()).backend("limit-z-" + burst).orElseThrow();
-
-        assertThat(Objects.requireNonNull(table.stickTable()).expireMs()).isEqualTo(ms);
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "proxy_pass_request_headers off",
+                "limit_rate 1k",
+                "ssi on",
+                "access_log /a combined gzip",
+                "access_log /$host"
+            })
+    void load_settingThatWouldBeIgnored_isRefused(String line) {
+        assertThat(errors("server { location / { %s; return 204; } }".formatted(line))).hasSize(1);
     }
 
     @ParameterizedTest
@@ -160,8 +172,8 @@ class NginxConfigTest {
 
     @ParameterizedTest
     @CsvSource({
-        "proxy_buffer_size 4k, 16384",
-        "large_client_header_buffers 4 8k, 33792",
+        "proxy_buffer_size 4k, 33792",
+        "large_client_header_buffers 5 8k, 41984",
         "proxy_buffer_size 1m, 65536"
     })
     void load_headSize_growsAsConfiguredUpToLimit(String line, int bytes) {
@@ -250,10 +262,13 @@ class NginxConfigTest {
                         """,
                         Map.of());
 
-        LogSettings log = Objects.requireNonNull(result.config()).proxies().getFirst().log();
-        assertThat(log.targets()).extracting(LogTarget::facility).containsExactly(19);
-        assertThat(log.format()).hasToString("%ci %ST");
-        assertThat(result.diagnostics().toString()).contains("requests are not logged to files");
+        NginxSettings settings =
+                Objects.requireNonNull(Objects.requireNonNull(result.config()).nginx());
+        assertThat(settings.logFiles()).containsExactly("/var/log/nginx/access.log");
+        assertThat(settings.scopes().getFirst().logs().access().getLast().target())
+                .isInstanceOfSatisfying(
+                        NginxLog.Target.Syslog.class,
+                        syslog -> assertThat(syslog.server().facility()).isEqualTo(19));
     }
 
     @Test

@@ -46,14 +46,15 @@ final class CompatibilityPage {
 
             - Directories are not served, and locations that serve one are refused. This includes
               Debian's welcome page: remove `sites-enabled/default`.
-            - Requests are logged to syslog or standard output, not to files.
             - certbot's certificates and directives work, but renewals with `--nginx` or `--webroot`
               need a web server. Renew with `--standalone --http-01-port 8402`, and proxy
               `/.well-known/acme-challenge/` to that port. Renewed files are reloaded automatically.
             - A certificate is selected by the names it contains, or else the default server's is used.
-            - Requests to servers use HTTP/1.1, whereas nginx 1.22 defaults to HTTP/1.0.
-            - A request target with a `#`, or with a host that differs from the `Host` header, gets 400.
+            - A `#` and what follows it are removed from a request target. The host of an absolute target
+              replaces the `Host` header. HTTP/0.9 requests, and a `Host` that is not a host name, get 400.
             - Captures (`$1`) of an `if` apply only inside it, and those of a `rewrite` only on its line.
+            - A name that `proxy_pass` takes from a variable has one address at a time. All addresses of other
+              names are tried.
             - A `map` of `$uri` or `$args` sees the request before any `rewrite`. Do not base access
               control on it.
             - A PROXY header is trusted from any client that can connect to a unix socket.
@@ -64,8 +65,49 @@ final class CompatibilityPage {
               which the error occurred. If its file is missing, the status is unchanged.
             - A request that was sent to servers cannot move to another `proxy_pass`. Use `backup`
               servers instead.
-            - An upstream that locations use with different settings (`proxy_next_upstream`, TLS,
-              compression) becomes one backend per variant, each with its own rotation and `max_conns`.
+            - An upstream that locations use with different settings (`proxy_next_upstream`,
+              TLS) becomes one backend per variant, each with its own rotation and `max_conns`.
+
+            ## The process
+
+            Started by root, the proxy serves as the configuration's `user`, or else as `nobody`. A
+            [supervisor](data-plane.md) keeps root's privileges, as nginx's master does. It stays in the
+            foreground unless the file says `daemon on`, and writes a pid file only if `pid` names one.
+
+            | signal | `aplomb proxy -f FILE -s ...` | effect |
+            |---|---|---|
+            | `TERM`, `INT` | `stop` | exit at once |
+            | `QUIT` | `quit` | close the listeners, and exit after the last request |
+            | `HUP` | `reload` | reload the configuration, or keep it if the new one has errors; reopen the logs |
+            | `USR1` | `reopen` | reopen the logs |
+            | `USR2` | | start the program again on the same sockets, and rename the pid file to `NAME.oldbin`; then send `QUIT` to the old process |
+            | `WINCH` | | in the background, stop accepting until the next `HUP`; ignored after `USR2`, so the old process serves until `QUIT` |
+
+            Java's tools send `QUIT` to attach to a process, so `jcmd` and `jstack` stop this one. Under
+            [`aplomb daemon`](service.md) the signals have the daemon's meanings, and a log file that was renamed
+            is reopened within a second without any signal.
+
+            ## Logs
+
+            `access_log` and `error_log` write to files, syslog, `/dev/stdout` and `/dev/stderr` in nginx's
+            formats. A relative path starts at the directory of the configuration. A thread for each file does
+            the writing; if the disk is more than 8 MB behind, lines are dropped and counted as `DroppedLogs`.
+
+            The error log gets failures of servers, refused reloads, and requests rejected by `limit_req`,
+            `limit_conn`, `deny`, `auth_basic` or `client_max_body_size`. An unknown user is logged as a
+            `password mismatch`. Other messages about the process go to standard error.
+
+            Root opens the files. Where `user` can modify a directory on the path, root follows no link there.
+
+            ## Buffering
+
+            By default, the whole body of a request is read before a server is contacted, and is then sent with a
+            `Content-Length`. A response is read as fast as the server sends it, up to `proxy_buffers` and
+            `proxy_max_temp_file_size`; a server can switch that off with `X-Accel-Buffering: no`. Its connection
+            counts towards `max_conns` and `$upstream_response_time` until the client has the response.
+
+            What exceeds the memory buffers goes to a temporary file. If that cannot be written, a request gets
+            500, and a response continues at the pace of the client.
 
             ## Directives
 

@@ -14,6 +14,7 @@ import io.aplomb.balancer.model.Timeouts;
 import io.aplomb.balancer.protocol.http2.BadRequest;
 import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.stream.ClientSession;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
@@ -447,6 +448,8 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
         }
         unsentAtTimeoutBytes = 0;
         boolean lastOne = !keep || (inputEnded() && bufferedBytes() == 0) || output().isRemoved();
+        NginxRequest nginx = stream().nginx();
+        long idleMs = nginx == null ? 0 : nginx.scope().client().keepAliveMs();
         loan.requestEnded(lastOne);
         if (lastOne) {
             closeAfterFlush();
@@ -454,7 +457,9 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
         }
         phase = Phase.IDLE;
         resumeReading();
-        if (parentConnection == null) {
+        if (parentConnection == null && idleMs > 0) {
+            arm(idleMs);
+        } else if (parentConnection == null) {
             armForRequest();
         } else {
             dropInput();

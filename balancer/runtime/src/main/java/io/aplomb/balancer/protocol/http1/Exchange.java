@@ -14,6 +14,7 @@ import io.aplomb.balancer.routing.reply.PreparedReply;
 import io.aplomb.balancer.routing.reply.Replies;
 import io.aplomb.balancer.routing.rules.Verdict;
 import io.aplomb.balancer.routing.rules.Verdict.Plain;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.StreamMetrics;
 import io.aplomb.balancer.routing.stream.Termination.Phase;
@@ -313,7 +314,9 @@ final class Exchange {
     }
 
     private boolean clientWantsKeep() {
+        NginxRequest nginx = stream.nginx();
         return request().isPersistent()
+                && (nginx == null || nginx.keepsClient())
                 && ConnectionModes.keepClients(stream)
                 && !session.isStopping()
                 && !client.mustClose();
@@ -335,7 +338,8 @@ final class Exchange {
             stream.requestBody(stream.requestBody());
             upload.discard(client);
         }
-        reply(Replies.of(verdict, stream, mayKeepClient()));
+        PreparedReply page = Replies.of(verdict, stream, mayKeepClient());
+        reply(stream.nginx() == null ? page : PageCompression.of(page, session, stream));
     }
 
     void reply(PreparedReply reply) {
@@ -378,7 +382,9 @@ final class Exchange {
     void clientRead() {
         switch (state) {
             case WAITING_FOR_BODY -> {
-                if (bodyWait.isEnough(client, upload, request(), bodyWait.atLeastBytes())) {
+                if (forwarder.collectBody()) {
+                    return;
+                } else if (bodyWait.isEnough(client, upload, request(), bodyWait.atLeastBytes())) {
                     continueWithBody();
                 } else {
                     deadlines.awaitRequestBody();
@@ -418,7 +424,9 @@ final class Exchange {
             }
             case AWAITING_RESPONSE, AWAITING_CACHE -> {
                 boolean cut = upload.isTruncated(client);
-                if (cut && request().majorVersion() == 1) {
+                if ((cut && request().majorVersion() == 1)
+                        || (stream.nginx() != null
+                                && stream.backendConfig().http().abortOnClose())) {
                     abortWith(ErrorKind.CLIENT_ABORTED);
                 } else if (cut || stream.backendConfig().http().abortOnClose()) {
                     respondWithError(ErrorKind.RESPONSE_ABORTED);

@@ -52,14 +52,14 @@ final class ExchangeDeadlines {
         if (upload.isFinished() && client.isWritable()) {
             client.disarm();
         } else if (server == null || server.isWritable() || !client.isWritable()) {
-            client.arm(timeouts.clientMs());
+            client.arm(timeouts.clientMs(client.isWritable()));
         } else {
             client.disarm();
         }
         if (state == ExchangeState.FORWARDING && !client.isWritable()) {
             loop.disarm(deadline);
         } else {
-            loop.armIn(deadline, timeouts.serverMs());
+            loop.armIn(deadline, timeouts.serverMs(!upload.isFinished()));
         }
     }
 
@@ -68,8 +68,12 @@ final class ExchangeDeadlines {
         bodyWaitEndsMs = timeMs > 0 ? loop.nowMs() + timeMs : Long.MAX_VALUE;
     }
 
+    void endBodyWait() {
+        loop.disarm(deadline);
+    }
+
     void awaitRequestBody() {
-        awaitBody(timeouts.clientMs());
+        awaitBody(timeouts.clientMs(true));
     }
 
     void awaitResponseBody() {

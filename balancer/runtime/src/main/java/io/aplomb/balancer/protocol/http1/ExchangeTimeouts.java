@@ -1,6 +1,8 @@
 package io.aplomb.balancer.protocol.http1;
 
+import io.aplomb.balancer.model.NginxScope;
 import io.aplomb.balancer.model.Timeouts;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 
 /**
@@ -33,6 +35,25 @@ final class ExchangeTimeouts {
      */
     long wholeRequestMs() {
         return ofBackend().httpRequestMs();
+    }
+
+    /**
+     * Returns the timeout for receiving from the client, or else for sending to it. Only nginx
+     * distinguishes them.
+     */
+    long clientMs(boolean receiving) {
+        NginxRequest nginx = stream.nginx();
+        if (nginx == null) {
+            return clientMs();
+        }
+        NginxScope.Client client = nginx.scope().client();
+        return receiving ? client.bodyTimeoutMs() : client.sendTimeoutMs();
+    }
+
+    /** Returns the timeout for sending to the server, or else for receiving from it. */
+    long serverMs(boolean sending) {
+        NginxRequest nginx = stream.nginx();
+        return nginx != null && sending ? nginx.scope().upstream().sendTimeoutMs() : serverMs();
     }
 
     long serverMs() {

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.protocol.http1;
 
 import io.aplomb.balancer.model.GlobalSettings;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.state.names.ConfiguredNames;
@@ -23,7 +24,7 @@ final class MessageHeads {
 
     /** Returns the strictness for parsing request bodies. */
     static Compliance compliance(Stream stream) {
-        return stream.frontendConfig().http().acceptInvalidRequest()
+        return stream.frontendConfig().http().acceptInvalidRequest() && stream.nginx() == null
                 ? Compliance.RELAXED
                 : Compliance.STRICT;
     }
@@ -33,6 +34,10 @@ final class MessageHeads {
      * accept it.
      */
     static int refusal(HttpHead request, Stream stream) {
+        NginxRequest nginx = stream.nginx();
+        if (nginx != null) {
+            return NginxHeads.refusal(request, nginx.scope().client());
+        }
         if (request.majorVersion() == 1 && Upgrades.lacksKey(request)) {
             return 400;
         }
@@ -45,6 +50,9 @@ final class MessageHeads {
 
     /** Returns the status with which to reject a malformed request. */
     static int refusal(Violation violation, Stream stream) {
+        if (stream.nginx() != null) {
+            return NginxHeads.refusal(violation, stream.requestBuffer());
+        }
         return violation == Violation.TRANSFER_ENCODING_IN_HTTP_1_0
                         && forbidsBody(stream.requestBuffer(), stream)
                 ? 413

@@ -5,6 +5,7 @@ import io.aplomb.balancer.model.RetryCondition;
 import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.rules.RequestPhases;
 import io.aplomb.balancer.routing.rules.Verdict;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.ServerRequest;
@@ -17,6 +18,7 @@ import io.aplomb.balancer.upstream.mirror.RequestCopy;
 import io.aplomb.base.Check;
 import io.aplomb.http.BodyKind;
 import io.aplomb.http.Compliance;
+import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
 
 /**
@@ -32,6 +34,7 @@ final class RequestForwarder implements Dispatch.Owner, ServerUser {
     private final ServerLease lease;
     private final ResponseReader reader;
     private final ResponseDownload download;
+    private final RequestBuffering buffering;
     private boolean firstOnConnection;
 
     /** Whether the request head has been rewritten for the server. */
@@ -53,6 +56,7 @@ final class RequestForwarder implements Dispatch.Owner, ServerUser {
         this.lease = new ServerLease(this, session, stream);
         this.reader = new ResponseReader(session, stream, dispatch);
         this.download = new ResponseDownload(exchange, reader, stream);
+        this.buffering = new RequestBuffering(exchange, stream, upload, this::connect);
     }
 
     /** Returns the selection of a server, for its state. */
@@ -77,11 +81,24 @@ final class RequestForwarder implements Dispatch.Owner, ServerUser {
     void start(boolean first) {
         firstOnConnection = first;
         headPrepared = false;
+        buffering.reset();
         lease.reset();
     }
 
     /** Starts sending the request to a server of the stream's backend. */
     void dispatch() {
+        NginxRequest nginx = stream.nginx();
+        if (nginx == null || !buffering.start(nginx)) {
+            connect();
+        }
+    }
+
+    /** Handles client data if the request body is being buffered. Returns false if it is not. */
+    boolean collectBody() {
+        return buffering.collect();
+    }
+
+    private void connect() {
         exchange.enter(ExchangeState.DISPATCHING);
         dispatch.start(Check.present(stream.backendRuntime(), "backend"));
     }
@@ -142,7 +159,7 @@ final class RequestForwarder implements Dispatch.Owner, ServerUser {
         exchange.enter(ExchangeState.AWAITING_RESPONSE);
         download.start();
         sendHead(connection);
-        if (upload.hasBody()) {
+        if (upload.hasBody() && Framing.ofRequest(stream.requestBuffer()) != BodyKind.NONE) {
             if (upload.isBulk()) {
                 SplicedBody.ofRequest(exchange, stream);
             }

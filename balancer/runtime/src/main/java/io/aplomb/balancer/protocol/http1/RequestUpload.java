@@ -6,6 +6,7 @@ import io.aplomb.balancer.upstream.mirror.RequestCopy;
 import io.aplomb.http.BodyKind;
 import io.aplomb.http.BodyReader;
 import io.aplomb.http.Compliance;
+import io.aplomb.http.Dialect;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
 import io.netty.buffer.ByteBuf;
@@ -23,6 +24,10 @@ final class RequestUpload implements SplicedBody.Source {
     private final int replayLimitBytes;
     private final BodyReader body = new BodyReader();
     private final List<ByteBuf> sent = new ArrayList<>();
+
+    /** The whole payload, if it is buffered before it is sent. */
+    private @Nullable Spool spool;
+
     private int sentBytes;
     private boolean recording;
     private boolean refused;
@@ -95,7 +100,7 @@ final class RequestUpload implements SplicedBody.Source {
         for (int i = copies.size() - 1; i >= 0; i--) {
             if (!copies.get(i).add(piece)) {
                 copies.remove(i).drop();
-            } else if (body.isFinished()) {
+            } else if (isFinished()) {
                 copies.remove(i).send();
             }
         }
@@ -111,10 +116,47 @@ final class RequestUpload implements SplicedBody.Source {
     void end() {
         stopRecording();
         dropCopies();
+        closeSpool();
     }
 
+    /** Returns whether the body has been received and passed on. */
     boolean isFinished() {
+        return isReceived() && (spool == null || spool.isRead());
+    }
+
+    boolean isReceived() {
         return body.isFinished() && !refused;
+    }
+
+    /** Returns whether part of the body has been taken from the client's input. */
+    boolean hasStarted() {
+        return body.countedBytes(Dialect.RFC, 1) > 0;
+    }
+
+    /**
+     * Takes ownership of a queue that gets the whole payload, and that {@link #pump} then sends.
+     */
+    void sendFrom(Spool payload) {
+        spool = payload;
+    }
+
+    private void closeSpool() {
+        if (spool != null) {
+            spool.close();
+            spool = null;
+        }
+    }
+
+    private boolean pumpSpool(Spool payload, ServerConnection server) {
+        while (server.isWritable()) {
+            ByteBuf piece = payload.read();
+            if (piece == null) {
+                break;
+            }
+            copy(piece);
+            server.write(piece);
+        }
+        return !payload.isUnreadable();
     }
 
     /** Returns whether the client stopped sending before the end of the body. */
@@ -168,6 +210,9 @@ final class RequestUpload implements SplicedBody.Source {
 
     /** Resends the data already sent on an earlier connection. */
     void replay(ServerConnection server) {
+        if (spool != null && spool.rewind()) {
+            dropCopies();
+        }
         for (ByteBuf piece : sent) {
             server.write(piece.retainedDuplicate());
         }
@@ -179,6 +224,9 @@ final class RequestUpload implements SplicedBody.Source {
      * @return false if the body is malformed or too large
      */
     boolean pump(ClientConnection client, ServerConnection server) {
+        if (spool != null) {
+            return pumpSpool(spool, server);
+        }
         ByteBuf in = client.input();
         // A tunnel's last bytes must be queued before its output is shut down.
         boolean last = isTunnel() && client.inputEnded();
@@ -260,6 +308,7 @@ final class RequestUpload implements SplicedBody.Source {
      * Discards the buffered part of the body. If that was all of it, the connection stays reusable.
      */
     void discard(ClientConnection client) {
+        closeSpool();
         if (refused) {
             // The end of such a body is unknown, so nothing after it is ever read.
             return;

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.protocol.http1;
 
 import io.aplomb.balancer.expr.facts.Payload;
+import io.aplomb.balancer.model.NginxScope;
 import io.aplomb.balancer.model.RetryCondition;
 import io.aplomb.balancer.protocol.http2.StreamChannel;
 import io.aplomb.balancer.routing.cache.CacheTransaction;
@@ -8,6 +9,7 @@ import io.aplomb.balancer.routing.compress.ResponseCompression;
 import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.rules.ResponsePhases;
 import io.aplomb.balancer.routing.rules.Verdict;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.upstream.FailedHandshake;
 import io.aplomb.base.Check;
@@ -253,6 +255,9 @@ final class ResponseDownload implements SplicedBody.Source {
     }
 
     private void startRules(ServerConnection server, ByteBuf in) {
+        if (compression == null && body.kind() == BodyKind.UNTIL_CLOSE && stream.nginx() != null) {
+            compression = ResponseCompression.ofNginx(exchange.session(), stream);
+        }
         if (compression != null) {
             compression.decide(head, body.kind());
         }
@@ -337,7 +342,8 @@ final class ResponseDownload implements SplicedBody.Source {
         stream.metrics().status(head.status());
 
         discarding = stream.ruleState().hasActed() && MessageHeads.reframe(head, kind, stream);
-        unchunking = kind == BodyKind.CHUNKED && clientMinor == 0;
+        unchunking =
+                kind == BodyKind.CHUNKED && (clientMinor == 0 || NginxHeads.forbidsChunks(stream));
         if (unchunking) {
             head.remove(FieldName.TRANSFER_ENCODING);
             head.remove(FieldName.TRAILER);
@@ -352,6 +358,10 @@ final class ResponseDownload implements SplicedBody.Source {
                         && !MessageHeads.isClosedByRule(head, stream);
         if (kind != BodyKind.TUNNEL || head.status() == SWITCHING_PROTOCOLS) {
             MessageHeads.forClient(head, keepClient, clientMinor);
+        }
+        NginxRequest nginx = stream.nginx();
+        if (nginx != null && keepClient) {
+            nginx.announceKeepAlive(head);
         }
         if (!unchunking && !discarding) {
             HopFields.declareChunks(head);
@@ -380,7 +390,9 @@ final class ResponseDownload implements SplicedBody.Source {
 
     /** Returns whether only closing the connection signals the end of the response. */
     private boolean endsByClose() {
-        return unchunking || body.kind() == BodyKind.UNTIL_CLOSE || body.kind() == BodyKind.TUNNEL;
+        return unchunking
+                || (body.kind() == BodyKind.UNTIL_CLOSE && !compressing)
+                || body.kind() == BodyKind.TUNNEL;
     }
 
     private int clientMinorVersion() {
@@ -404,7 +416,7 @@ final class ResponseDownload implements SplicedBody.Source {
         while (in.isReadable() && !body.isFinished()) {
             if (out == null && !client.isWritable()) {
                 countBody(0);
-                server.pauseReading();
+                awaitClient(server);
                 exchange.armTimers();
                 return;
             }
@@ -442,7 +454,7 @@ final class ResponseDownload implements SplicedBody.Source {
         if (encodedHead != null) {
             exchange.writeToClient(encodedHead);
         } else if (!exchange.client().isWritable()) {
-            server.pauseReading();
+            awaitClient(server);
             exchange.armTimers();
             return;
         }
@@ -461,6 +473,23 @@ final class ResponseDownload implements SplicedBody.Source {
             exchange.writeToClient(out);
         }
         bodyForwarded(server, in);
+    }
+
+    /**
+     * Stops forwarding until the client is writable. With nginx's buffering, the server need not
+     * wait.
+     */
+    private void awaitClient(ServerConnection server) {
+        NginxRequest nginx = stream.nginx();
+        NginxScope.Buffering limits =
+                nginx == null || body.kind() == BodyKind.TUNNEL || server.isStream()
+                        ? null
+                        : nginx.responseBuffering();
+        if (nginx != null && limits != null) {
+            server.readAhead(limits, nginx);
+        } else {
+            server.pauseReading();
+        }
     }
 
     private void countBody(long unreadBytes) {
@@ -620,6 +649,9 @@ final class ResponseDownload implements SplicedBody.Source {
         } else if (body.kind() == BodyKind.TUNNEL) {
             tunnelEnded(server);
         } else if (body.isCompleteAtClose()) {
+            if (compressing && body.kind() == BodyKind.UNTIL_CLOSE) {
+                exchange.writeToClient(Check.present(compression, "compression").finish(""));
+            }
             keepServer = false;
             finished();
         } else {

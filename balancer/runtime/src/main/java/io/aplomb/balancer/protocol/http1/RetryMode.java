@@ -2,6 +2,7 @@ package io.aplomb.balancer.protocol.http1;
 
 import io.aplomb.balancer.model.BackendPart;
 import io.aplomb.balancer.model.RetryCondition;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.upstream.Dispatch;
 import io.aplomb.http.Dialect;
@@ -23,12 +24,22 @@ enum RetryMode {
     RETRY;
 
     /**
-     * Selects the retry mode.
+     * Selects the retry mode, and logs the failure for nginx.
      *
      * @param lease the lease of the connection on which the request was sent
      * @param responseBytesSeen whether the server had started to respond
      */
     static RetryMode of(
+            Stream stream, ServerLease lease, RetryCondition condition, boolean responseBytesSeen) {
+        RetryMode mode = select(stream, lease, condition, responseBytesSeen);
+        NginxRequest nginx = stream.nginx();
+        if (nginx != null && mode != DIAL_AGAIN) {
+            nginx.responseFailed(condition);
+        }
+        return mode;
+    }
+
+    private static RetryMode select(
             Stream stream, ServerLease lease, RetryCondition condition, boolean responseBytesSeen) {
         BackendPart part = stream.backendConfig().backend();
         if (stream.ruleState().isRetryDisabled() || part == null) {

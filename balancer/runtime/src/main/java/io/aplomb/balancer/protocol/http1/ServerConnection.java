@@ -4,11 +4,14 @@ import io.aplomb.balancer.listener.EndOfOutput;
 import io.aplomb.balancer.listener.InputBuffers;
 import io.aplomb.balancer.listener.SessionView;
 import io.aplomb.balancer.model.FastCgiApp;
+import io.aplomb.balancer.model.NginxScope;
 import io.aplomb.balancer.netty.Output;
 import io.aplomb.balancer.protocol.fastcgi.FastCgiHandler;
 import io.aplomb.balancer.protocol.fastcgi.FastCgiRequest;
 import io.aplomb.balancer.protocol.http2.StreamChannel;
 import io.aplomb.balancer.protocol.http2.StreamRequest;
+import io.aplomb.balancer.routing.reply.ErrorKind;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.StreamConnection;
 import io.aplomb.balancer.state.Counter;
@@ -62,6 +65,7 @@ final class ServerConnection extends ServerHandler {
     /** Response bytes read and not yet forwarded. */
     private @Nullable ByteBuf input;
 
+    private @Nullable ReadAhead readAhead;
     private boolean connected;
     private boolean inputEnded;
     private boolean closed;
@@ -180,7 +184,11 @@ final class ServerConnection extends ServerHandler {
 
     /** Returns whether the connection is open in both directions and has no unread input. */
     boolean isOpenAndDrained() {
-        return connected && !closed && !inputEnded && input == null;
+        return connected
+                && !closed
+                && !inputEnded
+                && input == null
+                && (readAhead == null || readAhead.isEmpty());
     }
 
     Channel channel() {
@@ -355,6 +363,10 @@ final class ServerConnection extends ServerHandler {
     }
 
     private void detach() {
+        if (readAhead != null) {
+            readAhead.close();
+            readAhead = null;
+        }
         user = null;
         endUse();
     }
@@ -376,8 +388,26 @@ final class ServerConnection extends ServerHandler {
             return;
         }
         count(Counter.H1_BYTES_IN, bytes);
+        if (readAhead == null || !readAhead.takes(bytes)) {
+            input = InputBuffers.append(input, bytes);
+            user.serverRead();
+        }
+    }
+
+    /** Passes on input that was read ahead. */
+    void deliver(ByteBuf bytes) {
+        ServerUser reader = Check.present(user, "user");
         input = InputBuffers.append(input, bytes);
-        user.serverRead();
+        reader.serverRead();
+        reader.serverReadComplete();
+    }
+
+    /** Resets the client's connection, because input that was read ahead is lost. */
+    void lostInput() {
+        ClientConnection client = Check.present(user, "user").client();
+        if (client != null) {
+            client.shutDown(ErrorKind.INTERNAL);
+        }
     }
 
     @Override
@@ -396,13 +426,22 @@ final class ServerConnection extends ServerHandler {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        if (event instanceof ChannelInputShutdownEvent) {
+        if (event instanceof ChannelInputShutdownEvent
+                && (readAhead == null || !readAhead.defers(this::ended))) {
             ended();
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
+        broken();
+    }
+
+    private void broken() {
+        if (readAhead != null && readAhead.defers(this::broken)) {
+            ChannelFuture _ = context().close();
+            return;
+        }
         ended();
         close();
     }
@@ -419,8 +458,7 @@ final class ServerConnection extends ServerHandler {
         if (user != null) {
             user.serverError(cause);
         }
-        ended();
-        close();
+        broken();
     }
 
     private void ended() {
@@ -473,6 +511,9 @@ final class ServerConnection extends ServerHandler {
         } else if (application == null) {
             ByteBuf out = loop().sendBuffer(head.encodedBytes());
             head.encodeTo(out);
+            if (stream.nginx() != null) {
+                NginxHeads.setVersion(out, head, stream);
+            }
             write(out);
         } else {
             send(FastCgiRequest.of(application, head, stream, loop().allocator()));
@@ -490,16 +531,32 @@ final class ServerConnection extends ServerHandler {
     }
 
     void pauseReading() {
-        if (reading) {
-            reading = false;
-            channel().config().setAutoRead(false);
+        read(false);
+    }
+
+    /**
+     * Delivers no more input until {@link #resumeReading}, but keeps reading within these limits.
+     */
+    void readAhead(NginxScope.Buffering limits, NginxRequest request) {
+        if (readAhead == null) {
+            readAhead = new ReadAhead(this, limits, request);
         }
+        readAhead.hold();
     }
 
     void resumeReading() {
-        if (!reading && !closed) {
-            reading = true;
-            channel().config().setAutoRead(true);
+        if (readAhead == null) {
+            read(true);
+        } else {
+            readAhead.resume();
+        }
+    }
+
+    /** Starts or stops reading from the channel. */
+    void read(boolean enabled) {
+        if (reading != enabled && !(enabled && closed)) {
+            reading = enabled;
+            channel().config().setAutoRead(enabled);
         }
     }
 

@@ -88,7 +88,7 @@ final class CompressibleResponse {
         return false;
     }
 
-    private static boolean weaken(HttpHead head) {
+    static boolean weaken(HttpHead head) {
         int at = head.indexOf(FieldName.ETAG);
         if (at < 0 || head.value(at).startsWith("W/")) {
             return true;

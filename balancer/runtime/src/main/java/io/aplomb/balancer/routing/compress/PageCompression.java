@@ -29,7 +29,7 @@ public final class PageCompression {
         if (head == null
                 || compression == null
                 || !head.contains(FieldName.CONTENT_LENGTH)
-                || page.status() != 200) {
+                || (page.status() != 200 && stream.nginx() == null)) {
             return page;
         }
         int length = Integer.parseInt(head.firstValue(FieldName.CONTENT_LENGTH));

@@ -3,6 +3,7 @@ package io.aplomb.balancer.routing.compress;
 import io.aplomb.balancer.listener.SessionContext;
 import io.aplomb.balancer.model.Compression;
 import io.aplomb.balancer.model.Compression.Algorithm;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.base.Check;
@@ -32,7 +33,8 @@ public final class ResponseCompression {
 
     private final SessionContext session;
     private final Stream stream;
-    private final Algorithm algorithm;
+    private Algorithm algorithm;
+    private BodyKind framing = BodyKind.NONE;
     private final CompressorPool compressors;
     private boolean admitted;
     private @Nullable Compressor compressor;
@@ -54,6 +56,10 @@ public final class ResponseCompression {
      */
     public static @Nullable ResponseCompression ofRequest(
             SessionContext session, Stream stream, HttpHead request) {
+        NginxRequest nginx = stream.nginx();
+        if (nginx != null) {
+            return nginx.scope().gzip() == null ? null : ofNginx(session, stream);
+        }
         Compression front = stream.frontendConfig().http().compression();
         Compression back = stream.backendConfig().http().compression();
         if (front == null && back == null) {
@@ -78,6 +84,14 @@ public final class ResponseCompression {
                 : new ResponseCompression(session, stream, accepted);
     }
 
+    /**
+     * Returns an instance that follows nginx's gzip directives, and otherwise sends a body without
+     * a length in chunks.
+     */
+    public static ResponseCompression ofNginx(SessionContext session, Stream stream) {
+        return new ResponseCompression(session, stream, Algorithm.IDENTITY);
+    }
+
     private static boolean isOffload(@Nullable Compression compression) {
         return compression != null && compression.offload();
     }
@@ -96,6 +110,10 @@ public final class ResponseCompression {
      * changes it.
      */
     public void decide(HttpHead response, BodyKind body) {
+        framing = body;
+        if (stream.nginx() != null) {
+            return;
+        }
         List<String> types =
                 prefer(
                         stream.backendConfig().http().compression(),
@@ -128,7 +146,16 @@ public final class ResponseCompression {
      * @return whether the body must be passed to this object
      */
     public boolean begin(HttpHead response) {
-        if (!admitted || !CompressibleResponse.rewrite(response, algorithm)) {
+        NginxRequest nginx = stream.nginx();
+        if (nginx != null) {
+            Algorithm chosen = NginxCoding.choose(response, framing, stream, nginx);
+            admitted = chosen != null && compressors.admit(limits(), session.proxies());
+            algorithm = chosen == null ? algorithm : chosen;
+        }
+        if (!admitted
+                || !(nginx == null
+                        ? CompressibleResponse.rewrite(response, algorithm)
+                        : NginxCoding.rewrite(response, algorithm))) {
             return false;
         }
         Compressor borrowed = compressors.borrow(limits());
@@ -144,6 +171,10 @@ public final class ResponseCompression {
                         ? Counter.COMPRESSOR_BYPASSED
                         : Counter.COMPRESSOR_IN,
                 count);
+        NginxRequest nginx = stream.nginx();
+        if (nginx != null && algorithm != Algorithm.IDENTITY) {
+            nginx.compressed(count);
+        }
         encoder().encode(in, count, chunk(count));
     }
 

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.routing.reply;
 
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.ErrorReplies.ErrorReply;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Proxy;
@@ -98,6 +99,12 @@ public final class Replies {
             return new PreparedReply(message.toArray(), status, true);
         }
         BuiltInErrors.BuiltInError error = BuiltInErrors.of(status);
+        if (error == null && status > 0 && stream.nginx() != null) {
+            String head =
+                    "HTTP/1.1 %d %s\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+                            .formatted(status, StatusText.of(status));
+            return new PreparedReply(ByteStrings.of(head), status, true);
+        }
         return error == null
                 ? PreparedReply.SILENT_CLOSE
                 : new PreparedReply(error.raw(), status, true);
@@ -163,7 +170,11 @@ public final class Replies {
         add(head, "content-length", "0");
         add(head, "location", location);
         switch (redirect.code()) {
-            case 302, 303, 307 -> add(head, "cache-control", "no-cache");
+            case 302, 303, 307 -> {
+                if (stream.nginx() == null) {
+                    add(head, "cache-control", "no-cache");
+                }
+            }
             default -> {
                 // 301 and 308 are permanent, so they may be cached.
             }

@@ -4,6 +4,7 @@ import io.aplomb.balancer.expr.facts.CopiedPayload;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.routing.rules.ResponsePhases;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.names.ConfiguredNames;
 import io.aplomb.base.Check;
@@ -54,6 +55,10 @@ final class ReplyEncoder {
             head.set(ConfiguredNames.field("connection"), "close");
         } else if (keepAlive && (head.minorVersion() == 0 || http10Request)) {
             head.set(ConfiguredNames.field("connection"), "keep-alive");
+        }
+        NginxRequest nginx = stream.nginx();
+        if (nginx != null && keepAlive) {
+            nginx.announceKeepAlive(head);
         }
         if (head.status() < 200 || head.status() == 204) {
             head.remove(FieldName.CONTENT_LENGTH);

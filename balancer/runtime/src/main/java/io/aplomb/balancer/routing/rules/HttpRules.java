@@ -159,6 +159,8 @@ public final class HttpRules {
                                 waitForBody(wait, stream, message, resumed);
                         case HttpAction.Resolve(var lookup) ->
                                 waiting(!resumed && SideEffects.lookUp(stream, lookup));
+                        case HttpAction.LimitRequests _ ->
+                                waiting(!resumed && NginxActions.limitRequests(stream));
                         case HttpAction.Pause pause ->
                                 waiting(!resumed && SideEffects.pause(stream, pause));
                         default -> act(rule.action(), proxy, stream, head, message, renderer);

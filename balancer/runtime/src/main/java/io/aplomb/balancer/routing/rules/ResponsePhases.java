@@ -7,6 +7,7 @@ import io.aplomb.balancer.routing.persist.Cacheability;
 import io.aplomb.balancer.routing.persist.CookieCapture;
 import io.aplomb.balancer.routing.persist.ResponseCookies;
 import io.aplomb.balancer.routing.persist.StickRules;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.Termination.Cause;
 import io.aplomb.balancer.routing.stream.Termination.Phase;
@@ -89,6 +90,10 @@ public final class ResponsePhases {
      * @return false if a rewrite failed in strict mode
      */
     public static boolean afterResponse(Stream stream) {
+        NginxRequest nginx = stream.nginx();
+        if (nginx != null) {
+            NginxActions.beforeResponse(stream.responseBuffer(), stream, nginx);
+        }
         return (stream.isOwnBackend() || runAfterResponseRules(stream.backendConfig(), stream))
                 && runAfterResponseRules(stream.frontendConfig(), stream);
     }

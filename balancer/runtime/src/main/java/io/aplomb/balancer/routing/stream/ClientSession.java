@@ -22,6 +22,7 @@ public final class ClientSession {
     @Nullable ListenerRuntime listener;
     boolean firstRequest = true;
     boolean boundToServer;
+    private NginxRequest.@Nullable Connection nginx;
 
     /** Last server by backend name; null until one is to be preferred. */
     @Nullable Map<String, ServerRuntime> lastServers;
@@ -45,6 +46,13 @@ public final class ClientSession {
         return tracked;
     }
 
+    NginxRequest.Connection nginx(StreamEnvironment environment) {
+        if (nginx == null) {
+            nginx = new NginxRequest.Connection(environment);
+        }
+        return nginx;
+    }
+
     VariableStore variables() {
         return variables;
     }
@@ -57,6 +65,7 @@ public final class ClientSession {
         variables = parent.variables;
         variablesShared = true;
         tracked.shareSession(parent.tracked);
+        nginx = parent.nginx;
         // As in HAProxy: an HTTP/2 client can retry any request.
         firstRequest = false;
     }
@@ -70,6 +79,7 @@ public final class ClientSession {
         previous.variablesShared = true;
         tracked.takeOver(previous.tracked);
         firstRequest = previous.firstRequest;
+        nginx = previous.nginx;
         boundToServer = previous.boundToServer;
         lastServers = previous.lastServers;
         if (lastServers != null) {

@@ -35,6 +35,11 @@ public final class FetchStreams {
     /** Copies the server, timers and retries of a fetch to the stream of its client. */
     public static void report(Stream fetch, Stream client) {
         client.timers().copyServerTimes(fetch.timers());
+        NginxRequest nginx = client.nginx();
+        NginxRequest ofFetch = fetch.nginx();
+        if (nginx != null && ofFetch != null) {
+            nginx.copyAttempts(ofFetch);
+        }
         client.metrics().serverStatus(fetch.metrics().serverStatus());
         for (int i = 0; i < fetch.metrics().retries(); i++) {
             client.metrics().retried();

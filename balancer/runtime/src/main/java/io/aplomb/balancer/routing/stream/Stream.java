@@ -6,6 +6,7 @@ import io.aplomb.balancer.expr.facts.LogFacts;
 import io.aplomb.balancer.expr.facts.Payload;
 import io.aplomb.balancer.expr.facts.ProcessFacts;
 import io.aplomb.balancer.expr.facts.UserLists;
+import io.aplomb.balancer.model.NginxSettings;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.UniqueId;
 import io.aplomb.balancer.state.BackendRuntime;
@@ -53,6 +54,7 @@ public final class Stream implements SampleContext {
     private final StreamMetrics metrics;
     private final PersistenceState persistence = new PersistenceState();
     private final RuleState ruleState = new RuleState();
+    private final @Nullable NginxRequest nginx;
 
     private ClientSession session;
     private @Nullable BackendRuntime backend;
@@ -88,6 +90,13 @@ public final class Stream implements SampleContext {
                         environment.proxies().config().global().tuning().variables(),
                         session.variables());
         this.metrics = new StreamMetrics(this);
+        NginxSettings settings = environment.proxies().config().nginx();
+        this.nginx = settings == null ? null : new NginxRequest(this, settings);
+    }
+
+    /** Returns the state for an nginx configuration, or null under any other. */
+    public @Nullable NginxRequest nginx() {
+        return nginx;
     }
 
     /** Returns the client state that outlives the current request. */
@@ -139,6 +148,9 @@ public final class Stream implements SampleContext {
      */
     public void openWithin(ListenerRuntime accepting, Stream parent) {
         open(accepting);
+        if (nginx != null) {
+            var _ = parent.session.nginx(environment);
+        }
         session.share(parent.session);
         variables.session(session.variables());
     }
@@ -191,6 +203,9 @@ public final class Stream implements SampleContext {
         metrics.clear();
         persistence.clear();
         ruleState.clear();
+        if (nginx != null) {
+            nginx.clear();
+        }
     }
 
     // ---- events from the data path
@@ -208,6 +223,9 @@ public final class Stream implements SampleContext {
             captures.normalized(request, logged);
         }
         timers.requestDone(environment.monotonicNs());
+        if (nginx != null) {
+            nginx.arrived(request);
+        }
     }
 
     /** Returns the head that the request parser fills, whether or not it is complete. */
@@ -314,6 +332,9 @@ public final class Stream implements SampleContext {
         variables.beginResponse();
         session.tracked().responseArrived(response.status());
         timers.responseDone(environment.monotonicNs());
+        if (nginx != null) {
+            nginx.localResponse(false);
+        }
     }
 
     /** Ends the scope of request variables, even if there is no response head yet. */
@@ -333,6 +354,9 @@ public final class Stream implements SampleContext {
      * Starts a locally generated response and returns its head. Request variables go out of scope.
      */
     public HttpHead startLocalResponse() {
+        if (nginx != null) {
+            nginx.localResponse(true);
+        }
         response.reset();
         responseComplete = true;
         variables.beginResponse();

@@ -48,6 +48,11 @@ public interface StreamEnvironment {
     /** Returns the next request sequence number, for {@code %rt}. */
     long nextRequestNumber();
 
+    /** Returns the services for nginx configurations, or null if the engine runs without them. */
+    default @Nullable NginxServices nginx() {
+        return null;
+    }
+
     /** Accepts a line from the {@code debug} converter. */
     default void debug(String sink, String line) {}
 

@@ -124,6 +124,10 @@ public final class StreamMetrics implements LogFacts {
         countedBodyBytes = totalBytes;
     }
 
+    long serverBodyBytes() {
+        return countedBodyBytes;
+    }
+
     /** Records that the client sent data that is not counted. */
     public void markClientData() {
         clientSentData = true;

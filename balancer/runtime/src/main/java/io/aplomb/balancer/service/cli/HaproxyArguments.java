@@ -18,6 +18,7 @@ import java.util.Set;
  * @param formerSocket the argument of {@code -x}: the runtime socket of the process whose listening
  *     sockets are taken over
  * @param formerPids the PIDs after {@code -sf} or {@code -st}
+ * @param signal the argument of nginx's {@code -s}
  */
 record HaproxyArguments(
         List<String> files,
@@ -32,7 +33,8 @@ record HaproxyArguments(
         OptionalInt memoryMb,
         List<String> masterSockets,
         Optional<String> formerSocket,
-        List<Integer> formerPids) {
+        List<Integer> formerPids,
+        Optional<String> signal) {
     HaproxyArguments {
         files = List.copyOf(files);
         flags = Set.copyOf(flags);

@@ -26,6 +26,7 @@ final class HaproxyCommandLine {
     private Optional<String> directory = Optional.empty();
     private Optional<String> peer = Optional.empty();
     private Optional<String> condition = Optional.empty();
+    private Optional<String> signal = Optional.empty();
     private final List<String> masterSockets = new ArrayList<>();
     private Optional<String> formerSocket = Optional.empty();
     private OptionalInt maxConnections = OptionalInt.empty();
@@ -57,7 +58,8 @@ final class HaproxyCommandLine {
                 line.memoryMb,
                 line.masterSockets,
                 line.formerSocket,
-                line.formerPids);
+                line.formerPids,
+                line.signal);
     }
 
     /** Signals a command line for which HAProxy would print its usage text. */
@@ -108,6 +110,7 @@ final class HaproxyCommandLine {
             case DEFAULT_MAX_CONNECTIONS -> defaultMaxConnections = OptionalInt.of(number(token));
             case MEMORY -> memoryMb = OptionalInt.of(number(token));
             case DEBUG -> debug(token);
+            case SIGNAL -> signal = Optional.of(argument(token));
             case CONDITION -> {
                 flags.add(option);
                 condition = Optional.of(argument(token));

@@ -35,6 +35,10 @@ enum HaproxyOption {
             "-x",
             "SOCKET",
             "take the listening sockets of the process behind this runtime or master socket"),
+    SIGNAL(
+            "-s",
+            "SIGNAL",
+            "nginx.conf only: send stop, quit, reopen or reload to the running process"),
     CONDITION("-cc", "CONDITION", "evaluate it as .if does and exit: 0 true, 1 false, 2 invalid");
 
     private final String name;

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.service.cli;
 
 import io.aplomb.balancer.admin.MasterControl;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,12 @@ import java.util.stream.Stream;
  * running.
  */
 public interface ProxyProgram {
+    /**
+     * The variable in which a process passes its listening sockets to a successor, separated by
+     * spaces.
+     */
+    String INHERITED_SOCKETS = "APLOMB_INHERITED_SOCKETS";
+
     /**
      * Reads and validates a configuration. Errors are reported through {@link Loaded#notices}, not
      * thrown.
@@ -87,6 +94,13 @@ public interface ProxyProgram {
         /** {@code global master-worker}. */
         boolean master();
 
+        /**
+         * Returns whether the language is nginx's, which also determines the meaning of signals.
+         */
+        default boolean isNginx() {
+            return false;
+        }
+
         /** {@code global quiet}. */
         boolean quiet();
 
@@ -132,6 +146,12 @@ public interface ProxyProgram {
 
         /** Returns 0, or the status of the program whose failure stopped the proxy. */
         int exitStatus();
+
+        /** Reopens the log files. One that cannot be opened is reported, and stays as it is. */
+        void reopenLogs();
+
+        /** Duplicates the listening sockets for a successor. The caller must close the copies. */
+        List<Integer> copyListeningSockets() throws IOException;
 
         /** Pauses or resumes accepting on all frontends. */
         void accept(boolean enabled);

@@ -144,12 +144,15 @@ public final class ProxyRun {
             ProxyProgram program, HaproxyArguments arguments, Setup setup, ProxyTerminal terminal) {
         Optional<Daemon.Child> child = Daemon.child(environment);
         boolean mayDaemonize =
-                child.isEmpty() && !arguments.foreground() && !arguments.has(HaproxyOption.CHECK);
+                child.isEmpty()
+                        && !arguments.foreground()
+                        && arguments.signal().isEmpty()
+                        && !arguments.has(HaproxyOption.CHECK);
         if (mayDaemonize && arguments.has(HaproxyOption.DAEMON)) {
             return daemonize(terminal); // The child checks the configuration.
         }
         Loaded loaded = program.load(setup);
-        terminal.quiet(arguments.quiet(loaded.quiet()));
+        terminal.quiet(arguments.quiet(loaded.quiet()) || arguments.signal().isPresent());
         if (loaded.valid() && mayDaemonize && loaded.daemon()) {
             return daemonize(terminal); // The child prints the notices.
         }
@@ -162,11 +165,30 @@ public final class ProxyRun {
         if (arguments.has(HaproxyOption.CHECK)) {
             return checked(loaded, terminal);
         }
+        if (arguments.signal().isPresent()) {
+            return signal(arguments, setup, loaded, terminal);
+        }
         if (!loaded.listens()) {
             terminal.alert(NO_LISTENER + " ! Exiting.");
             return FAILED;
         }
         return serve(loaded, arguments, pidFile(arguments, setup, loaded), child, terminal);
+    }
+
+    private static int signal(
+            HaproxyArguments arguments, Setup setup, Loaded loaded, ProxyTerminal terminal) {
+        if (!loaded.isNginx()) {
+            terminal.alert("-s needs an nginx configuration");
+            return FAILED;
+        }
+        try {
+            NginxControl.send(
+                    arguments.signal().orElseThrow(), pidFile(arguments, setup, loaded), setup);
+            return OK;
+        } catch (IOException failure) {
+            terminal.alert(String.valueOf(failure.getMessage()));
+            return FAILED;
+        }
     }
 
     private static int checked(Loaded loaded, ProxyTerminal terminal) {
@@ -229,7 +251,9 @@ public final class ProxyRun {
             Optional<Daemon.Child> child,
             ProxyTerminal terminal) {
         ProcessSignals requests = signals.get();
-        if (arguments.master() || loaded.master()) {
+        if (loaded.isNginx()) {
+            requests.useNginxMeanings();
+        } else if (arguments.master() || loaded.master()) {
             requests.exitAsMaster();
         }
         Running running;
@@ -265,11 +289,20 @@ public final class ProxyRun {
             running.stop();
             return FAILED;
         }
-        return new SignalLoop(running, requests, reloads).runUntilStopped();
+        NginxControl nginx = new NginxControl(running, pidFile, child.isPresent());
+        int status = new SignalLoop(running, requests, reloads, nginx).runUntilStopped();
+        if (loaded.isNginx()) {
+            nginx.removePidFile();
+        }
+        return status;
     }
 
     /** Applies signal requests to the running proxy, one at a time. */
-    private record SignalLoop(Running running, ProcessSignals requests, ReloadCoordinator reloads) {
+    private record SignalLoop(
+            Running running,
+            ProcessSignals requests,
+            ReloadCoordinator reloads,
+            NginxControl nginx) {
         int runUntilStopped() {
             Thread.ofPlatform().daemon().name("await-end").start(this::reportEnd);
             try {
@@ -286,7 +319,13 @@ public final class ProxyRun {
                         }
                         case PAUSE -> running.accept(false);
                         case RESUME -> running.accept(true);
-                        case RELOAD -> reloads.reload();
+                        case RELOAD -> {
+                            nginx.resume();
+                            reloads.reload();
+                        }
+                        case REOPEN -> running.reopenLogs();
+                        case UPGRADE -> nginx.upgrade();
+                        case SUSPEND -> nginx.suspend();
                         // No signal maps to these for a proxy.
                         case DETACH, WRITE_DATA, WRITE_STATISTICS -> {}
                         case ENDED -> {

@@ -107,6 +107,16 @@ public final class ScriptedProgram implements ProxyProgram {
 
     private final class ScriptedRunning implements Running {
         @Override
+        public void reopenLogs() {
+            throw new AssertionError("only nginx reopens logs");
+        }
+
+        @Override
+        public List<Integer> copyListeningSockets() {
+            throw new AssertionError("only nginx starts a successor");
+        }
+
+        @Override
         public Reload reload() {
             called("reload");
             return new Reload(false, List.of(new Notice(Severity.ALERT, "[x.cfg:3] nonsense")));

@@ -1,0 +1,301 @@
+package io.aplomb.balancer.protocol.http1;
+
+import io.aplomb.balancer.model.NginxScope;
+import io.aplomb.balancer.transport.Loop;
+import io.aplomb.base.Check;
+import io.netty.buffer.ByteBuf;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queue of bytes that keeps its start in memory and the rest in a temporary file. Other threads
+ * read and write the file, which has no name once it is open. If it cannot be written, the data
+ * stays in memory and the queue is full. Confined to one event loop.
+ *
+ * <pre>
+ *  | memory | file | being written | pending |
+ * </pre>
+ */
+final class Spool {
+    /** The size of one read, and the amount of unwritten data at which the source should pause. */
+    private static final int BLOCK_BYTES = 128 << 10;
+
+    private static final int THREADS = 4;
+    private static final ExecutorService DISK =
+            Executors.newFixedThreadPool(
+                    THREADS, Thread.ofPlatform().daemon().name("spool-", 0).factory());
+
+    private final Loop loop;
+    private final NginxScope.Buffering limits;
+    private final Runnable onProgress;
+    private final Consumer<IOException> onError;
+    private final ByteBuf memory;
+    private ByteBuf pending;
+    private @Nullable ByteBuf loaded;
+    private @Nullable FileChannel file;
+    private long size;
+    private long fileBytes;
+    private long position;
+    private long loadedAt;
+    private boolean writing;
+    private boolean reading;
+    private boolean unwritable;
+    private boolean unreadable;
+    private boolean closed;
+
+    /**
+     * Creates an empty queue.
+     *
+     * @param onProgress called when a read or write of the file has ended
+     * @param onError called before that if it has failed
+     */
+    Spool(
+            Loop loop,
+            NginxScope.Buffering limits,
+            Runnable onProgress,
+            Consumer<IOException> onError) {
+        this.loop = loop;
+        this.limits = limits;
+        this.onProgress = onProgress;
+        this.onError = onError;
+        this.memory = loop.allocator().ioBuffer(0);
+        this.pending = loop.allocator().ioBuffer(0);
+    }
+
+    /** Appends the bytes and releases them. They are accepted even if the queue is full. */
+    void add(ByteBuf bytes) {
+        int count = bytes.readableBytes();
+        boolean fits =
+                size == memory.writerIndex()
+                        && (size + count <= limits.memoryBytes() || limits.fileBytes() == 0);
+        (fits ? memory : pending).writeBytes(bytes);
+        bytes.release();
+        size += count;
+        write();
+    }
+
+    /** Returns whether the source must pause, until the next progress or {@link #discardIfRead}. */
+    boolean isFull() {
+        return size - limits.memoryBytes() >= limits.fileBytes()
+                || pending.readableBytes() >= (unwritable ? 1 : BLOCK_BYTES);
+    }
+
+    boolean isUnwritable() {
+        return unwritable;
+    }
+
+    /** Returns whether data is lost. */
+    boolean isUnreadable() {
+        return unreadable;
+    }
+
+    long size() {
+        return size;
+    }
+
+    /** Returns whether everything has been read. */
+    boolean isRead() {
+        return position == size;
+    }
+
+    /** Returns the next bytes, or null if there are none or they follow after the next progress. */
+    @Nullable ByteBuf read() {
+        ByteBuf piece = next();
+        position += piece == null ? 0 : piece.readableBytes();
+        return piece;
+    }
+
+    /** Starts reading from the beginning again. Returns whether anything had been read. */
+    boolean rewind() {
+        boolean moved = position > 0;
+        position = 0;
+        return moved;
+    }
+
+    /** Makes the space of a queue that has been read available again. */
+    void discardIfRead() {
+        if (isRead() && !writing && !reading) {
+            memory.clear();
+            pending.clear();
+            size = 0;
+            fileBytes = 0;
+            position = 0;
+        }
+    }
+
+    void close() {
+        closed = true;
+        memory.release();
+        pending.release();
+        if (loaded != null) {
+            loaded.release();
+        }
+        closeFile();
+    }
+
+    private @Nullable ByteBuf next() {
+        long inFile = position - memory.writerIndex();
+        if (inFile < 0) {
+            return memory.copy((int) position, (int) Math.min(-inFile, BLOCK_BYTES));
+        }
+        if (inFile >= fileBytes) {
+            int offset = (int) (inFile - fileBytes);
+            return writing || isRead()
+                    ? null
+                    : pending.copy(offset, pending.writerIndex() - offset);
+        }
+        ByteBuf block = loaded;
+        loaded = null;
+        if (block != null && loadedAt == inFile) {
+            return block;
+        } else if (block != null) {
+            block.release();
+        }
+        load(inFile);
+        return null;
+    }
+
+    private void load(long offset) {
+        if (reading || unreadable) {
+            return;
+        }
+        reading = true;
+        FileChannel source = Check.present(file, "temporary file");
+        int count = (int) Math.min(BLOCK_BYTES, fileBytes - offset);
+        ByteBuf block = loop.allocator().ioBuffer(count);
+        submit(
+                () -> {
+                    while (block.writerIndex() < count) {
+                        if (block.writeBytes(
+                                        source,
+                                        offset + block.writerIndex(),
+                                        count - block.writerIndex())
+                                < 0) {
+                            throw new EOFException("the temporary file is truncated");
+                        }
+                    }
+                },
+                done -> {
+                    reading = false;
+                    unreadable = !done;
+                    if (done && !closed) {
+                        loaded = block;
+                        loadedAt = offset;
+                    } else {
+                        block.release();
+                    }
+                });
+    }
+
+    private void write() {
+        if (writing || unwritable || !pending.isReadable()) {
+            return;
+        }
+        writing = true;
+        ByteBuf block = pending;
+        pending = loop.allocator().ioBuffer(0);
+        long offset = fileBytes;
+        submit(
+                () -> {
+                    FileChannel target = file == null ? create() : file;
+                    while (block.isReadable()) {
+                        int _ =
+                                block.readBytes(
+                                        target,
+                                        offset + block.readerIndex(),
+                                        block.readableBytes());
+                    }
+                },
+                done -> written(block, done));
+    }
+
+    private void written(ByteBuf block, boolean done) {
+        writing = false;
+        if (closed) {
+            block.release();
+        } else if (done) {
+            fileBytes += block.writerIndex();
+            block.release();
+            write();
+        } else {
+            unwritable = true;
+            block.readerIndex(0).writeBytes(pending);
+            pending.release();
+            pending = block;
+        }
+    }
+
+    /** Runs on a disk thread. The loop reads {@link #file} only after that task has ended. */
+    private FileChannel create() throws IOException {
+        FileChannel created =
+                FileChannel.open(
+                        Path.of(limits.directory(), "aplomb-body-" + UUID.randomUUID()),
+                        Set.of(
+                                StandardOpenOption.CREATE_NEW,
+                                StandardOpenOption.READ,
+                                StandardOpenOption.WRITE,
+                                StandardOpenOption.DELETE_ON_CLOSE),
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString("rw-------")));
+        file = created;
+        return created;
+    }
+
+    private void closeFile() {
+        if (!writing && !reading && file != null) {
+            submit(file::close, _ -> {});
+            file = null;
+        }
+    }
+
+    private interface DiskTask {
+        void run() throws IOException;
+    }
+
+    /**
+     * Runs a task on a disk thread, and then passes whether it succeeded to a callback on the loop.
+     */
+    private void submit(DiskTask task, Consumer<Boolean> callback) {
+        DISK.execute(
+                () -> {
+                    IOException failure = attempt(task);
+                    try {
+                        loop.execute(() -> ended(failure, callback));
+                    } catch (RejectedExecutionException _) {
+                        // The proxy has stopped.
+                    }
+                });
+    }
+
+    private static @Nullable IOException attempt(DiskTask task) {
+        try {
+            task.run();
+            return null;
+        } catch (IOException failure) {
+            return failure;
+        }
+    }
+
+    private void ended(@Nullable IOException failure, Consumer<Boolean> callback) {
+        callback.accept(failure == null);
+        if (closed) {
+            closeFile();
+            return;
+        }
+        if (failure != null) {
+            onError.accept(failure);
+        }
+        onProgress.run();
+    }
+}
