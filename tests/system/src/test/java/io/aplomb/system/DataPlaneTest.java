@@ -222,11 +222,20 @@ class DataPlaneTest {
                         .formatted(cache, Ports.free()));
         start(
                 "NGINX",
-                secret("nginx.conf", "user daemon;\nevents {}\nhttp { include sites/*.conf; }\n"));
+                secret(
+                        "nginx.conf",
+                        "user daemon;\nevents {}\nhttp { access_log sites/log; include sites/*.conf; }\n"));
         long pid = pid();
         assertThat(Files.getOwner(Path.of("/proc/" + pid)).getName()).isEqualTo("daemon");
         assertThat(get()).endsWith("first");
         assertThat(cache.resolve("aplomb.cache")).as(this::output).exists();
+        Path log = directory.resolve("sites/log");
+        Polling.await("the request is logged", () -> Files.size(log) > 0, this::output);
+        Files.move(log, directory.resolve("sites/log.1"));
+        Polling.await(
+                "the rotated log is reopened",
+                () -> get().endsWith("first") && Files.exists(log) && Files.size(log) > 0,
+                this::output);
 
         Files.delete(directory.resolve("sites/a.conf"));
         secret("sites/b.conf", site.formatted(port, "second"));

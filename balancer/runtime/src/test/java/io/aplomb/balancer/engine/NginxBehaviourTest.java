@@ -273,6 +273,62 @@ class NginxBehaviourTest {
     }
 
     @Test
+    void request_fromHttp2AfterAServerFailed_isSentWholeToTheNext() throws Exception {
+        String body = "0123456789".repeat(70_000);
+        Path file = Files.writeString(home.resolve("upload"), body);
+        int http2 = Ports.free();
+        try (NginxOrAplomb _ =
+                start(
+                        "upstream u { server HERE; server ORIGIN backup; } server { listen 127.0.0.1:%d http2; location / { proxy_pass http://u; proxy_next_upstream http_503; } }"
+                                .formatted(http2),
+                        "location /upload { proxy_pass http://127.0.0.1:%d; error_page 502 =503 @down; } location @down { return 503 down; }"
+                                .formatted(Ports.free()))) {
+            Process curl =
+                    new ProcessBuilder(
+                                    RequiredTool.path("curl").toString(),
+                                    "-s",
+                                    "--http2-prior-knowledge",
+                                    "--noproxy",
+                                    "*",
+                                    "-T",
+                                    file.toString(),
+                                    "http://127.0.0.1:" + http2 + "/")
+                            .start();
+
+            assertThat(curl.getInputStream()).hasContent("hello");
+            assertThat(received.take().endsWith("\r\n\r\n" + body))
+                    .as("the body is unchanged")
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void buffering_withoutItsDirectory_failsRequestsButLosesNoData() throws Exception {
+        try (NginxOrAplomb proxy =
+                start(
+                        "",
+                        "client_body_temp_path HOME/gone; client_body_buffer_size 1k; proxy_temp_path HOME/gone;")) {
+            Files.deleteIfExists(home.resolve("gone"));
+
+            assertThat(
+                            proxy.exchange(
+                                    NginxOrAplomb.head("POST", "/", "Transfer-Encoding: chunked")
+                                            + "2000\r\n"
+                                            + "x".repeat(0x2000)
+                                            + "\r\n"))
+                    .startsWith("HTTP/1.1 500");
+            assertThat(lines("error.log", 1).getFirst()).contains("[crit]");
+            // nginx truncates the response instead.
+            if (program == Program.APLOMB) {
+                try (Socket client = proxy.connect("GET /large HTTP/1.0\r\n\r\n")) {
+                    assertThat(lines("error.log", 2).getLast()).contains("while reading upstream");
+                    assertEndsWithLarge(client.getInputStream().readAllBytes());
+                }
+            }
+        }
+    }
+
+    @Test
     void request_chunkedBeyondTheLimit_gets413AndReachesNoServer() throws Exception {
         try (NginxOrAplomb proxy = start("client_max_body_size 10;", "")) {
             assertThat(
