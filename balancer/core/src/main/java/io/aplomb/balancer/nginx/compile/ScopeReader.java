@@ -141,7 +141,7 @@ record ScopeReader(Level level, UnaryOperator<String> absolute, NginxDiagnostics
                         responseMemory(prefix),
                         level.bytes(prefix + "max_temp_file_size", 1 << 30, findings),
                         directory(prefix + "temp_path")),
-                !words(prefix + "ignore_headers").contains("x-accel-buffering"),
+                !tokens(prefix + "ignore_headers").contains("x-accel-buffering"),
                 version == null || version.is("1.0"),
                 level.timeMs(prefix + "send_timeout", TIMEOUT_MS, findings),
                 level.timeMs(prefix + "next_upstream_timeout", 0, findings));
@@ -194,7 +194,7 @@ record ScopeReader(Level level, UnaryOperator<String> absolute, NginxDiagnostics
                 types("gzip_types", List.of()),
                 level.bytes("gzip_min_length", 20, findings),
                 level.isOn("gzip_vary", false),
-                words("gzip_proxied"),
+                tokens("gzip_proxied"),
                 agents);
     }
 
@@ -211,12 +211,12 @@ record ScopeReader(Level level, UnaryOperator<String> absolute, NginxDiagnostics
 
     /** Returns a list of media types, which always includes HTML. */
     private Set<String> types(String name, List<String> defaults) {
-        Set<String> types = new HashSet<>(level.one(name).isEmpty() ? defaults : words(name));
+        Set<String> types = new HashSet<>(level.one(name).isEmpty() ? defaults : tokens(name));
         types.add("text/html");
         return types;
     }
 
-    private Set<String> words(String name) {
+    private Set<String> tokens(String name) {
         return arguments(name).stream()
                 .map(token -> token.text().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
