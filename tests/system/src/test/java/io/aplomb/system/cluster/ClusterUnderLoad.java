@@ -77,6 +77,10 @@ public final class ClusterUnderLoad implements AutoCloseable {
         }
         LabMachine first = members.getFirst();
         lab.pcs(first, String.join(" ", setup));
+        // One command for all nodes would take as long as all their starts together.
+        for (LabMachine machine : members) {
+            lab.pcs(first, "cluster start " + machine.name());
+        }
         lab.pcs(first, "cluster start --all --wait=60");
         lab.pcs(first, "cluster enable --all");
         MarkerLog log = new MarkerLog(Files.createFile(lab.shared().resolve("markers")));

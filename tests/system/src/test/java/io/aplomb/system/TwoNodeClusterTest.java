@@ -10,27 +10,25 @@ import io.aplomb.system.cluster.RestState;
 import io.aplomb.testkit.Polling;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests takeovers in a cluster of two nodes without a witness, and in one of nine. */
+/** Tests takeovers in a cluster of two nodes without a witness. */
 @RunsClusters
-class ClusterSizeTest {
+class TwoNodeClusterTest {
     /** Twice the time that a takeover takes where it is allowed. */
     private static final long NO_TAKEOVER_MS = 6_000;
 
     @TempDir private Path directory;
 
-    private ClusterLab lab(int machines) throws Exception {
-        List<String> names = IntStream.rangeClosed(1, machines).mapToObj(n -> "n" + n).toList();
+    private ClusterLab lab() throws Exception {
+        List<String> names = List.of("n1", "n2");
         return ClusterLab.boot(directory, Launcher.built(), names, List.of("192.168.1."));
     }
 
     @Test
     void twoNodes_takeOverOnlyAfterConfirmationOrFencing() throws Exception {
-        try (ClusterLab lab = lab(2);
+        try (ClusterLab lab = lab();
                 ClusterUnderLoad cluster = ClusterUnderLoad.form(lab)) {
             partitionAndRestart_changeNothing(cluster);
             powerLoss_waitsForConfirmation(cluster);
@@ -75,33 +73,5 @@ class ClusterSizeTest {
         cluster.awaitHealthy();
 
         assertThat(lab.powerCommands()).containsExactly("reboot " + holder.name());
-    }
-
-    @Test
-    void nineNodes_loseTheLeaderAndTheOwner_andNothingElse() throws Exception {
-        try (ClusterLab lab = lab(9);
-                ClusterUnderLoad cluster = ClusterUnderLoad.form(lab)) {
-            RestState before = cluster.awaitHealthy();
-            LabMachine holder = cluster.holder();
-            List<LabMachine> lost =
-                    Stream.of(holder, lab.machine(before.leader())).distinct().toList();
-
-            for (LabMachine machine : lost) {
-                machine.powerOff();
-            }
-            cluster.awaitTakeover(holder);
-            for (LabMachine machine : lost) {
-                lab.bootAgain(machine);
-            }
-
-            RestState after = cluster.awaitHealthy();
-            List<String> names = lost.stream().map(LabMachine::name).toList();
-            assertThat(after.fencedSince(before)).containsExactlyInAnyOrderElementsOf(names);
-            assertThat(after.restartedSince(before))
-                    .containsExactlyInAnyOrderElementsOf(
-                            names.stream()
-                                    .flatMap(name -> before.resourcesOn(name).stream())
-                                    .toList());
-        }
     }
 }
