@@ -4,7 +4,7 @@ package io.aplomb.databases.failover;
 public final class RefusedException extends Exception {
     private static final long serialVersionUID = 1;
 
-    RefusedException(String format, Object argument) {
-        super(format.formatted(argument));
+    RefusedException(String message) {
+        super(message);
     }
 }

@@ -15,12 +15,14 @@ final class Requests {
         requireManaged(set, facts);
         if (!(set.phase() instanceof Phase.Serving)) {
             throw new RefusedException(
-                    "the primary is not serving; see why: aplomb db explain %s", set.name());
+                    "the primary is not serving; see why: aplomb db explain %s"
+                            .formatted(set.name()));
         }
         String target = it.target().isEmpty() ? bestTarget(set) : it.target();
         Member member = promotableReplica(set, target);
         if (!isUpToDate(set, member)) {
-            throw new RefusedException("%s is not streaming within the lag limit", target);
+            throw new RefusedException(
+                    "%s is not streaming within the lag limit".formatted(target));
         }
         return set.with(new Phase.SwitchingOver(target, it.drainMs(), it.cut()))
                 .withEvent(facts.nowMs(), Kind.SWITCHOVER_STARTED, set.primary(), "to " + target);
@@ -32,12 +34,13 @@ final class Requests {
                 .max(
                         Comparator.comparing((Member each) -> each.status().problem().isEmpty())
                                 .thenComparing(each -> set.voters().nodes().contains(each.node()))
-                                .thenComparing(each -> each.tags().priority()))
+                                .thenComparingInt(each -> each.tags().priority()))
                 .map(Member::node)
                 .orElseThrow(
                         () ->
                                 new RefusedException(
-                                        "no promotable replica of %s is streaming", set.name()));
+                                        "no promotable replica of %s is streaming"
+                                                .formatted(set.name())));
     }
 
     private static boolean isUpToDate(ReplicaSet set, Member member) {
@@ -49,13 +52,15 @@ final class Requests {
         requireManaged(set, facts);
         if (!(set.phase() instanceof Phase.Electing known) || it.epoch() != set.epoch()) {
             throw new RefusedException(
-                    "the set has a primary; to move it: aplomb db switchover %s", set.name());
+                    "the set has a primary; to move it: aplomb db switchover %s"
+                            .formatted(set.name()));
         }
         if (it.force() || !it.target().isEmpty()) {
             Member member = promotableReplica(set, it.target());
             if (member.state() == Member.State.OFFLINE
                     || !known.frozen().containsKey(member.node())) {
-                throw new RefusedException("%s has not reported its position", it.target());
+                throw new RefusedException(
+                        "%s has not reported its position".formatted(it.target()));
             }
         }
         Phase.Cause cause = it.force() ? Phase.Cause.FORCED : Phase.Cause.MANUAL;
@@ -67,11 +72,11 @@ final class Requests {
     static ReplicaSet work(ReplicaSet set, Change.Request it, Facts facts) throws RefusedException {
         requireManaged(set, facts);
         if (replica(set, it.node()).state() == Member.State.OFFLINE) {
-            throw new RefusedException("%s is offline", it.node());
+            throw new RefusedException("%s is offline".formatted(it.node()));
         }
         if (set.phase() instanceof Phase.Electing || set.phase() instanceof Phase.SwitchingOver) {
             throw new RefusedException(
-                    "there is no primary now; see why: aplomb db explain %s", set.name());
+                    "there is no primary now; see why: aplomb db explain %s".formatted(set.name()));
         }
         // The problem is cleared, so that the caller can tell whether the work fails.
         Member.Status known = set.member(it.node()).status();
@@ -87,23 +92,27 @@ final class Requests {
     private static void requireManaged(ReplicaSet set, Facts facts) throws RefusedException {
         if (facts.paused()) {
             throw new RefusedException(
-                    "the set is in maintenance; to end that: aplomb db resume %s", set.name());
+                    "the set is in maintenance; to end that: aplomb db resume %s"
+                            .formatted(set.name()));
         }
     }
 
     private static Member promotableReplica(ReplicaSet set, String node) throws RefusedException {
         Member member = replica(set, node);
         if (!member.tags().promotable()) {
-            throw new RefusedException("%s has the setting promote=never", node);
+            throw new RefusedException("%s has the setting promote=never".formatted(node));
         }
         return member;
     }
 
     private static Member replica(ReplicaSet set, String node) throws RefusedException {
         if (node.equals(set.primary())) {
-            throw new RefusedException("%s is the primary", node);
+            throw new RefusedException("%s is the primary".formatted(node));
         }
         return set.find(node)
-                .orElseThrow(() -> new RefusedException("'%s' is not a member of the set", node));
+                .orElseThrow(
+                        () ->
+                                new RefusedException(
+                                        "'%s' is not a member of the set".formatted(node)));
     }
 }

@@ -143,7 +143,8 @@ public final class Databases implements AutoCloseable {
             return;
         }
         if (known != null) {
-            members.remove(name).close();
+            members.remove(name);
+            known.close();
         }
         LocalMember member = new LocalMember(node(), paths(), name, session());
         AtomicFile.write(

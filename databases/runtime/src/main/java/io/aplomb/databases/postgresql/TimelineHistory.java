@@ -42,8 +42,8 @@ record TimelineHistory(int timeline, String text) {
      * @param standbyEnd the end of the standby's log
      */
     Relation relationOf(TimelineHistory standby, Lsn standbyEnd, Lsn end) {
-        // A history file begins with the text of its parent's.
-        if (!text.startsWith(standby.text)) {
+        // A history file begins with the whole text of its parent's, including the label.
+        if (!text.startsWith(standby.text) || text.startsWith("#", standby.text.length())) {
             return new Unrelated();
         }
         if (standby.timeline == timeline) {

@@ -1,0 +1,354 @@
+package io.aplomb.databases.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.ReplicaSetCodec;
+import io.aplomb.databases.model.Settings;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A replica set on the real planners and transitions, with modelled servers, a modelled store and a
+ * virtual clock. Nodes see the store late, steps are delayed, and commits can take effect long
+ * after their node has given up on them.
+ */
+final class FailoverSimulation {
+    private static final long TICK_MS = 50;
+    private static final long REPLICA_TIMEOUT_MS = 5_000;
+    private static final int FAULT_TICKS = 3_000;
+    private static final int RECOVERY_TICKS = 6_000;
+
+    /** A command that succeeds only if the store still has the version that it was based on. */
+    private record Delayed(int version, ReplicaSet next) {}
+
+    private final Random random;
+    private final List<SimulatedNode> nodes = new ArrayList<>();
+    private final List<ReplicaSet> versions = new ArrayList<>();
+    private final List<Delayed> delayed = new ArrayList<>();
+    private final Set<Long> acknowledged = new HashSet<>();
+    private long nowMs;
+    private long phaseSinceMs;
+    private long counter;
+    private boolean faults = true;
+
+    FailoverSimulation(long seed) {
+        random = new Random(seed);
+        List<Member> members = new ArrayList<>();
+        for (int i = 2 + random.nextInt(3); i > 0; i--) {
+            SimulatedNode node = new SimulatedNode("n" + i);
+            node.session = ++counter;
+            nodes.add(node);
+            members.add(
+                    new Member(
+                            node.name,
+                            Member.Tags.DEFAULT,
+                            Member.Status.UNKNOWN,
+                            Member.Request.NONE));
+        }
+        Settings settings =
+                new Settings("db", Engine.POSTGRESQL, Map.of())
+                        .with(
+                                Option.ON_LAST_REPLICA_LOST,
+                                random.nextInt(4) == 0 ? "block" : "continue");
+        versions.add(ReplicaSet.create(settings, nodes.getFirst().name, members));
+    }
+
+    ReplicaSet set() {
+        return versions.getLast();
+    }
+
+    /** Runs with faults and then without, and checks that the set recovers completely. */
+    void run() {
+        for (int tick = 0; tick < FAULT_TICKS; tick++) {
+            if (random.nextInt(40) == 0) {
+                injectFault(nodes.get(random.nextInt(nodes.size())));
+            }
+            tick();
+        }
+        faults = false;
+        nodes.forEach(this::repair);
+        for (int tick = 0; tick < RECOVERY_TICKS && !isHealthy(); tick++) {
+            tick();
+        }
+        assertThat(isHealthy()).as("recovered: %s", set()).isTrue();
+        assertThat(node(set().primary()).log).containsAll(acknowledged);
+    }
+
+    private boolean isHealthy() {
+        SimulatedNode primary = node(set().primary());
+        return set().phase() instanceof Phase.Serving
+                && primary.writable
+                && set().voters().synchronous()
+                && set().voters().nodes().size() == nodes.size() - 1
+                && nodes.stream().allMatch(each -> each == primary || each.streamsFrom(primary));
+    }
+
+    private void injectFault(SimulatedNode node) {
+        switch (random.nextInt(12)) {
+            case 0, 1 -> node.kill();
+            case 2 -> node.isolated = true;
+            case 3 -> node.unreplicated = true;
+            case 4 -> node.restartDaemon();
+            case 5 -> loseLease(node);
+            case 6 -> request(new Change.Switchover("", 0, true));
+            case 7 -> request(new Change.Request(node.name, Member.Request.RESTART));
+            case 8 -> nodes.forEach(this::repair);
+            default -> repair(node);
+        }
+    }
+
+    /** A paused machine loses its session before its server is killed. */
+    private void loseLease(SimulatedNode node) {
+        node.session = 0;
+        if (random.nextBoolean()) {
+            node.kill();
+        }
+    }
+
+    private void repair(SimulatedNode node) {
+        node.isolated = false;
+        node.unreplicated = false;
+        if (node.session == 0) {
+            node.kill();
+            node.session = ++counter;
+            node.restartDaemon();
+        }
+    }
+
+    private void request(Change change) {
+        try {
+            append(Transitions.apply(set(), change, facts()));
+        } catch (RefusedException _) {
+            // The set is in no state for it.
+        }
+    }
+
+    private void tick() {
+        nowMs += TICK_MS;
+        for (SimulatedNode node : nodes) {
+            if (node.isolated && random.nextInt(50) == 0) {
+                loseLease(node);
+            }
+            write(node);
+            receive(node);
+            acknowledge(node);
+            if (node.session != 0 && random.nextInt(3) > 0) {
+                drive(node);
+            }
+        }
+        if (!delayed.isEmpty() && random.nextInt(20) == 0) {
+            Delayed command = delayed.removeFirst();
+            if (command.version() == versions.size()) {
+                append(command.next());
+            }
+        }
+        request(new Change.Advance());
+    }
+
+    /** Clients also write to servers that have no route. */
+    private void write(SimulatedNode node) {
+        if (node.writable && node.waiting.size() < 3 && random.nextInt(8) == 0) {
+            if (node.waiting.isEmpty()) {
+                node.waitingSinceMs = nowMs;
+            }
+            node.log.add(++counter);
+            node.waiting.add(counter);
+        }
+    }
+
+    private void receive(SimulatedNode node) {
+        SimulatedNode source = node.upstream;
+        if (source != null
+                && node.log.size() < source.log.size()
+                && node.streamsFrom(source)
+                && random.nextInt(3) == 0) {
+            node.log.addAll(
+                    source.log.subList(
+                            node.log.size(), Math.min(source.log.size(), node.log.size() + 2)));
+        }
+    }
+
+    private void acknowledge(SimulatedNode node) {
+        while (!node.waiting.isEmpty()
+                && (!node.quorum.required()
+                        || isReplicated(node, node.log.lastIndexOf(node.waiting.getFirst()) + 1))) {
+            long id = node.waiting.removeFirst();
+            node.waitingSinceMs = nowMs;
+            acknowledged.add(id);
+            assertThat(node(set().primary()).log.contains(id))
+                    .as("%s acknowledges a write that the primary of %s lacks", node.name, set())
+                    .isTrue();
+        }
+    }
+
+    private boolean isReplicated(SimulatedNode primary, int length) {
+        return primary.quorum.nodes().stream()
+                .map(this::node)
+                .anyMatch(each -> each.log.size() >= length && each.streamsFrom(primary));
+    }
+
+    private void drive(SimulatedNode node) {
+        if (!node.isolated && random.nextInt(4) > 0) {
+            node.applied = versions.size();
+        }
+        Step step = node.step;
+        node.step = null;
+        if (node.uncertain) {
+            node.uncertain = !commit(node, new Change.Started(node.name, node.session), true);
+        } else if (step != null) {
+            perform(node, step);
+        } else {
+            boolean stalled =
+                    !node.waiting.isEmpty() && nowMs - node.waitingSinceMs > REPLICA_TIMEOUT_MS;
+            Step next =
+                    node.planner.next(
+                            versions.get(node.applied - 1), observe(node), stalled, nowMs);
+            node.step = next instanceof Step.Wait ? null : next;
+        }
+    }
+
+    private Observation observe(SimulatedNode node) {
+        if (!node.running) {
+            return new Observation.Stopped();
+        }
+        if (!node.writable) {
+            SimulatedNode source = node.upstream;
+            return new Observation.Replica(
+                    node.position(), source != null && node.streamsFrom(source), 0, "");
+        }
+        Set<String> attached =
+                nodes.stream()
+                        .filter(each -> each.streamsFrom(node))
+                        .map(each -> each.name)
+                        .collect(Collectors.toSet());
+        return new Observation.Primary(node.position(), node.quorum, attached, "");
+    }
+
+    private void perform(SimulatedNode node, Step step) {
+        if (step instanceof Step.Commit(Change change)) {
+            boolean _ = commit(node, change, false);
+        } else if ((faults && random.nextInt(30) == 0) || !isPossible(node, step)) {
+            node.planner.failed(step, "a failure", nowMs);
+        } else {
+            Optional<Change> result = execute(node, step);
+            node.planner.succeeded(step, nowMs);
+            result.ifPresent(change -> commit(node, change, false));
+        }
+    }
+
+    private boolean isPossible(SimulatedNode node, Step step) {
+        return switch (step) {
+            case Step.Follow it ->
+                    node(it.primary()).writable
+                            && node.reaches(node(it.primary()))
+                            && it.epoch() == set().epoch();
+            case Step.SetQuorum _, Step.CommitWhenReplicated _, Step.HandOver _ -> node.writable;
+            default -> true;
+        };
+    }
+
+    private Optional<Change> execute(SimulatedNode node, Step step) {
+        Change result = null;
+        switch (step) {
+            case Step.Wait _, Step.Commit _ -> throw new AssertionError(step);
+            case Step.Initialize _ -> result = new Change.Initialized("data");
+            case Step.CommitWhenReplicated(Change change) ->
+                    result = isReplicated(node, node.log.size()) ? change : null;
+            case Step.Kill _ -> node.kill();
+            case Step.SetQuorum(Quorum quorum) -> {
+                node.quorum = quorum;
+                node.waitingSinceMs = nowMs;
+            }
+            case Step.Freeze(long epoch) -> {
+                node.kill();
+                node.running = true;
+                result = new Change.Frozen(node.name, epoch, node.position());
+            }
+            case Step.Promote it -> {
+                node.upstream = null;
+                node.quorum = it.quorum();
+                node.running = true;
+                node.writable = true;
+            }
+            case Step.HandOver it -> {
+                nodes.forEach(this::receive);
+                node.kill();
+                result = new Change.HandedOver(it.epoch(), node.position());
+            }
+            case Step.Follow it -> follow(node, node(it.primary()));
+        }
+        return Optional.ofNullable(result);
+    }
+
+    private static void follow(SimulatedNode node, SimulatedNode primary) {
+        node.kill();
+        while (!node.isPrefixOf(primary)) {
+            node.log.removeLast();
+        }
+        node.running = true;
+        node.upstream = primary;
+    }
+
+    /** Returns whether the outcome is known. */
+    private boolean commit(SimulatedNode node, Change change, boolean always) {
+        ReplicaSet next;
+        try {
+            next = Transitions.apply(set(), change, facts());
+        } catch (RefusedException impossible) {
+            throw new AssertionError(impossible);
+        }
+        if (node.isolated || (faults && random.nextInt(15) == 0)) {
+            if (!node.isolated) {
+                delayed.add(new Delayed(versions.size(), next));
+            }
+            node.uncertain = true;
+            return false;
+        }
+        if (always && next.equals(set())) {
+            versions.add(next);
+        }
+        append(next);
+        node.applied = versions.size();
+        return true;
+    }
+
+    private void append(ReplicaSet next) {
+        ReplicaSet before = set();
+        if (next.equals(before)) {
+            return;
+        }
+        versions.add(next);
+        if (next.epoch() != before.epoch()
+                || next.phase().getClass() != before.phase().getClass()) {
+            phaseSinceMs = nowMs;
+            assertThat(ReplicaSetCodec.decode(ReplicaSetCodec.encode(next))).isEqualTo(next);
+            assertThat(new HashSet<>(node(next.primary()).log).containsAll(acknowledged))
+                    .as("the primary has every acknowledged write in %s", next)
+                    .isTrue();
+        }
+    }
+
+    private Facts facts() {
+        Map<String, Long> sessions = new HashMap<>();
+        nodes.stream()
+                .filter(each -> each.session != 0)
+                .forEach(each -> sessions.put(each.name, each.session));
+        return new Facts(sessions, false, nowMs, nowMs - phaseSinceMs);
+    }
+
+    private SimulatedNode node(String name) {
+        return nodes.stream().filter(each -> each.name.equals(name)).findFirst().orElseThrow();
+    }
+}

@@ -1,0 +1,83 @@
+package io.aplomb.databases.failover;
+
+import io.aplomb.databases.model.Position;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A node of {@link FailoverSimulation}: a model of a server, and the daemon that drives it. */
+final class SimulatedNode {
+    final String name;
+
+    /** The writes on the server's disk. */
+    final List<Long> log = new ArrayList<>();
+
+    /** The writes whose clients wait for their acknowledgement. */
+    final List<Long> waiting = new ArrayList<>();
+
+    boolean running;
+    boolean writable;
+    Quorum quorum = Quorum.NONE;
+    @Nullable SimulatedNode upstream;
+
+    /** The cluster session, or 0 while the node is offline. */
+    long session;
+
+    /** Whether the node reaches neither the store nor the other servers. */
+    boolean isolated;
+
+    /** Whether the server reaches no other server, while the daemon reaches the store. */
+    boolean unreplicated;
+
+    NodePlanner planner;
+
+    /** The number of committed states that the node has applied. */
+    int applied = 1;
+
+    boolean uncertain = true;
+
+    /** The step that the planner has chosen, and that has not yet been performed. */
+    @Nullable Step step;
+
+    long waitingSinceMs;
+
+    SimulatedNode(String name) {
+        this.name = name;
+        this.planner = new NodePlanner(name);
+    }
+
+    void kill() {
+        running = false;
+        writable = false;
+        upstream = null;
+        waiting.clear();
+    }
+
+    void restartDaemon() {
+        planner = new NodePlanner(name);
+        uncertain = true;
+        step = null;
+    }
+
+    boolean reaches(SimulatedNode other) {
+        return !isolated && !other.isolated && !unreplicated && !other.unreplicated;
+    }
+
+    /** Returns whether this server is receiving the log of another. */
+    boolean streamsFrom(SimulatedNode source) {
+        return running
+                && upstream == source
+                && source.running
+                && source.writable
+                && reaches(source)
+                && isPrefixOf(source);
+    }
+
+    boolean isPrefixOf(SimulatedNode other) {
+        return log.size() <= other.log.size() && other.log.subList(0, log.size()).equals(log);
+    }
+
+    Position position() {
+        return new Position(log.size(), Integer.toString(log.size()), 0);
+    }
+}
