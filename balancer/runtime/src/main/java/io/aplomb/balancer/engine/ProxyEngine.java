@@ -555,6 +555,11 @@ public final class ProxyEngine {
         closeIdle(server);
     }
 
+    /** Makes the sessions that are still connecting to a server select one again. */
+    void reselect(ServerRuntime server) {
+        eachSession(session -> session.reselectIfAwaiting(server));
+    }
+
     /** Closes the idle connections to a server. */
     void closeIdle(ServerRuntime server) {
         ServerPool.closeIdle(server);

@@ -359,8 +359,9 @@ public final class ProxyServer {
         proxies.tick(clock.monotonicNs() / NS_PER_MS);
         services.pollRequests(proxies);
         synchronized (routed) {
-            if (routed.hasRoutes()) {
-                routed.apply(engine, services); // for servers that were added at run time
+            if (routed.isActive()) {
+                // For servers that were added at run time, and for expired hold times.
+                routed.apply(engine, services);
             }
         }
     }

@@ -3,6 +3,7 @@ package io.aplomb.balancer.engine;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.RouteName;
 import io.aplomb.balancer.observability.stats.ServerControl;
+import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.RunningProxies;
 import io.aplomb.balancer.state.ServerRuntime;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
 final class RoutedServers {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.proxy");
 
+    private final FormerPrimaries formerPrimaries = new FormerPrimaries();
     private RouteTable table;
 
     RoutedServers(RouteTable table) {
@@ -41,8 +43,9 @@ final class RoutedServers {
         table = newer;
     }
 
-    boolean hasRoutes() {
-        return !table.routes().isEmpty();
+    /** Returns whether {@link #apply} can have an effect. */
+    boolean isActive() {
+        return !table.routes().isEmpty() || !formerPrimaries.isEmpty();
     }
 
     /**
@@ -77,11 +80,17 @@ final class RoutedServers {
                 .backends()
                 .forEach(backend -> changes.putAll(assign(backend, RoutedServers::addressOf)));
         changes.entrySet().removeIf(each -> each.getValue().equals(addressOf(each.getKey())));
+        for (ServerRuntime server : changes.keySet()) {
+            addressOf(server)
+                    .ifPresent(old -> formerPrimaries.withdrawn(server, old, control.nowMs()));
+            control.change(server, health -> health.nameLost("no route", control.nowMs()));
+            engine.reselect(server);
+        }
+        for (ServerRuntime server : formerPrimaries.takeReplaced(changes, control.nowMs())) {
+            engine.shutDownSessions(server, ErrorKind.SERVER_WENT_DOWN);
+        }
         if (changes.isEmpty()) {
             return;
-        }
-        for (ServerRuntime server : changes.keySet()) {
-            control.change(server, health -> health.nameLost("no route", control.nowMs()));
         }
         // Sessions are shut down by server, so that must be over before it gets new ones.
         engine.loops().all().forEach(loop -> loop.run(() -> {}));

@@ -25,6 +25,9 @@ public interface LiveSession {
     /** Ends the session if the given server is serving it. */
     void shutDownIfOn(ServerRuntime server, ErrorKind reason);
 
+    /** Selects a server again if the session is still connecting to the given one. */
+    void reselectIfAwaiting(ServerRuntime server);
+
     /** Ends the current session or request, with an error response if possible. */
     void shutDown(ErrorKind reason);
 

@@ -563,6 +563,25 @@ public final class Dispatch {
         }
     }
 
+    /**
+     * Selects a server again if the stream is connecting, or waiting to connect again, to one that
+     * has lost its address. This does not count against {@code retries}.
+     */
+    public void reselectIfAwaiting(ServerRuntime lost) {
+        ServerRuntime awaited = server == null ? previousServer : server;
+        if ((state != State.DIALLING && state != State.TURNAROUND)
+                || awaited == null
+                || !lost.continues(awaited)) {
+            return;
+        }
+        if (state == State.DIALLING) {
+            owner.abandonDial();
+        }
+        stream.timers().forgetConnection();
+        leaveServer(awaited);
+        choose();
+    }
+
     /** Releases the server's slot. The next selection avoids it, unless persistence is forced. */
     private void leaveServer(ServerRuntime failed) {
         stop();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.api.route.Route;
 import io.aplomb.api.route.Route.Role;
 import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.Counter;
 import io.aplomb.base.Check;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests backends that follow a cluster resource. */
 @Timeout(120)
@@ -29,6 +32,7 @@ class RoutedServersTest {
     private static final String FIRST = "127.0.0.2";
     private static final String SECOND = "127.0.0.3";
     private static final String THIRD = "127.0.0.4";
+    private static final String WITHOUT_SERVER = "127.0.0.5";
 
     private final int port = Ports.free();
     private final int nodePort = Ports.free();
@@ -83,7 +87,8 @@ class RoutedServersTest {
     }
 
     @Test
-    void demotion_holdsNewSessionsThroughAReloadAndKeepsOldOnes() throws Exception {
+    void switchover_throughAReload_holdsNewSessionsAndKeepsOldOnesUntilThePromotion()
+            throws Exception {
         String config = config("server db pg.promoted.aplomb:%d");
         try (ServerUnderTest proxy = ServerUnderTest.start(config)) {
             route(proxy, Role.PROMOTED, FIRST);
@@ -92,12 +97,81 @@ class RoutedServersTest {
                 try (Wire held = ScriptedClient.connect(port)) {
                     awaitHeld(proxy);
                     proxy.reload(config);
+                    old.send("open").expect("open");
+
                     route(proxy, Role.PROMOTED, SECOND);
 
-                    held.expect(SECOND);
-                    old.send("open").expect("open");
+                    held.expect(SECOND).send("new").expect("new");
+                    assertThat(old.readToEnd()).isEmpty();
                 }
             }
+        }
+    }
+
+    @Test
+    void cancelledSwitchover_keepsTheSessions() throws Exception {
+        try (ServerUnderTest proxy =
+                ServerUnderTest.start(config("server db pg.promoted.aplomb:%d"))) {
+            route(proxy, Role.PROMOTED, FIRST);
+            try (Wire old = ScriptedClient.connect(port).expect(FIRST)) {
+                route(proxy, Role.PROMOTED);
+                route(proxy, Role.PROMOTED, FIRST);
+
+                assertThat(node()).isEqualTo(FIRST);
+                old.send("open").expect("open");
+            }
+        }
+    }
+
+    @Test
+    void noPrimaryWithinTheHoldTime_cutsTheSessions() throws Exception {
+        try (ServerUnderTest proxy =
+                ServerUnderTest.start(
+                        config("option hold 100ms\n server db pg.promoted.aplomb:%d"))) {
+            route(proxy, Role.PROMOTED, FIRST);
+            try (Wire old = ScriptedClient.connect(port).expect(FIRST)) {
+                route(proxy, Role.PROMOTED);
+
+                assertThat(old.readToEnd()).isEmpty();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"retries 0", "retries 100"})
+    void connectionRefusedByADeadPrimary_goesToTheNextOne(String retries) throws Exception {
+        try (ServerUnderTest proxy =
+                ServerUnderTest.start(config(retries + "\n server db pg.promoted.aplomb:%d"))) {
+            route(proxy, Role.PROMOTED, WITHOUT_SERVER);
+            try (Wire client = ScriptedClient.connect(port)) {
+                Polling.await(
+                        "the server was tried",
+                        () ->
+                                backend(proxy).servers().getFirst().counters().sum(Counter.SESSIONS)
+                                        > 0,
+                        () -> "");
+
+                route(proxy, Role.PROMOTED, SECOND);
+
+                client.expect(SECOND);
+            }
+        }
+    }
+
+    @Test
+    void reads_fallBackToThePrimaryWhileThereIsNoReplica() throws Exception {
+        String config =
+                config(
+                        "server-template r 2 pg.unpromoted.aplomb:%d\n server p pg.promoted.aplomb:%d backup");
+        Route primary = new Route("pg", Role.PROMOTED, FIRST, 1);
+        Route replica = new Route("pg", Role.UNPROMOTED, SECOND, 1);
+        try (ServerUnderTest proxy = ServerUnderTest.start(config)) {
+            proxy.server().routes(new RouteTable(List.of(primary, replica)));
+            assertThat(List.of(node(), node())).containsOnly(SECOND);
+            proxy.server().routes(new RouteTable(List.of(primary)));
+            assertThat(node()).isEqualTo(FIRST);
+            proxy.server().routes(new RouteTable(List.of(primary, replica)));
+            assertThat(List.of(node(), node())).containsOnly(SECOND);
         }
     }
 

@@ -643,6 +643,13 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
     }
 
     @Override
+    public void reselectIfAwaiting(ServerRuntime server) {
+        if (phase == Phase.EXCHANGE) {
+            exchange().reselectIfAwaiting(server);
+        }
+    }
+
+    @Override
     public void shutDown(ErrorKind reason) {
         if (phase == Phase.EXCHANGE) {
             exchange().shutDown(reason);

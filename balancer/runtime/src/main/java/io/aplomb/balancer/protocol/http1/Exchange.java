@@ -19,6 +19,7 @@ import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.StreamMetrics;
 import io.aplomb.balancer.routing.stream.Termination.Phase;
 import io.aplomb.balancer.state.Counter;
+import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.transport.Deadline;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.transport.SilentDrop;
@@ -644,5 +645,10 @@ final class Exchange {
         forwarder.releaseServer(false);
         forwarder.progress().close();
         upload.end();
+    }
+
+    /** Selects a server again if the request is still connecting to the given one. */
+    void reselectIfAwaiting(ServerRuntime server) {
+        forwarder.progress().reselectIfAwaiting(server);
     }
 }

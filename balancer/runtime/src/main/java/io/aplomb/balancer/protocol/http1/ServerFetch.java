@@ -471,6 +471,11 @@ final class ServerFetch implements Fetch, Dispatch.Owner, ServerUser, LiveSessio
     }
 
     @Override
+    public void reselectIfAwaiting(ServerRuntime server) {
+        dispatch.reselectIfAwaiting(server);
+    }
+
+    @Override
     public void shutDown(ErrorKind reason) {
         if (listener != null || body != null) {
             fail(reason);

@@ -451,6 +451,11 @@ public final class Http2ClientConnection extends Multiplexer
     }
 
     @Override
+    public void reselectIfAwaiting(ServerRuntime server) {
+        // Each stream receives this call separately.
+    }
+
+    @Override
     public void shutDown(ErrorKind reason) {
         terminate();
     }

@@ -661,6 +661,11 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
     }
 
     @Override
+    public void reselectIfAwaiting(ServerRuntime server) {
+        dispatch.reselectIfAwaiting(server);
+    }
+
+    @Override
     public void shutDown(ErrorKind reason) {
         if (state != State.ENDED) {
             fail(reason);
