@@ -44,6 +44,18 @@ http { access_log off; keepalive_requests 1000000000;
   server { listen 127.0.0.1:19143 backlog=4096;
     location / { proxy_pass http://lean; proxy_http_version 1.1; proxy_set_header Connection ""; proxy_buffering on; } } }
 EOF
+# Both file servers read the same site, with the settings of Debian's nginx.conf and without a log.
+head -c 1024 /dev/zero | tr '\0' x > "$out/www/1k"
+head -c 102400 /dev/zero | tr '\0' x > "$out/www/100k"
+files_configuration() { # PORT
+  cat <<EOF
+daemon off; master_process off; pid $out/nginx/files-$1.pid; error_log $out/nginx/files-$1.log;
+events { worker_connections 4096; }
+http { access_log off; sendfile on; tcp_nopush on; keepalive_requests 1000000000; include /etc/nginx/mime.types;
+  client_body_temp_path $out/nginx/fb; proxy_temp_path $out/nginx/fp; fastcgi_temp_path $out/nginx/ff;
+  server { listen 127.0.0.1:$1 backlog=4096; root $out/www; location / { try_files \$uri \$uri/ =404; } } }
+EOF
+}
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=bench -days 2 -keyout - \
   > "$out/site.pem" 2> "$out/openssl.log"
 cat > "$out/report.lua" <<'EOF'
@@ -56,7 +68,7 @@ EOF
 
 # HTTP port of each proxy. Offsets: TCP mode +10, statistics +20, TLS +30, splicing +40, HTTP/2 to the origin +50,
 # the lean.c origin +60 (in TCP mode +70), splicing in HTTP mode +80.
-declare -A pid port=([haproxy]=19081 [aplomb]=19082 [nginx]=19083 [relay]=19084)
+declare -A pid port=([haproxy]=19081 [aplomb]=19082 [nginx]=19083 [relay]=19084 [nginx-files]=19085 [aplomb-files]=19086)
 configuration() { # PORT
   cat <<EOF
 global
@@ -130,9 +142,12 @@ start() { # NAME
     relay) cc -O2 -o "$out/relay" "$here/relay.c"; command=("$out/relay" "${port[relay]}" 19080) ;;
     haproxy) command=(haproxy -db -f "$out/$1.cfg") ;;
     aplomb) command=("$root/aplomb" proxy -db -f "$out/$1.cfg") ;;
+    nginx-files) command=(nginx -c "$out/$1.conf") ;;
+    aplomb-files) command=("$root/aplomb" proxy -f "$out/$1.conf") ;;
   esac
+  case $1 in *-files) files_configuration "${port[$1]}" > "$out/$1.conf" ;; esac
   case $1 in haproxy | aplomb) configuration "${port[$1]}" > "$out/$1.cfg" ;; esac
-  APLOMB_JAVA_OPTS="-Xlog:gc:file=$out/gc.log ${APLOMB_JAVA_OPTS:-}" \
+  APLOMB_JAVA_OPTS="-Xlog:gc:file=$out/$1.gc.log ${APLOMB_JAVA_OPTS:-}" \
     taskset -c $proxy_core "${command[@]}" > "$out/$1.log" 2>&1 &
   pids+=($!)
   pid[$1]=$!
@@ -170,6 +185,7 @@ load() { # NAME SCENARIO SECONDS -> requests, errors, then p50, p99 and p99.9 in
   local at=${port[$1]}
   case $2 in
     small | 10k | 1m) by_wrk "$3" "http://127.0.0.1:$at/$2" ;;
+    file-1k | file-10k | file-100k | file-1m) by_wrk "$3" "http://127.0.0.1:$at/${2#file-}" ;;
     close) by_wrk "$3" "http://127.0.0.1:$at/small" -H 'Connection: close' ;;
     lean) by_lean "$3" $((at + 60)) ;;
     lean-tcp) by_lean "$3" $((at + 70)) ;;

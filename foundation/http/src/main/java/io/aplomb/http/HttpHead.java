@@ -33,6 +33,7 @@ public final class HttpHead {
     static final int LENGTH_REPEATED = 1 << 11;
     static final int MUST_CLOSE = 1 << 12;
 
+    private final HeadLimits limits;
     final HeadBytes bytes;
     final FieldList fields;
     final StartLine start;
@@ -54,6 +55,7 @@ public final class HttpHead {
     }
 
     public HttpHead(HeadLimits limits) {
+        this.limits = limits;
         this.bytes = new HeadBytes(limits.maxEncodedBytes());
         this.fields = new FieldList(bytes, limits.dialect());
         this.start = new StartLine(bytes);
@@ -87,6 +89,13 @@ public final class HttpHead {
         hostCount = 0;
         contentLength = -1;
         tolerated = 0;
+    }
+
+    /** Returns a copy with the same limits. */
+    public HttpHead copy() {
+        HttpHead copy = new HttpHead(limits);
+        copy.copyFrom(this);
+        return copy;
     }
 
     /** Makes this head a copy of another with the same limits, including its framing properties. */

@@ -67,6 +67,9 @@ class NginxProcessTest {
                 .as("a body in a temporary file")
                 .endsWith("origin");
         rotate();
+        assertThat(get("/welcome"))
+                .as("a file, in the confined process")
+                .contains("Welcome to nginx");
 
         long second = upgrade(first);
         configure("user daemon;");
@@ -176,6 +179,7 @@ class NginxProcessTest {
                 server {
                     listen 127.0.0.1:PORT;
                     location / { proxy_pass http://two.example:PORT; }
+                    location = /welcome { root /var/www/html; try_files /index.nginx-debian.html =404; }
                     location /slow { proxy_pass http://127.0.0.3:PORT; }
                 }
                 server { listen 127.0.0.2:PORT; access_log off; return 200 origin; }

@@ -242,6 +242,9 @@ public sealed interface HttpAction {
     /** {@code set-priority-class} or, with {@code offset}, {@code set-priority-offset}. */
     record SetPriority(SampleExpression value, boolean offset) implements HttpAction {}
 
+    /** An action of nginx.conf. */
+    record Site(SiteAction action) implements HttpAction {}
+
     /** {@code strict-mode on|off}. */
     record StrictMode(boolean on) implements HttpAction {}
 

@@ -51,6 +51,10 @@ public final class RuleWait {
         switch (requested) {
             case RulePause.Time(long timeMs) -> loop.armIn(deadline, timeMs);
             case RulePause.Input(long timeMs) -> loop.armIn(deadline, timeMs);
+            case RulePause.Task(var starter) ->
+                    starter.accept(loop::execute, () -> completed(requested));
+            case RulePause.Subrequest _ ->
+                    throw new IllegalStateException("only an exchange can start a subrequest");
             case RulePause.Name(NameLookup lookup, String host) -> {
                 loop.armIn(deadline, lookupTimeoutMs(lookup.resolvers()));
                 session.services()
@@ -99,6 +103,13 @@ public final class RuleWait {
             stream.variables().set(name, Value.of(address));
         }
         end();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the request may have ended, and another may wait
+    private void completed(RulePause task) {
+        if (task == pause) {
+            end();
+        }
     }
 
     private void end() {

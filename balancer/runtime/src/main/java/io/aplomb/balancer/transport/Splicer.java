@@ -6,6 +6,7 @@ import io.aplomb.linux.SplicePipe;
 import io.aplomb.linux.SystemCallException;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.FileRegion;
 import io.netty.channel.epoll.EpollSocketChannel;
 import java.util.Objects;
 
@@ -118,14 +119,19 @@ public final class Splicer implements Registrations.Diversion {
             return false;
         }
         owner.spliced(bytes);
-        send(pipe);
+        send(new PipedBytes(pool, pipe, Addresses.descriptorOf(to)), output);
         return true;
     }
 
-    private void send(SplicePipe pipe) {
-        ChannelFuture sent =
-                output.context()
-                        .writeAndFlush(new PipedBytes(pool, pipe, Addresses.descriptorOf(to)));
+    /** Returns whether a channel's bytes go to a TCP socket unchanged. */
+    public static boolean isPlainTcp(Channel channel) {
+        return isTcp(channel) && hasSingleHandler(channel);
+    }
+
+    /** Sends a region. The channel is not writable until the kernel has taken all of it. */
+    public static void send(FileRegion region, Output output) {
+        Channel to = output.channel();
+        ChannelFuture sent = output.context().writeAndFlush(region);
         if (!sent.isSuccess()) {
             output.setWritable(WRITABILITY_INDEX, false);
             sent.addListener(

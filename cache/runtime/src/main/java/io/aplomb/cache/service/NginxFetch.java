@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 record NginxFetch(NginxCache.Location settings, long inactiveMs, BackendFetch fetch)
         implements Policy.Fetch {
     static final FieldName ACCEL_EXPIRES = FieldName.of("X-Accel-Expires");
+    private static final FieldName ACCEL_REDIRECT = FieldName.of("X-Accel-Redirect");
     private static final Set<Integer> NEVER_STORED = Set.of(206, 304, 412, 416);
 
     @Override
@@ -74,6 +75,10 @@ record NginxFetch(NginxCache.Location settings, long inactiveMs, BackendFetch fe
     private @Nullable String refusal(HttpHead response, long ttlMs) {
         if (ttlMs <= 0 || NEVER_STORED.contains(response.status())) {
             return "no lifetime";
+        }
+        // Such a response usually grants one client access to a protected file.
+        if (obeys(ACCEL_REDIRECT) && response.contains(ACCEL_REDIRECT)) {
+            return "X-Accel-Redirect";
         }
         if (obeys(FieldName.SET_COOKIE) && response.contains(FieldName.SET_COOKIE)) {
             return "Set-Cookie";

@@ -12,6 +12,7 @@ import io.aplomb.cache.policy.Policy;
 import io.aplomb.cache.rules.CacheStatus;
 import io.aplomb.cache.rules.Validators;
 import io.aplomb.http.BodyKind;
+import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
@@ -103,6 +104,10 @@ final class NginxPolicy implements Policy.Client {
     public ClientAction deliver() {
         publishStatus();
         request.response.remove(NginxFetch.ACCEL_EXPIRES);
+        if (request.status.isHit()) {
+            // nginx adds no Age.
+            request.response.remove(FieldName.AGE);
+        }
         return ClientAction.Step.DELIVER;
     }
 

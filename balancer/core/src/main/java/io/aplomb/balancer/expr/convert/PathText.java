@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Normalization and encoding of request paths, so that a rule for {@code /admin} also matches
  * {@code //x/..%2f%61dmin}.
  */
-final class PathText {
+public final class PathText {
 
     private static final String ENCODED = " #%?\"<>\\^`{|}";
 
@@ -19,9 +19,9 @@ final class PathText {
      * 5.2.4). Returns null if the path is badly encoded, does not start at the root, or escapes the
      * root.
      */
-    static @Nullable String clean(String path) {
-        String decoded = UrlConverters.decode(path.replace("+", "%2B"), false);
-        if (decoded == null || !decoded.startsWith("/") || decoded.indexOf('\0') >= 0) {
+    public static @Nullable String clean(String path) {
+        String decoded = decode(path);
+        if (decoded == null || !decoded.startsWith("/")) {
             return null;
         }
         Deque<String> segments = new ArrayDeque<>();
@@ -42,7 +42,7 @@ final class PathText {
     }
 
     /** Percent-encodes the characters that are not allowed in a request target. */
-    static String encode(String path) {
+    public static String encode(String path) {
         StringBuilder out = new StringBuilder(path.length());
         for (int i = 0; i < path.length(); i++) {
             char c = path.charAt(i);
@@ -53,5 +53,11 @@ final class PathText {
             }
         }
         return out.toString();
+    }
+
+    /** Decodes a path. Returns null if it is badly encoded or has a NUL. */
+    public static @Nullable String decode(String path) {
+        String decoded = UrlConverters.decode(path.replace("+", "%2B"), false);
+        return decoded == null || decoded.indexOf(0) >= 0 ? null : decoded;
     }
 }

@@ -222,7 +222,7 @@ final class Expressions {
         return parsed(token, token.text(), LogUse.DATA, point);
     }
 
-    private LogFormat parsed(ConfigToken token, String text, LogUse use, EvaluationStage point)
+    LogFormat parsed(ConfigToken token, String text, LogUse use, EvaluationStage point)
             throws InvalidLineException {
         LogFormat format = formats.parse(text, use, token.position(), diagnostics);
         if (format == null) {

@@ -2,6 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.expr.EvaluationStage;
 import io.aplomb.balancer.expr.acl.Condition;
+import io.aplomb.balancer.haproxy.syntax.GeneratedAction;
 import io.aplomb.balancer.model.ErrorReplies.ErrorReply;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Reply;
@@ -107,7 +108,15 @@ final class HttpRuleDirectives {
     private Rule<HttpAction> rule(
             Line line, ProxyDraft proxy, ActionTable<HttpAction> table, EvaluationStage point)
             throws InvalidLineException {
-        HttpAction action = table.read(line, proxy, point);
+        GeneratedAction generated = line.action();
+        HttpAction action =
+                generated == null
+                        ? table.read(line, proxy, point)
+                        : new HttpAction.Site(
+                                generated.build(
+                                        (text, use, stage) ->
+                                                load.expressions()
+                                                        .parsed(line.keyword(), text, use, stage)));
         Condition condition = load.expressions().optionalCondition(line, proxy, point);
         proxy.rules.noteHttpRule(line.keyword());
         return new Rule<>(action, condition, line.position());

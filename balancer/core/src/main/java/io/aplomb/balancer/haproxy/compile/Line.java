@@ -1,5 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
+import io.aplomb.balancer.haproxy.syntax.GeneratedAction;
 import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.haproxy.syntax.Statement.Modifier;
 import io.aplomb.balancer.haproxy.value.InvalidValueException;
@@ -33,16 +34,22 @@ final class Line {
     private final Modifier modifier;
     private final Diagnostics diagnostics;
     private @Nullable Map<String, String> environment;
+    private @Nullable GeneratedAction action;
     private int next;
 
     Line(Statement statement, Diagnostics diagnostics) {
         this(statement.tokens(), statement.modifier(), diagnostics);
+        action = statement.action();
     }
 
     Line(List<ConfigToken> tokens, Modifier modifier, Diagnostics diagnostics) {
         this.tokens = tokens;
         this.modifier = modifier;
         this.diagnostics = diagnostics;
+    }
+
+    @Nullable GeneratedAction action() {
+        return action;
     }
 
     /** Sets the environment variables that addresses may use. Null disables expansion. */

@@ -97,7 +97,7 @@ public final class KeywordCheck {
         List<Statement> effective = new ArrayList<>();
         for (Statement statement : section.statements()) {
             placeholders(statement);
-            if (isEffective(section, statement)) {
+            if (statement.action() != null || isEffective(section, statement)) {
                 effective.add(statement);
             }
         }

@@ -4,13 +4,16 @@ import io.aplomb.base.Check;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.config.ConfigToken;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One line inside a section.
  *
  * @param tokens at least one token, without any {@code no} or {@code default} prefix
+ * @param action the action of a generated rule, whose tokens are its keyword and its condition
  */
-public record Statement(Modifier modifier, List<ConfigToken> tokens) {
+public record Statement(
+        Modifier modifier, List<ConfigToken> tokens, @Nullable GeneratedAction action) {
 
     /** Prefix before the keyword (manual section 4.1 "no option"). */
     public enum Modifier {
@@ -33,6 +36,10 @@ public record Statement(Modifier modifier, List<ConfigToken> tokens) {
     public Statement {
         tokens = List.copyOf(tokens);
         Check.argument(!tokens.isEmpty(), "a statement has a keyword");
+    }
+
+    public Statement(Modifier modifier, List<ConfigToken> tokens) {
+        this(modifier, tokens, null);
     }
 
     /** Returns the first token. */

@@ -40,10 +40,7 @@ final class AccessRules {
         long bytes = level.bytes("client_max_body_size", DEFAULT_BODY_BYTES, findings);
         if (bytes > 0) {
             responses.error(
-                    level,
-                    guard.and("req.hdr_val(content-length)", "gt", "" + bytes),
-                    location.at(),
-                    413);
+                    guard.and("req.hdr_val(content-length)", "gt", "" + bytes), location.at(), 413);
             // Covers bodies without a declared length.
             if (bytes <= SizeValue.MAX) {
                 rules.add(guard, location.at(), "http-request", "set-max-body", "" + bytes);
@@ -54,14 +51,14 @@ final class AccessRules {
     /**
      * Writes the address and password checks. Both must pass, or either with {@code satisfy any}.
      */
-    void write(Level level, RuleCondition guard) throws InvalidLineException {
+    void write(Level level, RuleCondition guard, Interpolator text) throws InvalidLineException {
         Directive except =
                 level.own().stream()
                         .filter(each -> each.is("limit_except"))
                         .findFirst()
                         .orElse(null);
         if (except == null) {
-            check(level, guard);
+            check(level, guard, text);
             return;
         }
         List<String> methods = new ArrayList<>(List.of("method"));
@@ -69,11 +66,36 @@ final class AccessRules {
         if (methods.contains("GET")) {
             methods.add("HEAD");
         }
-        check(level, guard.and(methods.toArray(String[]::new)));
-        check(level.inside(except), guard.andNot(methods.toArray(String[]::new)));
+        check(level, guard.and(methods.toArray(String[]::new)), text);
+        check(level.inside(except), guard.andNot(methods.toArray(String[]::new)), text);
     }
 
-    private void check(Level level, RuleCondition guard) throws InvalidLineException {
+    private void check(Level level, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
+        ConfigToken uri = AuthRequests.uri(level).orElse(null);
+        if (uri == null || !satisfiesAny(level)) {
+            checkLocally(level, guard);
+            if (uri != null) {
+                AuthRequests.write(level, rules, guard, text);
+            }
+            return;
+        }
+        if (level.value("auth_basic").filter(token -> !token.is("off")).isPresent()) {
+            throw findings.refuse(
+                    uri,
+                    "'satisfy any' cannot combine auth_request with auth_basic",
+                    "check the password in the location of the subrequest");
+        }
+        for (Denial each : denials(level, guard)) {
+            AuthRequests.write(level, rules, each.guard(), text);
+        }
+        RuleCondition others = unlisted(level, guard).orElse(null);
+        if (others != null) {
+            AuthRequests.write(level, rules, others, text);
+        }
+    }
+
+    private void checkLocally(Level level, RuleCondition guard) throws InvalidLineException {
         ConfigToken realm =
                 level.value("auth_basic").filter(token -> !token.is("off")).orElse(null);
         ConfigToken file = level.value("auth_basic_user_file").orElse(null);
@@ -81,7 +103,7 @@ final class AccessRules {
         if (realm == null || file == null || !satisfiesAny(level)) {
             for (Denial each : denials) {
                 rules.logError(each.guard(), each.at(), NginxLog.ERROR, "access forbidden by rule");
-                responses.error(level, each.guard(), each.at(), 403);
+                responses.error(each.guard(), each.at(), 403);
             }
         }
         if (realm == null || file == null) {
@@ -110,7 +132,12 @@ final class AccessRules {
                     "to let some addresses in without a password, write 'satisfy any' and 'allow'");
         }
         RuleCondition unauthenticated = guard.andNot("http_auth(" + users.listOf(file) + ")");
-        rules.add(unauthenticated, realm, "http-request", "auth", "realm", realm.text());
+        responses.error(
+                unauthenticated,
+                realm,
+                401,
+                "WWW-Authenticate",
+                Interpolator.literal("Basic realm=\"" + realm.text() + "\""));
     }
 
     /** The requests for which a {@code deny} is the first matching line. */
@@ -144,14 +171,6 @@ final class AccessRules {
             open = open.andNot(isIn("src", line.at(0)));
         }
         return Optional.of(open);
-    }
-
-    static boolean deniesAll(Level level) {
-        List<Directive> lines = lines(level);
-        return !satisfiesAny(level)
-                && !lines.isEmpty()
-                && lines.getFirst().is("deny")
-                && lines.getFirst().at(0).is("all");
     }
 
     private static boolean satisfiesAny(Level level) {

@@ -11,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generator of backend sections: one per upstream, plus one for each additional combination of
@@ -26,6 +28,7 @@ final class Backends {
     private final NginxDiagnostics findings;
     private final Map<List<List<String>>, String> suffixes = new LinkedHashMap<>();
     private final Map<String, Section> sections = new LinkedHashMap<>();
+    private @Nullable Section fastCgi;
 
     /**
      * Creates a generator.
@@ -45,7 +48,7 @@ final class Backends {
     }
 
     List<Section> sections() {
-        return List.copyOf(sections.values());
+        return Stream.concat(Stream.ofNullable(fastCgi), sections.values().stream()).toList();
     }
 
     Map<String, Upstream> upstreams() {
@@ -111,6 +114,10 @@ final class Backends {
                         .toList();
         SectionDraft section = new SectionDraft(SectionKind.BACKEND, at, name);
         section.append(rules);
+        if (settings.serverOptions().contains("fcgi")) {
+            fastCgi = FastCgi.application(at);
+            section.add(at, "use-fcgi-app", fastCgi.name());
+        }
         settings.lines().forEach(line -> section.add(at, line));
         upstream.balancing().forEach(line -> section.add(at, line));
         section.add(at, "retries", Integer.toString(settings.tries(servers.size()) - 1));

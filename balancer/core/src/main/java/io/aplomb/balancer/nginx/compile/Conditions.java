@@ -1,5 +1,6 @@
 package io.aplomb.balancer.nginx.compile;
 
+import io.aplomb.balancer.model.SiteAction;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
@@ -14,7 +15,7 @@ final class Conditions {
 
     private static final List<String> OPERATORS = List.of("=", "!=", "~", "~*", "!~", "!~*");
 
-    private static final String TESTED = "var(txn.tested)";
+    private static final String TESTED = "var(" + SiteAction.TESTED + ")";
 
     private Conditions() {}
 
@@ -39,12 +40,18 @@ final class Conditions {
             throws InvalidLineException {
         List<ConfigToken> tokens = withoutParentheses(block, findings);
         ConfigToken first = tokens.getFirst();
+        if (first.text().matches("!?-[fdex]") && tokens.size() == 2) {
+            char test = first.text().charAt(first.text().length() - 1);
+            String path = text.format(tokens.getLast());
+            rules.add(outer, first, formats -> new SiteAction.TestFile(test, formats.data(path)));
+            return new Test(
+                    outer.and(TESTED, "-m", "str", first.text().startsWith("!") ? "0" : "1"), text);
+        }
         if (!first.text().startsWith("$")) {
             throw findings.refuse(
                     first,
-                    "'%s' is not a variable, and file tests are not supported"
-                            .formatted(first.text()),
-                    "test one variable, such as $host; for files keep a web server");
+                    "'%s' is neither a variable nor a file test".formatted(first.text()),
+                    "test one variable, such as $host, or write: -f $request_filename");
         }
         rules.add(outer, first, "http-request", "set-var-fmt(txn.tested)", text.format(first));
         if (tokens.size() == 1) {

@@ -1,103 +1,168 @@
 package io.aplomb.balancer.nginx.compile;
 
-import io.aplomb.balancer.haproxy.compile.FileResolver;
+import io.aplomb.balancer.expr.log.LogFormat;
+import io.aplomb.balancer.model.FileSettings;
+import io.aplomb.balancer.model.MediaTypes;
+import io.aplomb.balancer.model.SiteAction;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** Translator of locations that serve files. A single file is supported; a directory is not. */
-record FileResponses(
-        FileResolver files,
-        LocalResponses responses,
-        ErrorResponses errors,
-        NginxDiagnostics findings) {
+/** Translator of {@code try_files} and of the directives with which a location serves files. */
+record FileResponses(SectionDraft rules, DocumentRoots roots, NginxDiagnostics findings) {
+    private static final Map<String, String> DEFAULT_TYPES =
+            Map.of("html", "text/html", "gif", "image/gif", "jpg", "image/jpeg");
 
-    void write(Location location, RuleCondition guard) throws InvalidLineException {
-        ConfigToken at = location.at();
-        Level level = location.level();
-        Optional<String> named =
-                Location.isNamed(level) ? ErrorPages.onlyFile(level, "") : Optional.empty();
-        boolean single = named.isPresent() || location.kind() == Location.Kind.EXACT;
-        String path = named.or(() -> ErrorPages.fileOf(level, location.pattern())).orElse("");
-        if (path.isEmpty() || AccessRules.deniesAll(level)) {
-            responses.error(level, guard, at, 404);
-        } else if (single && files.kind(path) == FileResolver.Kind.ABSENT) {
-            findings.notice(at, "file %s does not exist: the response is 404".formatted(path));
-            responses.error(level, guard, at, 404);
-        } else if (single) {
-            responses.file(guard, at, path);
-        } else if (onlyRewrites(location)) {
-            findings.notice(
-                    at, "files are not served: requests that are not rewritten here get 404");
-            responses.error(level, guard, at, 404);
-        } else {
-            throw findings.refuse(at, "directories are not served", advice(location));
-        }
-    }
-
-    /** Writes {@code try_files}, provided that its result is known at load time. */
-    void tryFiles(Location location, Directive line, RuleCondition guard)
+    void write(Location location, RuleCondition guard, Interpolator text)
             throws InvalidLineException {
         Level level = location.level();
-        ConfigToken last = line.arguments().getLast();
-        boolean named = last.text().startsWith("@") && !Location.isNamed(level);
-        if (named
-                ? ErrorPages.locationOf(level, last.text()).isEmpty()
-                : !last.text().matches("=[45]\\d\\d")) {
-            throw findings.refuse(
-                    last, "this is neither a named location nor an error code", advice(location));
-        }
-        findings.notice(
-                line.name(),
-                "files are looked up when the configuration is loaded, not for each request");
-        for (ConfigToken each : line.arguments().subList(0, line.arguments().size() - 1)) {
-            String name =
-                    each.is("$uri") && location.kind() == Location.Kind.EXACT
-                            ? location.pattern()
-                            : each.text();
-            String path = ErrorPages.fileOf(level, name).orElse("");
-            if (Interpolator.hasVariables(name + path)
-                    || name.endsWith("/")
-                    || level.one("alias").isPresent()) {
-                if (!named || mayHaveFiles(level)) {
-                    throw findings.refuse(each, "directories are not served", advice(location));
-                }
-            } else if (!path.isEmpty() && files.kind(path) == FileResolver.Kind.FILE) {
-                if (location.pass().isPresent()) {
-                    throw findings.refuse(
-                            each,
-                            "this file's name would be passed to the servers",
-                            "write: rewrite ^ %s break;".formatted(name));
-                }
-                responses.file(guard, each, path);
+        DocumentRoots.Root root = roots.of(level, text);
+        List<String> indexes = new ArrayList<>();
+        for (Directive line : level.all("index")) {
+            for (ConfigToken name : line.arguments()) {
+                indexes.add(text.format(name));
             }
         }
-        if (named) {
-            errors.jumpTo(guard, last);
-        } else {
-            responses.error(level, guard, last, Integer.parseInt(last.text().substring(1)));
+        FileSettings.Validation validation =
+                new FileSettings.Validation(
+                        level.isOn("etag", true),
+                        choice(level, "if_modified_since", FileSettings.Comparison.EXACT));
+        ConfigToken limit = level.value("max_ranges").orElse(null);
+        int maxRanges =
+                limit == null
+                        ? Integer.MAX_VALUE
+                        : Quantities.number(limit, limit.text(), 0, 1_000_000, findings);
+        FileSettings.Precompressed precompressed =
+                choice(level, "gzip_static", FileSettings.Precompressed.OFF);
+        rules.add(
+                guard,
+                location.at(),
+                formats -> {
+                    List<LogFormat> names = new ArrayList<>();
+                    for (String index : indexes.isEmpty() ? List.of("index.html") : indexes) {
+                        names.add(formats.data(index));
+                    }
+                    return new SiteAction.Serve(
+                            new FileSettings(
+                                    root.compile(formats),
+                                    names,
+                                    types(level),
+                                    validation,
+                                    maxRanges,
+                                    listing(level),
+                                    precompressed,
+                                    level.isOn("gzip_vary", false),
+                                    level.isOn("log_not_found", true)));
+                });
+    }
+
+    private static FileSettings.@Nullable Listing listing(Level level) {
+        return level.isOn("autoindex", false)
+                ? new FileSettings.Listing(
+                        level.isOn("autoindex_exact_size", true),
+                        level.isOn("autoindex_localtime", false))
+                : null;
+    }
+
+    private <E extends Enum<E>> E choice(Level level, String name, E standard)
+            throws InvalidLineException {
+        ConfigToken token = level.value(name).orElse(null);
+        if (token == null) {
+            return standard;
+        }
+        List<String> known = new ArrayList<>();
+        for (E each : standard.getDeclaringClass().getEnumConstants()) {
+            known.add(each.name().toLowerCase(Locale.ROOT));
+            if (token.text().equalsIgnoreCase(each.name())) {
+                return each;
+            }
+        }
+        throw findings.unknown(token, "value", token.text(), known);
+    }
+
+    /** Returns a block's {@code types} and {@code default_type}. */
+    static MediaTypes types(Level level) {
+        List<Directive> blocks = level.all("types");
+        Map<String, String> types = new HashMap<>(blocks.isEmpty() ? DEFAULT_TYPES : Map.of());
+        for (Directive block : blocks) {
+            for (Directive line : block.inside()) {
+                line.arguments()
+                        .forEach(
+                                each ->
+                                        types.put(
+                                                each.text().toLowerCase(Locale.ROOT),
+                                                line.name().text()));
+            }
+        }
+        return new MediaTypes(
+                types, level.value("default_type").map(ConfigToken::text).orElse("text/plain"));
+    }
+
+    void tryFiles(Level level, Directive line, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
+        DocumentRoots.Root root = roots.of(level, text);
+        ConfigToken last = line.arguments().getLast();
+        int status =
+                last.text().startsWith("=")
+                        ? Quantities.number(last, last.text().substring(1), 200, 599, findings)
+                        : 0;
+        List<String> names = new ArrayList<>();
+        for (ConfigToken token : line.arguments()) {
+            names.add(text.format(token));
+        }
+        rules.add(
+                guard,
+                line.name(),
+                formats -> {
+                    List<SiteAction.Candidate> all = new ArrayList<>();
+                    for (int i = 0; i < names.size(); i++) {
+                        String name = names.get(i);
+                        boolean directory = name.endsWith("/") && i < names.size() - 1;
+                        all.add(
+                                new SiteAction.Candidate(
+                                        formats.data(
+                                                directory
+                                                        ? name.substring(0, name.length() - 1)
+                                                        : name),
+                                        Interpolator.hasVariables(line.text(i)),
+                                        directory));
+                    }
+                    SiteAction.Candidate fallback = all.removeLast();
+                    return new SiteAction.TryFiles(root.compile(formats), all, fallback, status);
+                });
+    }
+
+    /** Writes the rule that computes {@code $realpath_root}, if the location uses it. */
+    void resolveRoot(Location location, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
+        if (usesRealRoot(location.level().own()) || inheritsRealRoot(location)) {
+            String root = roots.of(location.level(), text).directory();
+            rules.add(
+                    guard,
+                    location.at(),
+                    formats -> new SiteAction.ResolveRoot(formats.data(root)));
         }
     }
 
-    private boolean mayHaveFiles(Level level) {
-        return ErrorPages.fileOf(level, "")
-                .filter(
-                        root ->
-                                Interpolator.hasVariables(root)
-                                        || files.kind(root) != FileResolver.Kind.ABSENT)
-                .isPresent();
+    private static boolean inheritsRealRoot(Location location) {
+        return usesRealRoot(location.level().all("add_header"))
+                || (location.pass().isPresent()
+                        && (usesRealRoot(location.level().all("proxy_param"))
+                                || usesRealRoot(location.level().all("proxy_set_header"))));
     }
 
-    private static boolean onlyRewrites(Location location) {
-        return !location.level().own().isEmpty()
-                && location.level().own().stream()
-                        .allMatch(each -> each.is("rewrite") && !each.text(2).equals("break"));
-    }
-
-    private static String advice(Location location) {
-        return location.pattern().contains("acme-challenge")
-                ? "run 'certbot --standalone --http-01-port 8402' and write: proxy_pass http://127.0.0.1:8402;"
-                : "keep a web server for them and write: proxy_pass http://THERE;";
+    private static boolean usesRealRoot(List<Directive> directives) {
+        return directives.stream()
+                .anyMatch(
+                        each ->
+                                each.arguments().stream()
+                                                .anyMatch(it -> it.text().contains("realpath_root"))
+                                        || (each.is("if") && usesRealRoot(each.inside())));
     }
 }

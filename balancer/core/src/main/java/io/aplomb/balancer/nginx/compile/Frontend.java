@@ -1,8 +1,10 @@
 package io.aplomb.balancer.nginx.compile;
 
-import io.aplomb.balancer.haproxy.compile.FileResolver;
+import io.aplomb.balancer.expr.facts.VariableName;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
+import io.aplomb.balancer.model.NginxSettings;
+import io.aplomb.balancer.model.SiteAction;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
@@ -10,6 +12,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Translator of the servers that share an address to one frontend section. Its rules select the
@@ -20,11 +24,9 @@ final class Frontend {
     private static final String SERVER = "var(txn.server)";
     private static final String HOST = "var(txn.host)";
 
-    /**
-     * Maximum number of internal redirects per request. nginx allows 10, but sites typically use
-     * one.
-     */
-    private static final int MAX_INTERNAL_REDIRECTS = 3;
+    /** The variables of the location rules that keep their values after an internal redirect. */
+    private static final Set<String> KEPT_VARIABLES =
+            Set.of(SiteAction.URI, SiteAction.INTERNAL, NginxSettings.SCOPE, NginxSettings.ERROR);
 
     private final ConfigToken at;
     private final List<VirtualServer> servers;
@@ -36,7 +38,8 @@ final class Frontend {
     private final SectionDraft savedValues;
     private final SectionDraft rules;
     private final Variables variables;
-    private final ErrorResponses errors;
+    private final ErrorPages errors;
+    private final DocumentRoots roots;
     private final LocalResponses responses;
     private final Rewriting rewriting;
     private final ProxyPass passing;
@@ -63,10 +66,9 @@ final class Frontend {
         this.savedValues = new SectionDraft(SectionKind.FRONTEND, at, name);
         this.rules = new SectionDraft(SectionKind.FRONTEND, at, name);
         this.variables = new Variables(savedValues, List.of("http-request"), site.maps(), findings);
-        this.errors =
-                new ErrorResponses(
-                        rules, new Interpolator(variables, Map.of()), site.files(), findings);
-        this.responses = new LocalResponses(rules, errors, findings);
+        this.errors = new ErrorPages(rules, findings);
+        this.roots = site.roots();
+        this.responses = new LocalResponses(rules, findings);
         this.rewriting = new Rewriting(rules, scopes, variables, responses, findings);
         this.passing = new ProxyPass(rules, rules, site.backends(), site.caches(), findings);
         this.mirroring = new Mirroring(rules, site.backends(), findings);
@@ -74,7 +76,7 @@ final class Frontend {
         this.choice = new LocationChoice(rules, responses, findings);
         this.headers = new ResponseHeaderRules(rules, findings);
         this.access = new AccessRules(rules, responses, site.users(), findings);
-        this.files = new FileResponses(site.files(), responses, errors, findings);
+        this.files = new FileResponses(rules, roots, findings);
     }
 
     /** State shared by all frontends. */
@@ -85,7 +87,7 @@ final class Frontend {
             Limits limits,
             CacheZones caches,
             UserFiles users,
-            FileResolver files,
+            DocumentRoots roots,
             NginxDiagnostics findings) {}
 
     Section build(List<List<String>> binds) {
@@ -104,6 +106,7 @@ final class Frontend {
                 .anyMatch(Listen::hasProxyHeader)) {
             RequestPreprocessing.distrustProxyHeader(preprocessing, at, List.of("http-request"));
         }
+        servers.forEach(server -> variables.defineAll(server.level().own()));
         rejectMalformedRequests();
         if (servers.size() > 1) {
             chooseServer();
@@ -112,7 +115,7 @@ final class Frontend {
             RuleCondition guard = guardOf(server);
             scopes.enterServer(server, guard, preprocessing);
             findings.each(() -> first.write(server, guard));
-            server(server, guard);
+            findings.each(() -> server(server, guard));
         }
         scopes.finish(anywhere);
         if (rewriting.hasChanges()) {
@@ -120,8 +123,26 @@ final class Frontend {
         }
         section.append(preprocessing);
         section.append(savedValues);
+        section.add(RuleCondition.ALWAYS, at, _ -> start());
         section.append(rules);
         return section.build();
+    }
+
+    private SiteAction start() {
+        return new SiteAction.Start(
+                Stream.concat(
+                                rules.assignedVariables().stream(),
+                                Stream.of(
+                                        SiteAction.NAMED,
+                                        SiteAction.SKIP_SERVER,
+                                        SiteAction.ALIAS_SUFFIX))
+                        .filter(
+                                name ->
+                                        !KEPT_VARIABLES.contains(name)
+                                                && !name.startsWith(Variables.storageName("")))
+                        .distinct()
+                        .flatMap(name -> Stream.ofNullable(VariableName.parse(name)))
+                        .toList());
     }
 
     /** Rejects the requests that nginx never passes to a server, whatever the configuration. */
@@ -204,128 +225,69 @@ final class Frontend {
                 "int(" + server.number() + ")");
     }
 
-    private void server(VirtualServer server, RuleCondition guard) {
+    private void server(VirtualServer server, RuleCondition guard) throws InvalidLineException {
         Interpolator text =
                 new Interpolator(
                                 variables,
                                 Map.of("server_name", Interpolator.literal(server.name())))
                         .with(server.captures());
         ClientCertificates.require(server, guard, responses);
-        errors.reportUnservable(server.level());
-        List<Location> named = server.namedLocations();
-        RuleCondition staying =
-                named.isEmpty() ? guard : guard.andNot(ErrorResponses.NAMED, "-m", "found");
-        rewriting.ofServer(server.level(), staying, text);
-        List<Location> locations = new ArrayList<>(server.allLocations());
-        locations.removeAll(named);
-        List<Location> redirecting =
-                locations.stream().filter(Rewriting::redirectsInternally).toList();
-        boolean single =
-                locations.size() == 1
-                        && redirecting.isEmpty()
-                        && named.isEmpty()
-                        && locations.getFirst().kind().isPrefix()
-                        && locations.getFirst().pattern().equals("/");
-        if (!single) {
-            // Covers responses of the server block itself and requests that match no location.
-            RuleCondition withoutLocation = guard.andNot(LocationChoice.LOCATION, "-m", "found");
-            headers.write(server.level(), withoutLocation, text);
-
+        errors.write(server.level(), null, guard, text);
+        rewriting.ofServer(server.level(), guard, withFiles(server.level(), text));
+        List<Location> locations = server.allLocations();
+        if (locations.size() > 1) {
+            // Covers responses of the server block itself.
+            headers.write(
+                    server.level(), guard.andNot(LocationChoice.LOCATION, "-m", "found"), text);
             choice.write(server, guard, text);
         }
-        if (!redirecting.isEmpty()) {
-            repeatSearch(server, redirecting, guard, text);
-        }
         for (Location location : locations) {
-            RuleCondition inside = single ? guard : LocationChoice.inside(location);
+            RuleCondition inside = locations.size() == 1 ? guard : LocationChoice.inside(location);
             scopes.enterLocation(server, location, inside, rules);
             findings.each(() -> mirroring.write(server, location, inside, text));
-            findings.each(() -> location(location, inside, Rewriting.inside(location, text)));
+            findings.each(
+                    () ->
+                            location(
+                                    server,
+                                    location,
+                                    inside,
+                                    withFiles(location.level(), Rewriting.inside(location, text))));
         }
-        named.forEach(location -> findings.each(() -> named(server, location, guard, text)));
     }
 
-    private void named(
+    /** Returns the scope extended by the variables that name a block's files and scripts. */
+    private Interpolator withFiles(Level level, Interpolator text) throws InvalidLineException {
+        return FastCgi.variables(level, roots.variables(level, text), findings);
+    }
+
+    private void location(
             VirtualServer server, Location location, RuleCondition guard, Interpolator text)
             throws InvalidLineException {
-        ConfigToken name = location.at();
-        if (Rewriting.redirectsInternally(location)) {
-            throw findings.refuse(
-                    name,
-                    "a named location cannot redirect to another location",
-                    "end its 'rewrite' with break");
-        }
-        RuleCondition sent = guard.and(ErrorResponses.NAMED, "-m", "str", "--", name.text());
-        rules.add(
-                sent,
-                name,
-                "http-request",
-                "set-var(txn.location)",
-                "int(" + location.number() + ")");
-        rewriting.resetLocationState(name, sent, 0);
-        rules.add(sent, name, "http-request", "unset-var(txn.named)");
-        scopes.enterLocation(server, location, LocationChoice.inside(location), rules);
-        mirroring.write(server, location, LocationChoice.inside(location), text);
-        location(location, LocationChoice.inside(location), text);
-    }
-
-    /**
-     * Unrolls the location search, because rules cannot loop: locations that may redirect
-     * internally are written several times.
-     */
-    private void repeatSearch(
-            VirtualServer server,
-            List<Location> redirecting,
-            RuleCondition guard,
-            Interpolator text) {
-        RuleCondition moved = guard.and(Rewriting.MOVED, "-m", "found");
-        for (int round = 0; round <= MAX_INTERNAL_REDIRECTS; round++) {
-            if (round > 0) {
-                choice.reset(server, moved);
-                choice.write(server, moved, text);
-                rewriting.resetLocationState(server.at(), moved, round);
+        Level level = location.level();
+        errors.write(level, server.level(), guard, text);
+        if (location.kind() != Location.Kind.NAMED) {
+            if (level.one("internal").isPresent()) {
+                responses.error(
+                        guard.andNot("var(" + SiteAction.INTERNAL + ")", "-m", "found"),
+                        location.at(),
+                        404);
             }
-            for (Location location : redirecting) {
-                RuleCondition inside = LocationChoice.inside(location);
-                RuleCondition due =
-                        round == 0 ? inside : inside.and(Rewriting.ROUND, "-m", "int", "" + round);
-                scopes.enterLocation(server, location, due, rules);
-                rejectExternal(location, due);
-                rewriting.ofLocation(location, due, Rewriting.inside(location, text));
-            }
-        }
-        responses.page(moved, server.at(), 500);
-    }
-
-    private void rejectExternal(Location location, RuleCondition guard) {
-        if (location.level().one("internal").isPresent()) {
-            responses.error(
-                    location.level(),
-                    guard.andNot("var(txn.rewritten)", "-m", "found"),
-                    location.at(),
-                    404);
-        }
-    }
-
-    private void location(Location location, RuleCondition guard, Interpolator text)
-            throws InvalidLineException {
-        boolean named = location.kind() == Location.Kind.NAMED;
-        errors.reportUnservable(location.level());
-
-        if (!named) {
-            rejectExternal(location, guard);
             access.size(location, guard);
         }
-        if (!Rewriting.redirectsInternally(location)) {
-            rewriting.ofLocation(location, guard, text);
-        }
+        files.resolveRoot(location, guard, text);
+        rewriting.ofLocation(location, guard, text);
+        // Limits and access rules apply to the client's request, not to its subrequests.
+        RuleCondition main =
+                server.hasSubrequests()
+                        ? guard.andNot("var(" + SiteAction.SUBREQUEST + ")", "-m", "found")
+                        : guard;
         limits.write(
-                location.level(),
-                named ? uncounted(location, guard) : guard,
+                level,
+                level.one("limit_conn").isPresent() ? uncounted(location, main) : main,
                 text,
                 rules,
                 responses);
-        access.write(location.level(), guard);
+        access.write(level, main, text);
         content(location, guard, text);
     }
 
@@ -345,43 +307,41 @@ final class Frontend {
 
     private void content(Location location, RuleCondition guard, Interpolator text)
             throws InvalidLineException {
-        RuleCondition unpassed = guard;
-        for (Directive branch : Rewriting.branches(location)) {
-            if (location.within(branch).pass().isPresent()) {
-                unpassed =
-                        unpassed.andNot(
-                                Rewriting.BRANCH, "-m", "int", "" + rewriting.numberOf(branch));
-            }
-        }
-        boolean answered = LocalResponses.hasReturn(location.level().own());
-        for (Directive each : location.level().own()) {
+        List<Directive> own = location.level().own();
+        for (Directive each : own) {
             if (each.is("try_files")) {
-                files.tryFiles(location, each, unpassed);
-                answered = true;
-            } else if (each.is("stub_status")) {
-                rules.add(unpassed, each.name(), "http-request", "use-service", "stub-status");
-                answered = true;
+                // As in nginx, an 'if' block does not inherit it.
+                boolean branches = own.stream().anyMatch(it -> it.is("if"));
+                files.tryFiles(
+                        location.level(),
+                        each,
+                        branches ? guard.andNot(Rewriting.BRANCH, "-m", "found") : guard,
+                        text);
             }
         }
         RuleCondition plain = guard;
         for (Directive branch : Rewriting.branches(location)) {
             String number = "" + rewriting.numberOf(branch);
-            pass(location.within(branch), guard.and(Rewriting.BRANCH, "-m", "int", number), text);
+            Location within = location.within(branch);
+            respond(
+                    within,
+                    guard.and(Rewriting.BRANCH, "-m", "int", number),
+                    withFiles(within.level(), text));
             plain = plain.andNot(Rewriting.BRANCH, "-m", "int", number);
         }
-        pass(location, plain, text);
-        if (location.pass().isEmpty() && !answered) {
-            files.write(location, unpassed);
-        }
+        respond(location, plain, text);
     }
 
-    private void pass(Location location, RuleCondition guard, Interpolator text)
+    private void respond(Location location, RuleCondition guard, Interpolator text)
             throws InvalidLineException {
         headers.write(location.level(), guard, text);
         Directive pass = location.pass().orElse(null);
         if (pass != null) {
-            errors.ofServers(location.level(), guard);
             passing.write(location, pass, guard, text);
+        } else if (location.level().own().stream().anyMatch(each -> each.is("stub_status"))) {
+            rules.add(guard, location.at(), "http-request", "use-service", "stub-status");
+        } else {
+            files.write(location, guard, text);
         }
     }
 }

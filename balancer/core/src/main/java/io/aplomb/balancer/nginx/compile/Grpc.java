@@ -1,9 +1,6 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.ConfigToken;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Translator of {@code grpc_pass}, which is treated as a {@code proxy_pass} to HTTP/2 servers with
@@ -29,34 +26,10 @@ final class Grpc {
      * place of the original {@code proxy_} directives.
      */
     static Level asProxy(Level level) {
-        List<Directive> own = new ArrayList<>();
-        for (Directive each : level.own()) {
-            String name = each.name().text();
-            if (!name.startsWith("proxy_")) {
-                own.add(each);
-            }
-            if (name.startsWith(PREFIX)) {
-                ConfigToken equivalent =
-                        changed(each.name(), "proxy_" + name.substring(PREFIX.length()));
-                own.add(
-                        new Directive(
-                                equivalent,
-                                each.is("grpc_pass")
-                                        ? List.of(address(each.at(0)))
-                                        : each.arguments(),
-                                null));
-            }
-        }
-        Level outer = level.outer();
-        return new Level(outer == null ? null : asProxy(outer), own);
-    }
-
-    private static ConfigToken address(ConfigToken token) {
-        String scheme = token.text().startsWith("grpcs://") ? "https://" : "http://";
-        return changed(token, scheme + token.text().replaceFirst("^grpcs?://", ""));
-    }
-
-    private static ConfigToken changed(ConfigToken token, String text) {
-        return new ConfigToken(text, false, token.position(), token.width());
+        return level.asProxy(
+                PREFIX,
+                address ->
+                        (address.startsWith("grpcs://") ? "https://" : "http://")
+                                + address.replaceFirst("^grpcs?://", ""));
     }
 }

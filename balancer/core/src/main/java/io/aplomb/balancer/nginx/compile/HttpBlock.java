@@ -48,7 +48,15 @@ final class HttpBlock {
 
         Limits limits = new Limits(zones(), findings);
         Frontend.Site site =
-                new Frontend.Site(backends, maps, scopes, limits, caches, users, files, findings);
+                new Frontend.Site(
+                        backends,
+                        maps,
+                        scopes,
+                        limits,
+                        caches,
+                        users,
+                        new DocumentRoots(directory),
+                        findings);
         List<Section> sections = new ArrayList<>();
         for (Shared shared : shared(servers())) {
             String name = shared.binds().getFirst().address().replaceAll("[^A-Za-z0-9_.:-]", "");
@@ -127,6 +135,9 @@ final class HttpBlock {
                 default -> {}
             }
         }
+        if (serverLocations.stream().noneMatch(Location::matchesEveryPath)) {
+            serverLocations.add(Location.ofServer(block.name(), ++locations, inside));
+        }
         if (listens.isEmpty()) {
             listens.add(Listen.standard(block.name()));
         }
@@ -141,7 +152,8 @@ final class HttpBlock {
                 number, block.name(), inside, first, names, listens, serverLocations);
     }
 
-    private Location location(Directive block, Level outer) throws InvalidLineException {
+    private Location location(Directive written, Level outer) throws InvalidLineException {
+        Directive block = DocumentRoots.withAliasLength(written);
         Level inside = outer.inside(block);
         List<Location> nested = new ArrayList<>();
         for (Directive each : block.inside()) {

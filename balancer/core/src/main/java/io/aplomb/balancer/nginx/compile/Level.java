@@ -3,8 +3,11 @@ package io.aplomb.balancer.nginx.compile;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,5 +55,42 @@ record Level(@Nullable Level outer, List<Directive> own) {
             throws InvalidLineException {
         Optional<ConfigToken> token = value(name);
         return token.isEmpty() ? defaultValue : Quantities.bytes(token.get(), findings);
+    }
+
+    /**
+     * Returns the levels with a {@code proxy_} equivalent for each directive of another protocol,
+     * in place of the original {@code proxy_} directives.
+     *
+     * @param prefix the start of that protocol's directives
+     * @param url converts the argument of its {@code pass} directive
+     */
+    Level asProxy(String prefix, UnaryOperator<String> url) {
+        List<Directive> all = new ArrayList<>();
+        for (Directive each : own) {
+            String name = each.name().text();
+            if (!name.startsWith("proxy_")) {
+                all.add(each);
+            }
+            if (name.equals(prefix + "pass")) {
+                all.add(directive(each.at(0), "proxy_pass", url.apply(each.text(0))));
+            } else if (name.startsWith(prefix)) {
+                all.add(
+                        new Directive(
+                                token(each.name(), "proxy_" + name.substring(prefix.length())),
+                                each.arguments(),
+                                null));
+            }
+        }
+        return new Level(outer == null ? null : outer.asProxy(prefix, url), all);
+    }
+
+    /** Returns a directive that was not written, with the position of a token. */
+    static Directive directive(ConfigToken at, String name, String... arguments) {
+        return new Directive(
+                token(at, name), Stream.of(arguments).map(text -> token(at, text)).toList(), null);
+    }
+
+    private static ConfigToken token(ConfigToken at, String text) {
+        return new ConfigToken(text, false, at.position(), at.width());
     }
 }

@@ -65,10 +65,7 @@ final class Limits {
             String rejected = "var(" + NginxScope.RequestLimits.REJECTED + ")";
             rules.add(guard, limited, "http-request", "nginx-limit-req");
             responses.error(
-                    level,
-                    guard.and(rejected, "-m", "bool"),
-                    limited,
-                    status(level, "limit_req_status"));
+                    guard.and(rejected, "-m", "bool"), limited, status(level, "limit_req_status"));
         }
         int counter = 0;
         for (Directive line : level.all("limit_conn")) {
@@ -87,7 +84,7 @@ final class Limits {
                     "limiting connections%s by zone \"%s\""
                             .formatted(dryRun ? ", dry run," : "", zone(line)));
             if (!dryRun) {
-                responses.error(level, exceeded, line.at(0), status(level, "limit_conn_status"));
+                responses.error(exceeded, line.at(0), status(level, "limit_conn_status"));
             }
             counter++;
         }

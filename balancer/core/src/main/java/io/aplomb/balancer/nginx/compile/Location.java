@@ -20,9 +20,6 @@ record Location(
     /** Longer modifiers come first. */
     private static final List<String> MODIFIERS = List.of("^~", "~*", "~", "=");
 
-    /** Pseudo-directive that marks the level of a named location. */
-    private static final String NAME = "@";
-
     /** Method of matching the path. */
     enum Kind {
         EXACT,
@@ -55,7 +52,10 @@ record Location(
             List<Location> nested,
             NginxDiagnostics findings)
             throws InvalidLineException {
-        Level level = Grpc.isIn(block) ? Grpc.asProxy(declared) : declared;
+        Level level =
+                Grpc.isIn(block)
+                        ? Grpc.asProxy(declared)
+                        : FastCgi.isIn(block) ? FastCgi.asProxy(declared) : declared;
         ConfigToken first = block.at(0);
         if (block.arguments().size() == 2) {
             ConfigToken pattern = block.at(1);
@@ -64,12 +64,7 @@ record Location(
         }
         String text = first.text();
         if (text.startsWith("@")) {
-            List<Directive> own = new ArrayList<>(level.own());
-            own.add(
-                    new Directive(
-                            new ConfigToken(NAME, false, first.position(), 1), List.of(), null));
-            return new Location(
-                    number, Kind.NAMED, text, first, new Level(level.outer(), own), List.of());
+            return new Location(number, Kind.NAMED, text, first, level, List.of());
         }
         for (String modifier : MODIFIERS) {
             if (text.startsWith(modifier)) {
@@ -80,9 +75,14 @@ record Location(
         return new Location(number, Kind.PREFIX, text, first, level, nested);
     }
 
-    /** Returns whether the level belongs to a named location. */
-    static boolean isNamed(Level level) {
-        return level.one(NAME).isPresent();
+    /** Returns the location for the requests that match none of a server's own. */
+    static Location ofServer(ConfigToken at, int number, Level server) {
+        List<Directive> own = server.own().stream().filter(each -> each.is("try_files")).toList();
+        return new Location(number, Kind.PREFIX, "/", at, new Level(server, own), List.of());
+    }
+
+    boolean matchesEveryPath() {
+        return kind.isPrefix() && pattern.equals("/");
     }
 
     /** Returns this location and all nested ones. */
@@ -94,7 +94,11 @@ record Location(
     Location within(Directive branch) {
         List<Directive> own = new ArrayList<>(branch.inside());
         level.own().stream()
-                .filter(each -> each.is("proxy_pass") || each.is("grpc_pass"))
+                .filter(
+                        each ->
+                                each.is("proxy_pass")
+                                        || each.is("grpc_pass")
+                                        || each.is("fastcgi_pass"))
                 .filter(_ -> branch.inside().stream().noneMatch(it -> it.is("proxy_pass")))
                 .forEach(own::add);
         return new Location(number, kind, pattern, at, new Level(level, own), List.of());

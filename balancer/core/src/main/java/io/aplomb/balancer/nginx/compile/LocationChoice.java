@@ -1,5 +1,6 @@
 package io.aplomb.balancer.nginx.compile;
 
+import io.aplomb.balancer.model.SiteAction;
 import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +33,11 @@ final class LocationChoice {
     /** Writes the search for requests that currently have no location. */
     void write(VirtualServer server, RuleCondition guard, Interpolator text) {
         RuleCondition open = guard.andNot(LOCATION, "-m", "found");
+        String named = "var(" + SiteAction.NAMED + ")";
+        for (Location each : server.namedLocations()) {
+            select(open.and(named, "-m", "str", "--", each.pattern()), each, "txn.location");
+        }
+        responses.error(open.and(named, "-m", "found"), server.at(), 500);
         List<Location> all = server.locations();
         if (server.allLocations().stream()
                 .noneMatch(each -> each.kind().isExpression() || !each.nested().isEmpty())) {
@@ -48,15 +54,7 @@ final class LocationChoice {
                         "var(" + prefix(i) + ")");
             }
         }
-        responses.error(server.level(), open, server.at(), 404);
-    }
-
-    /** Resets the search state for the next search. */
-    void reset(VirtualServer server, RuleCondition guard) {
-        for (int i = 0; i <= depth(server.locations()); i++) {
-            rules.add(guard, server.at(), "http-request", "unset-var(" + prefix(i) + ")");
-        }
-        rules.add(guard, server.at(), "http-request", "unset-var(txn.location)");
+        responses.error(open, server.at(), 404);
     }
 
     private static int depth(List<Location> all) {

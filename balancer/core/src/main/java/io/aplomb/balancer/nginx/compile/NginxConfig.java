@@ -80,7 +80,7 @@ public final class NginxConfig {
                         () ->
                                 HaproxyConfig.compile(
                                         new ConfigTree(sections, Map.of()),
-                                        new GeneratedFiles(files),
+                                        files,
                                         options,
                                         diagnostics));
         ProxyConfig config = result.config();

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.nginx.compile;
 
+import io.aplomb.balancer.model.SiteAction;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
@@ -53,6 +54,7 @@ final class ProxyPass {
     void write(Location location, Directive pass, RuleCondition guard, Interpolator outer)
             throws InvalidLineException {
         ConfigToken at = pass.at(0);
+        start(location.level(), at, guard, outer);
         List<Destinations.Destination> known = Destinations.of(at, location.level(), guard, outer);
         if (known.isEmpty()) {
             byVariable(location, at, guard, outer);
@@ -74,6 +76,27 @@ final class ProxyPass {
             }
             rewrites.write(location.level(), each.guard(), target.text());
         }
+    }
+
+    /** Writes the rules that must see the request before it is edited for the servers. */
+    private void start(Level level, ConfigToken at, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
+        SiteAction pass =
+                new SiteAction.Pass(
+                        level.isOn("proxy_intercept_errors", false),
+                        !namesRedirect(level, "proxy_ignore_headers"),
+                        !namesRedirect(level, "proxy_pass_header"),
+                        level.isOn("proxy_pass_request_body", true));
+        rules.add(guard, at, _ -> pass);
+        if (FastCgi.isUsed(level)) {
+            FastCgi.parameters(level, rules, guard, text);
+        }
+    }
+
+    private static boolean namesRedirect(Level level, String directive) {
+        return level.all(directive).stream()
+                .flatMap(line -> line.arguments().stream())
+                .anyMatch(token -> token.text().equalsIgnoreCase("x-accel-redirect"));
     }
 
     /** Destination of a location's requests. */

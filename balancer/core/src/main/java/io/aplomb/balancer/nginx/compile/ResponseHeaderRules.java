@@ -24,7 +24,10 @@ final class ResponseHeaderRules {
 
     void write(Level level, RuleCondition guard, Interpolator text) {
         level.one("expires")
-                .ifPresent(line -> findings.each(() -> expires(line, guard.and(SUCCESS_STATUS))));
+                .ifPresent(
+                        line ->
+                                findings.each(
+                                        () -> expires(line, guard.and(SUCCESS_STATUS), text)));
         for (Directive header : level.all("add_header")) {
             findings.each(() -> header(header, guard, text));
         }
@@ -50,9 +53,28 @@ final class ResponseHeaderRules {
         rules.add(when, value, "http-after-response", "add-header", name, format);
     }
 
-    private void expires(Directive line, RuleCondition guard) throws InvalidLineException {
+    /** Writes {@code expires}, once for each value if its argument is the variable of a map. */
+    private void expires(Directive line, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
         ConfigToken at = line.at(0);
-        if (line.arguments().size() > 1 || at.text().startsWith("@") || at.text().contains("$")) {
+        String name = at.text().startsWith("$") ? at.text().substring(1) : "";
+        Directive map = text.variables().map(name).orElse(null);
+        if (map == null) {
+            expires(at, guard);
+            return;
+        }
+        String sample = text.variables().sampleForResponse(at, name);
+        for (Directive entry : Maps.entries(map)) {
+            if (!entry.text(0).isEmpty()) {
+                expires(entry.at(0), guard.and(sample, "-m", "str", "--", entry.text(0)));
+            }
+        }
+    }
+
+    private void expires(ConfigToken at, RuleCondition guard) throws InvalidLineException {
+        if (at.text().startsWith("modified")
+                || at.text().startsWith("@")
+                || at.text().contains("$")) {
             throw findings.refuse(
                     at,
                     "only a fixed time from now is available",

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.nginx.compile;
 
+import io.aplomb.balancer.model.SiteAction;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
@@ -19,9 +20,6 @@ final class Rewriting {
     /** Set if the path has changed and the location search must be repeated. */
     static final String MOVED = "var(txn.moved)";
 
-    /** The number of repeated searches so far. */
-    static final String ROUND = "var(txn.round)";
-
     /** The number of the location's last true {@code if}, whose directives apply. */
     static final String BRANCH = "var(txn.branch)";
 
@@ -29,12 +27,13 @@ final class Rewriting {
     static final String OWN_PATH = "var(txn.own_path)";
 
     private static final Set<String> CONTENT_DIRECTIVES =
-            Set.of("add_header", "expires", "proxy_pass");
+            Set.of("add_header", "expires", "proxy_pass", "root");
     private static final List<String> FLAGS = List.of("last", "break", "redirect", "permanent");
 
     private final SectionDraft rules;
     private final Scopes.Selection scopes;
     private final Variables variables;
+
     private final LocalResponses responses;
     private final NginxDiagnostics findings;
     private final Map<Directive, Integer> numbers = new HashMap<>();
@@ -54,7 +53,8 @@ final class Rewriting {
     }
 
     void ofServer(Level level, RuleCondition guard, Interpolator text) {
-        run(level.own(), new Site(level, guard, text, "txn.stop_server", false));
+        RuleCondition due = guard.andNot("var(" + SiteAction.SKIP_SERVER + ")", "-m", "found");
+        run(level.own(), new Site(level, due, text, SiteAction.SKIP_SERVER, false));
     }
 
     void ofLocation(Location location, RuleCondition guard, Interpolator text) {
@@ -63,6 +63,12 @@ final class Rewriting {
             rules.add(guard, location.at(), "http-request", "set-var(txn.matched)", Variables.URI);
         }
         run(level.own(), new Site(level, guard, text, "txn.stop_location", true));
+        if (redirectsInternally(location)) {
+            rules.add(
+                    guard.and(MOVED, "-m", "found"),
+                    location.at(),
+                    _ -> new SiteAction.SearchAgain());
+        }
     }
 
     /** Returns whether any rule written so far changes the path. */
@@ -83,21 +89,13 @@ final class Rewriting {
                         location.kind() == Location.Kind.EXPRESSION_ANY_CASE));
     }
 
-    /** Resets the per-location state after a request has left a location. */
-    void resetLocationState(ConfigToken at, RuleCondition moved, int round) {
-        rules.add(moved, at, "http-request", "set-var(txn.round)", "int(" + round + ")");
-        for (String name : List.of("stop_location", "branch", "moved")) {
-            rules.add(moved, at, "http-request", "unset-var(txn." + name + ")");
-        }
-    }
-
     /** Returns whether the location may change the path and trigger another location search. */
-    static boolean redirectsInternally(Location location) {
+    private static boolean redirectsInternally(Location location) {
         return has(location, each -> changesPath(each) && !each.text(2).equals("break"));
     }
 
     static boolean mayChangePath(Location location) {
-        return has(location, Rewriting::changesPath);
+        return has(location, each -> changesPath(each) || each.is("try_files"));
     }
 
     private static boolean has(Location location, Predicate<Directive> wanted) {
@@ -188,6 +186,8 @@ final class Rewriting {
         rules.add(test.guard(), at, "http-request", "set-var(" + held + ")", "int(" + number + ")");
         RuleCondition inside = site.guard().and("var(" + held + ")", "-m", "int", number);
         scopes.enterBranch(site.level(), block, inside, rules);
+        new ErrorPages(rules, findings)
+                .write(site.level().inside(block), site.level(), inside, test.text());
         run(
                 block.inside(),
                 new Site(
@@ -214,7 +214,7 @@ final class Rewriting {
         }
         String format = site.text().format(directive.at(1));
         String target = Variables.storageName(name.text().substring(1));
-        variables.define(name, name.text().substring(1));
+
         rules.add(site.guard(), name, "http-request", "set-var-fmt(" + target + ")", format);
     }
 
@@ -330,6 +330,11 @@ final class Rewriting {
         }
         rules.add(changed, replacement, "http-request", "set-path", "%[" + next + ",path_enc]");
         rules.add(changed, replacement, "http-request", "set-var(txn.uri)", next);
-        rules.add(changed, replacement, "http-request", "set-var(txn.rewritten)", "int(1)");
+        rules.add(
+                changed,
+                replacement,
+                "http-request",
+                "set-var(" + SiteAction.INTERNAL + ")",
+                "int(1)");
     }
 }

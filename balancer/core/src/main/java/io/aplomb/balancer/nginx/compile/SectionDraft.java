@@ -1,5 +1,6 @@
 package io.aplomb.balancer.nginx.compile;
 
+import io.aplomb.balancer.haproxy.syntax.GeneratedAction;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.balancer.haproxy.syntax.Statement;
@@ -46,6 +47,25 @@ final class SectionDraft {
         List<String> all = new ArrayList<>(List.of(tokens));
         all.addAll(guard.condition());
         return add(at, all);
+    }
+
+    /** Adds a request rule with a generated action. */
+    void add(RuleCondition guard, ConfigToken at, GeneratedAction action) {
+        List<ConfigToken> tokens = new ArrayList<>(List.of(token(at, "http-request")));
+        guard.condition().forEach(text -> tokens.add(token(at, text)));
+        statements.add(new Statement(Statement.Modifier.NONE, tokens, action));
+    }
+
+    /** Returns the names of the variables that the request rules set. */
+    List<String> assignedVariables() {
+        return statements.stream()
+                .filter(
+                        each ->
+                                each.keyword().is("http-request")
+                                        && each.text(1).startsWith("set-var"))
+                .map(each -> each.text(1).replaceFirst("^.*?\\(([^,)]*).*", "$1"))
+                .distinct()
+                .toList();
     }
 
     /** Adds a rule that writes a message of this syslog severity to the error log. */

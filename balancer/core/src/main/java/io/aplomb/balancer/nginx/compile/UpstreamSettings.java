@@ -103,7 +103,7 @@ record UpstreamSettings(
                 "connect",
                 level.timeMs("proxy_connect_timeout", DEFAULT_TIMEOUT_MS, findings));
         readTimeout(lines);
-        errors(level, lines);
+
         boolean next = next(level, lines, findings);
         hidden(level, lines);
         if (!level.isOn("proxy_ignore_client_abort", false)) {
@@ -117,6 +117,9 @@ record UpstreamSettings(
                                         header.text(0).equalsIgnoreCase("connection")
                                                 && header.text(1).isEmpty());
         List<String> options = new ArrayList<>(tls ? tlsOptions(level, findings) : List.of());
+        if (FastCgi.isUsed(level)) {
+            options.addAll(List.of("proto", "fcgi"));
+        }
         if (Grpc.isUsed(level)) {
             options.addAll(List.of(tls ? "alpn" : "proto", "h2"));
             keeps = true;
@@ -144,30 +147,6 @@ record UpstreamSettings(
                             "found",
                             "}"));
         }
-    }
-
-    /** Maps HAProxy's errors for unreachable servers to nginx's gateway errors. */
-    private static void errors(Level level, List<List<String>> lines) {
-        lines.add(List.of("errorfile", "503", ErrorResponses.ofGateway(level, 502)));
-        for (int status : List.of(502, 504)) {
-            lines.add(List.of("errorfile", "" + status, ErrorResponses.ofGateway(level, status)));
-        }
-        lines.add(
-                List.of(
-                        "http-after-response",
-                        "set-status",
-                        "504",
-                        "if",
-                        "{",
-                        "txn.sess_term_state",
-                        "-m",
-                        "beg",
-                        "sC",
-                        "}",
-                        "{",
-                        "status",
-                        "502",
-                        "}"));
     }
 
     private static int tries(Level level, NginxDiagnostics findings) throws InvalidLineException {
@@ -232,7 +211,6 @@ record UpstreamSettings(
                 List.of(
                         "server",
                         "x-pad",
-                        "x-accel-redirect",
                         "x-accel-expires",
                         "x-accel-limit-rate",
                         "x-accel-buffering",

@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import io.aplomb.balancer.model.NginxCache;
 import io.aplomb.balancer.model.NginxLog;
+import io.aplomb.balancer.model.SiteAction;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 final class Variables {
 
     /** The decoded path, with dot segments and repeated slashes resolved. */
-    static final String URI = "var(txn.uri)";
+    static final String URI = "var(" + SiteAction.URI + ")";
 
     /** The client address from the PROXY protocol header. */
     static final String PROXIED = "var(txn.proxy_protocol_addr)";
@@ -68,6 +69,8 @@ final class Variables {
                     entry("query_string", "query"),
                     entry("is_args", "query,regsub(.+,?)"),
                     entry("hostname", "hostname"),
+                    // The version whose behaviour is implemented.
+                    entry("nginx_version", "str(1.22.1)"),
                     entry("pid", "pid"),
                     entry("realip_remote_port", "fc_src_port"),
                     entry("proxy_protocol_port", "var(txn.proxy_protocol_port)"),
@@ -190,8 +193,21 @@ final class Variables {
                 });
     }
 
+    /**
+     * Defines the variables that a block assigns, since a redirect can lead back to any location.
+     */
+    void defineAll(List<Directive> block) {
+        for (Directive each : block) {
+            if ((each.is("set") || each.is("auth_request_set"))
+                    && each.text(0).matches("\\$\\w+")) {
+                findings.each(() -> define(each.at(0), each.text(0).substring(1)));
+            }
+            defineAll(each.inside());
+        }
+    }
+
     /** Defines a variable assigned by {@code set}. */
-    void define(ConfigToken at, String name) throws InvalidLineException {
+    private void define(ConfigToken at, String name) throws InvalidLineException {
         if (own.containsKey(name)) {
             return;
         }

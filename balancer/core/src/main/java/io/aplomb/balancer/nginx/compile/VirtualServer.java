@@ -47,4 +47,9 @@ record VirtualServer(
     List<Location> allLocations() {
         return locations.stream().flatMap(Location::withNested).toList();
     }
+
+    /** Returns whether any of its locations has an {@code auth_request}. */
+    boolean hasSubrequests() {
+        return allLocations().stream().anyMatch(each -> AuthRequests.uri(each.level()).isPresent());
+    }
 }

@@ -23,6 +23,19 @@ public final class DirectiveCheck {
     private static final Set<String> SWITCHES =
             Set.of(
                     "absolute_redirect",
+                    "autoindex",
+                    "autoindex_exact_size",
+                    "autoindex_localtime",
+                    "etag",
+                    "fastcgi_buffering",
+                    "fastcgi_intercept_errors",
+                    "fastcgi_keep_conn",
+                    "fastcgi_pass_request_body",
+                    "fastcgi_pass_request_headers",
+                    "fastcgi_request_buffering",
+                    "log_not_found",
+                    "proxy_pass_request_body",
+                    "recursive_error_pages",
                     "chunked_transfer_encoding",
                     "daemon",
                     "gzip_vary",
@@ -177,6 +190,7 @@ public final class DirectiveCheck {
                     "location",
                     "if",
                     "limit_except",
+                    "types",
                     "map",
                     "geo" ->
                     true;

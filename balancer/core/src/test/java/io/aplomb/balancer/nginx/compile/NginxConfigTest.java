@@ -82,10 +82,6 @@ class NginxConfigTest {
             textBlock =
                     """
                     server { lisen 80; }                         ! 1:10: error: unknown directive 'lisen' / did you mean 'listen'?
-                    server { location / { root /srv; } }         ! 1:19: error: directories are not served / keep a web server for them and write: proxy_pass http://THERE;
-                    server { location / { try_files $uri =404; } } ! 1:33: error: directories are not served / keep a web server for them and write: proxy_pass http://THERE;
-                    server { location @a { rewrite ^ /b last; } } ! 1:19: error: a named location cannot redirect to another location / end its 'rewrite' with break
-                    server { error_page 502 @a; location @a { proxy_pass http://a; } location / { proxy_pass http://b; } } ! 1:25: error: a request cannot move to another location after it was sent to servers / write a 'backup' server, or only 'return' in @a
                     server { listen 80 }                         ! 1:17: error: 'listen' is not terminated / add a semicolon
                     server { upstream a { } }                    ! 1:10: error: 'upstream' is not allowed here / it belongs in: http, stream
                     upstream a { server b wait=3; }              ! 1:23: error: unknown parameter of a server 'wait' / there are weight, max_conns, max_fails, fail_timeout, backup, down

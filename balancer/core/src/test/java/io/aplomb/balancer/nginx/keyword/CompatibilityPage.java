@@ -44,11 +44,8 @@ final class CompatibilityPage {
             Tests send the same requests to nginx 1.22 and to Aplomb with the same configurations, and
             compare the status, headers, selected server and forwarded request. The differences are:
 
-            - Directories are not served, and locations that serve one are refused. This includes
-              Debian's welcome page: remove `sites-enabled/default`.
-            - certbot's certificates and directives work, but renewals with `--nginx` or `--webroot`
-              need a web server. Renew with `--standalone --http-01-port 8402`, and proxy
-              `/.well-known/acme-challenge/` to that port. Renewed files are reloaded automatically.
+            - certbot's certificates and `--webroot` work, and renewed files are reloaded automatically. Its
+              `--nginx` plugin does not, because it runs the nginx program.
             - A certificate is selected by the names it contains, or else the default server's is used.
             - A `#` and what follows it are removed from a request target. The host of an absolute target
               replaces the `Host` header. HTTP/0.9 requests, and a `Host` that is not a host name, get 400.
@@ -60,13 +57,29 @@ final class CompatibilityPage {
             - A PROXY header is trusted from any client that can connect to a unix socket.
             - `/x` is redirected even if `location /x/` is `internal`.
             - Header names that a rule sets are lower case.
-            - Responses have no `Server` header, and the default error pages look different.
-            - An `error_page` that is a file or a `return` gets the `add_header` lines of the block in
-              which the error occurred. If its file is missing, the status is unchanged.
-            - A request that was sent to servers cannot move to another `proxy_pass`. Use `backup`
-              servers instead.
+            - Responses have no `Server` header. The built-in pages are those of `server_tokens off`, except
+              for malformed requests.
+            - A response from `proxy_cache` has no `Age`, even if the server sent one.
+            - A request body can go to a second location's servers (`error_page 502 = @fallback`) if it was
+              buffered or fits in one buffer, and `proxy_cache` did not handle it. Otherwise the client gets 502.
             - An upstream that locations use with different settings (`proxy_next_upstream`,
               TLS) becomes one backend per variant, each with its own rotation and `max_conns`.
+
+            ## Files, PHP and subrequests
+
+            `root`, `alias`, `index`, `try_files`, `error_page`, `autoindex`, ranges and conditional requests work
+            as in nginx, and so do `fastcgi_pass`, `auth_request` and `X-Accel-Redirect`. The tests compare thirty
+            configurations of common applications, from WordPress and Nextcloud to oauth2-proxy, with nginx. Two of
+            them are refused, because they need `uwsgi_pass` and `ssi`. `fastcgi_cache` is refused too.
+
+            - The serving user must be able to read the files. Under [`aplomb daemon`](service.md) that is `aplomb`,
+              unless the file has a `user`.
+            - A request never leaves the `root` or `alias` by a `..` segment. nginx permits that with
+              `location /img { alias /srv/img/; }` or with a variable in a file name; here the response is 404.
+              Symbolic links are followed.
+            - Other threads open and read what the kernel has not cached, and all files on NFS or GlusterFS, so a slow
+              disk delays only the requests that need it.
+            - A FastCGI application's standard error is not logged.
 
             ## The process
 

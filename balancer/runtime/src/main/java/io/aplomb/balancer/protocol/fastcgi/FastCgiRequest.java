@@ -9,6 +9,8 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Request head for a FastCGI application. The body follows in the client's framing.
@@ -51,6 +53,20 @@ public record FastCgiRequest(
                 app.keepsConnections() && !closes(head),
                 Framing.ofRequest(head),
                 Math.max(0, head.contentLength()),
+                head.expectsContinue() && head.contains(FieldName.EXPECT));
+    }
+
+    /** Creates a request with exactly these parameters. Without a body, CONTENT_LENGTH is empty. */
+    public static FastCgiRequest of(
+            List<Map.Entry<String, String>> all, HttpHead head, ByteBufAllocator allocator) {
+        ByteBuf parameters = allocator.ioBuffer(INITIAL_CAPACITY_BYTES + 2 * head.encodedBytes());
+        all.forEach(each -> FastCgiRecords.pair(parameters, each.getKey(), each.getValue()));
+        return new FastCgiRequest(
+                parameters,
+                head.methodToken(),
+                !closes(head) && head.minorVersion() > 0,
+                Framing.ofRequest(head),
+                head.contentLength(),
                 head.expectsContinue() && head.contains(FieldName.EXPECT));
     }
 

@@ -55,7 +55,11 @@ final class RequestEncoder {
             waiting = request;
             buffered = allocator.ioBuffer();
         } else {
-            open(request, request.body() == BodyKind.LENGTH ? request.length() : 0);
+            open(
+                    request,
+                    request.body() == BodyKind.LENGTH
+                            ? request.length()
+                            : Math.min(0, request.length()));
             endIfComplete();
         }
     }
@@ -115,7 +119,10 @@ final class RequestEncoder {
 
     private void open(FastCgiRequest request, long length) {
         ByteBuf parameters = request.parameters();
-        FastCgiRecords.pair(parameters, RequestParameters.CONTENT_LENGTH, Long.toString(length));
+        FastCgiRecords.pair(
+                parameters,
+                RequestParameters.CONTENT_LENGTH,
+                length < 0 ? "" : Long.toString(length));
         ByteBuf head = allocator.ioBuffer(parameters.readableBytes() + FRAMES_BYTES);
         FastCgiRecords.beginRequest(head, id, shared || request.keepAlive());
         FastCgiRecords.parameters(head, id, parameters);

@@ -9,6 +9,7 @@ import io.aplomb.balancer.routing.cache.CacheClient;
 import io.aplomb.balancer.routing.cache.CacheTransaction;
 import io.aplomb.balancer.routing.cache.Fetch;
 import io.aplomb.balancer.routing.compress.ResponseCompression;
+import io.aplomb.balancer.routing.files.FileBody;
 import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.rules.CacheActions;
 import io.aplomb.balancer.routing.rules.ResponsePhases;
@@ -17,12 +18,15 @@ import io.aplomb.balancer.routing.stream.FetchStreams;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.Termination;
 import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.transport.Addresses;
+import io.aplomb.balancer.transport.Splicer;
 import io.aplomb.base.Check;
 import io.aplomb.http.BodyKind;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.FileRegion;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -306,6 +310,9 @@ final class CachedDownload implements CacheClient {
 
     private BodySource.State sendAvailable(BodySource source, ClientConnection client) {
         while (body != null && remainingBytes != 0 && client.isWritable()) {
+            if (first == null && source instanceof FileBody file && sendDirectly(file, client)) {
+                continue;
+            }
             ByteBuf piece = first == null ? source.read(onReadable) : first;
             first = null;
             if (piece == null) {
@@ -320,6 +327,22 @@ final class CachedDownload implements CacheClient {
             send(piece);
         }
         return remainingBytes == 0 ? BodySource.State.ENDED : BodySource.State.OPEN;
+    }
+
+    /** Sends the next part of a file with sendfile. Returns false if that is not possible. */
+    private boolean sendDirectly(FileBody file, ClientConnection client) {
+        FileRegion region =
+                compressing || !Splicer.isPlainTcp(client.channel())
+                        ? null
+                        : file.takeRegion(Addresses.descriptorOf(client.channel()));
+        if (region == null) {
+            return false;
+        }
+        remainingBytes -= region.count();
+        stream.metrics().count((int) region.count());
+        stream.metrics().written((int) region.count());
+        Splicer.send(region, client.output());
+        return true;
     }
 
     private void send(ByteBuf piece) {

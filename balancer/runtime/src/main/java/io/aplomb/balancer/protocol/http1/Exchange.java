@@ -12,9 +12,13 @@ import io.aplomb.balancer.routing.compress.PageCompression;
 import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.reply.PreparedReply;
 import io.aplomb.balancer.routing.reply.Replies;
+import io.aplomb.balancer.routing.rules.InternalRedirects;
 import io.aplomb.balancer.routing.rules.Verdict;
 import io.aplomb.balancer.routing.rules.Verdict.Plain;
 import io.aplomb.balancer.routing.stream.NginxRequest;
+import io.aplomb.balancer.routing.stream.RulePause;
+import io.aplomb.balancer.routing.stream.RuleState;
+import io.aplomb.balancer.routing.stream.SiteState;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.StreamMetrics;
 import io.aplomb.balancer.routing.stream.Termination.Phase;
@@ -203,6 +207,10 @@ final class Exchange {
         switch (verdict) {
             case Plain.PAUSE -> pause();
             case Plain.CONTINUE, Plain.ALLOW -> {
+                SiteState site = stream.ruleState().site();
+                if (site != null && site.isBodyDropped()) {
+                    upload.abandon(client, stream);
+                }
                 if (!upload.limit(stream.ruleState().maxBodyBytes())) {
                     respondWithError(ErrorKind.BODY_TOO_LARGE);
                     return;
@@ -228,6 +236,7 @@ final class Exchange {
             case Plain.DROP -> silentDrop();
             case Verdict.Statistics(Proxy proxy) -> statistics(proxy);
             case Verdict.Cached _ -> askCache(Check.present(stream.ruleState().cache(), "cache"));
+            case Verdict.File(var content) -> askCache(new FileTransaction(content, loop));
             case Verdict.Metrics(boolean stub) ->
                     sendPage(session.services().metrics(stream, stub, mayKeepClient()));
             case Verdict.Deny _,
@@ -259,6 +268,9 @@ final class Exchange {
 
     /** Answers with the error page for a fetch's failure, which is already counted. */
     void respondWithFetchError(int status) {
+        if (failedAsNginx(status)) {
+            return;
+        }
         upload.discard(client);
         reply(Replies.error(status, stream, mayKeepClient()));
     }
@@ -293,7 +305,40 @@ final class Exchange {
 
     private void pause() {
         state = ExchangeState.PAUSED;
+        RuleState decisions = stream.ruleState();
+        SiteState site = decisions.site();
+        if (site != null && site.takeRestart()) {
+            leaveBackend(site);
+            decisions.pause(RulePause.nextTurn());
+        } else if (decisions.pause() instanceof RulePause.Subrequest request) {
+            decisions.pause(Subrequest.pause(client.entryPoint(), stream, request));
+        }
         ruleWait.start();
+    }
+
+    /** Undoes the forwarding of a request that is redirected internally after it was sent. */
+    private void leaveBackend(SiteState site) {
+        if (!site.isBodyDropped()
+                && upload.hasBody()
+                && (download.isFromCache() || !upload.prepareReplay(request()))) {
+            site.loseBody();
+        }
+        forwarder.releaseServer(false);
+        forwarder.start(true);
+        loop.disarm(deadline);
+        download.release();
+        rules.leaveBackend();
+        stream.leaveBackend();
+    }
+
+    /** Answers a server's failure as nginx.conf demands. Returns false if that does not apply. */
+    private boolean failedAsNginx(int status) {
+        SiteState site = stream.ruleState().site();
+        if (site == null || !InternalRedirects.isGatewayError(status)) {
+            return false;
+        }
+        apply(InternalRedirects.afterFailure(status, stream, site));
+        return true;
     }
 
     private void continueAfterPause() {
@@ -327,6 +372,15 @@ final class Exchange {
     void respondWithError(ErrorKind kind) {
         if (state == ExchangeState.FORWARDING) {
             abandon(kind);
+            return;
+        }
+        if (stream.ruleState().site() != null && InternalRedirects.isGatewayError(kind.status())) {
+            kind.record(stream);
+            boolean _ =
+                    failedAsNginx(
+                            kind == ErrorKind.CONNECT_TIMEOUT
+                                    ? ErrorKind.RESPONSE_TIMEOUT.status()
+                                    : kind.status());
             return;
         }
         upload.discard(client);
@@ -416,7 +470,12 @@ final class Exchange {
                 rules.bodyAborted();
                 abortWith(ErrorKind.REQUEST_ABORTED);
             }
-            case PAUSED -> abortWith(ErrorKind.REQUEST_ABORTED);
+            case PAUSED -> {
+                if (!(stream.ruleState().pause() instanceof RulePause.Task)
+                        || upload.isTruncated(client)) {
+                    abortWith(ErrorKind.REQUEST_ABORTED);
+                }
+            }
             case TARPIT -> onTimeout();
             case DISPATCHING -> {
                 if (upload.isTruncated(client) || stream.backendConfig().http().abortOnClose()) {

@@ -98,6 +98,11 @@ final class RequestRules implements BufferedBodies {
     /** Called when the request ends. */
     void end() {
         countOnce(Counter.UNADMITTED_REQUESTS);
+        leaveBackend();
+    }
+
+    /** Makes the next {@link #run} start in the frontend. */
+    void leaveBackend() {
         BackendRuntime backend = stream.backendRuntime();
         if (inBackend && backend != null) {
             backend.sessions().decrement();

@@ -31,6 +31,10 @@ final class RequestUpload implements SplicedBody.Source {
     private int sentBytes;
     private boolean recording;
     private boolean refused;
+
+    /** Whether the unread rest of the body is not forwarded. */
+    private boolean abandoned;
+
     private long countedBytes;
     private long maxPayloadBytes;
     private List<RequestCopy> copies = List.of();
@@ -62,6 +66,7 @@ final class RequestUpload implements SplicedBody.Source {
         countedBytes = 0;
         maxPayloadBytes = 0;
         refused = false;
+        abandoned = false;
         recording = true;
     }
 
@@ -82,7 +87,7 @@ final class RequestUpload implements SplicedBody.Source {
     }
 
     private boolean isTooLarge() {
-        return maxPayloadBytes > 0 && body.knownPayloadBytes() > maxPayloadBytes;
+        return !abandoned && maxPayloadBytes > 0 && body.knownPayloadBytes() > maxPayloadBytes;
     }
 
     /** Returns the reason why {@link #pump} failed. */
@@ -168,7 +173,7 @@ final class RequestUpload implements SplicedBody.Source {
     }
 
     boolean hasBody() {
-        return body.kind() != BodyKind.NONE;
+        return body.kind() != BodyKind.NONE && !abandoned;
     }
 
     boolean isTunnel() {
@@ -224,6 +229,9 @@ final class RequestUpload implements SplicedBody.Source {
      * @return false if the body is malformed or too large
      */
     boolean pump(ClientConnection client, ServerConnection server) {
+        if (abandoned) {
+            return true;
+        }
         if (spool != null) {
             return pumpSpool(spool, server);
         }
@@ -322,5 +330,25 @@ final class RequestUpload implements SplicedBody.Source {
             in.skipBytes(count);
             client.releaseConsumedInput();
         }
+    }
+
+    /** Makes this a request without a body. If more of it is to come, the connection must close. */
+    void abandon(ClientConnection client, Stream stream) {
+        discard(client);
+        count(stream);
+        end();
+        if (isFinished()) {
+            start(BodyKind.NONE, 0, Compliance.STRICT);
+        } else {
+            abandoned = true;
+        }
+    }
+
+    /** Returns whether the body can go to another backend, and adjusts the original head to it. */
+    boolean prepareReplay(HttpHead request) {
+        if (spool != null) {
+            Framing.declare(request, spool.size());
+        }
+        return recording;
     }
 }

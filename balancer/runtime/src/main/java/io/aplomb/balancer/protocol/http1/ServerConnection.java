@@ -516,7 +516,11 @@ final class ServerConnection extends ServerHandler {
             }
             write(out);
         } else {
-            send(FastCgiRequest.of(application, head, stream, loop().allocator()));
+            var computed = stream.ruleState().fastCgiParameters();
+            send(
+                    computed == null
+                            ? FastCgiRequest.of(application, head, stream, loop().allocator())
+                            : FastCgiRequest.of(computed, head, loop().allocator()));
         }
     }
 

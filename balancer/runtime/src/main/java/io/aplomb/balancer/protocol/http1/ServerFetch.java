@@ -108,6 +108,9 @@ final class ServerFetch implements Fetch, Dispatch.Owner, ServerUser, LiveSessio
 
     /** Returns the status of the error page for the failure. */
     int errorStatus() {
+        if (stream.nginx() != null && failure == ErrorKind.CONNECT_TIMEOUT) {
+            return ErrorKind.RESPONSE_TIMEOUT.status();
+        }
         return failure.status() < 0 ? ErrorKind.EMPTY_RESPONSE.status() : failure.status();
     }
 

@@ -45,7 +45,11 @@ public final class Replies {
                     authenticate(realm, proxy, stream, mayKeep);
             case Verdict.Monitor(boolean fail) -> error(fail ? 503 : 200, stream, mayKeep);
             case Verdict.Plain plain -> plain(plain, stream, mayKeep);
-            case Verdict.WaitForBody _, Verdict.Statistics _, Verdict.Metrics _, Verdict.Cached _ ->
+            case Verdict.WaitForBody _,
+                    Verdict.Statistics _,
+                    Verdict.Metrics _,
+                    Verdict.File _,
+                    Verdict.Cached _ ->
                     throw noLocalResponse(verdict);
         };
     }

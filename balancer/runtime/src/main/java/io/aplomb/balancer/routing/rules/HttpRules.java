@@ -8,6 +8,7 @@ import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.Rule;
 import io.aplomb.balancer.routing.stream.RuleState;
+import io.aplomb.balancer.routing.stream.SiteState;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.Termination;
 import io.aplomb.balancer.routing.stream.TrackedCounters.Origin;
@@ -161,11 +162,18 @@ public final class HttpRules {
                                 waiting(!resumed && SideEffects.lookUp(stream, lookup));
                         case HttpAction.LimitRequests _ ->
                                 waiting(!resumed && NginxActions.limitRequests(stream));
+                        case HttpAction.Site(var site) -> SiteActions.run(site, stream, rules, i);
                         case HttpAction.Pause pause ->
                                 waiting(!resumed && SideEffects.pause(stream, pause));
                         default -> act(rule.action(), proxy, stream, head, message, renderer);
                     };
             if (verdict instanceof Verdict.WaitForBody || verdict.equals(Verdict.Plain.PAUSE)) {
+                SiteState site = state.site();
+                if (site != null && site.takeRestart()) {
+                    state.doneWaiting();
+                    i = site.startIndex();
+                    continue;
+                }
                 state.waitAt(rules, i);
                 return verdict;
             }

@@ -340,6 +340,7 @@ public final class RequestPhases {
                     Verdict.Statistics _,
                     Verdict.Metrics _,
                     Verdict.Cached _,
+                    Verdict.File _,
                     Verdict.Monitor _ ->
                     recordLocalResponse(stream);
             case Verdict.Authenticate _ -> {

@@ -8,6 +8,7 @@ import io.aplomb.balancer.routing.persist.CookieCapture;
 import io.aplomb.balancer.routing.persist.ResponseCookies;
 import io.aplomb.balancer.routing.persist.StickRules;
 import io.aplomb.balancer.routing.stream.NginxRequest;
+import io.aplomb.balancer.routing.stream.SiteState;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.Termination.Cause;
 import io.aplomb.balancer.routing.stream.Termination.Phase;
@@ -41,6 +42,13 @@ public final class ResponsePhases {
         BackendRuntime backend = stream.backendRuntime();
         if (response == null) {
             return Verdict.Plain.CONTINUE;
+        }
+        SiteState site = stream.ruleState().site();
+        if (site != null) {
+            Verdict redirect = InternalRedirects.afterResponse(stream, site);
+            if (!redirect.continues()) {
+                return redirect;
+            }
         }
         if (!stream.ruleState().isWaiting()) {
             capture(response, stream, stream.frontendRuntime().part().captures().response());
@@ -141,6 +149,7 @@ public final class ResponsePhases {
                     Verdict.Monitor _,
                     Verdict.Statistics _,
                     Verdict.Metrics _,
+                    Verdict.File _,
                     Verdict.Cached _ ->
                     stream.termination().end(Cause.LOCAL, Phase.HEADERS);
             case Verdict.WaitForBody _ -> {}

@@ -3,6 +3,7 @@ package io.aplomb.balancer.routing.rules;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.Reply;
+import io.aplomb.balancer.routing.files.FileContent;
 import org.jspecify.annotations.Nullable;
 
 /** Result of a set of HTTP rules. The common verdicts are constants. */
@@ -64,6 +65,9 @@ public sealed interface Verdict {
      * @param stub whether to return only the statistics of nginx's {@code stub_status}
      */
     record Metrics(boolean stub) implements Verdict {}
+
+    /** Send a file, with the head that is in the response buffer. */
+    record File(FileContent content) implements Verdict {}
 
     /** Serve the response that {@code cache-use} found. */
     record Cached() implements Verdict {}

@@ -43,6 +43,8 @@ public final class RuleState implements RuleFacts {
     private Map.@Nullable Entry<String, String> challenge;
     private boolean uriSet;
     private @Nullable SourcePosition lastRule;
+    private @Nullable SiteState site;
+    private @Nullable List<Map.Entry<String, String>> fastCgiParameters;
 
     void clear() {
         waitingIn = null;
@@ -54,23 +56,51 @@ public final class RuleState implements RuleFacts {
         uriSet = false;
         lastRule = null;
         logLevel = Stream.LOG_LEVEL_UNSET;
-        serverTimeoutMs = -1;
-        tunnelTimeoutMs = -1;
         task = null;
         priorityClass = 0;
         priorityOffsetMs = 0;
-        retryDisabled = false;
         mirrors = List.of();
         minRate = null;
-        if (cache != null) {
-            cache.close();
-            cache = null;
+        leaveBackend();
+        if (site != null) {
+            site.close();
+            site = null;
         }
-        maxBodyBytes = 0;
         retries = -1;
         pause = null;
         earlyHints.clear();
         strict = true;
+    }
+
+    /** Forgets the decisions that were made for one backend. */
+    void leaveBackend() {
+        serverTimeoutMs = -1;
+        tunnelTimeoutMs = -1;
+        retryDisabled = false;
+        maxBodyBytes = 0;
+        fastCgiParameters = null;
+        if (cache != null) {
+            cache.close();
+            cache = null;
+        }
+    }
+
+    /** Returns the state of the actions of nginx.conf, or null before the first one. */
+    public @Nullable SiteState site() {
+        return site;
+    }
+
+    public void site(SiteState started) {
+        site = started;
+    }
+
+    /** Returns the parameters that replace those of the {@code fcgi-app} section, or null. */
+    public @Nullable List<Map.Entry<String, String>> fastCgiParameters() {
+        return fastCgiParameters;
+    }
+
+    public void fastCgiParameters(List<Map.Entry<String, String>> all) {
+        fastCgiParameters = all;
     }
 
     /** Copies the decisions that affect the way in which a request is sent to a server. */
@@ -82,6 +112,7 @@ public final class RuleState implements RuleFacts {
         retries = other.retries;
         mirrors = other.mirrors;
         uriSet = other.uriSet;
+        fastCgiParameters = other.fastCgiParameters;
         acted = other.acted;
     }
 

@@ -363,6 +363,17 @@ public final class Stream implements SampleContext {
         return response;
     }
 
+    /** Discards the backend and its response, before the request rules run again. */
+    public void leaveBackend() {
+        backend = null;
+        server = null;
+        responseBody = null;
+        forgetResponse();
+        termination.retract();
+        persistence.forgetServer();
+        ruleState.leaveBackend();
+    }
+
     /** Sets the chosen backend. */
     public void backend(BackendRuntime chosen) {
         backend = chosen;

@@ -1,0 +1,122 @@
+package io.aplomb.balancer.routing.files;
+
+import io.aplomb.linux.FileCalls;
+import io.aplomb.linux.SystemCallException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of opening a path.
+ *
+ * @param status null if the file does not exist or a directory on the way cannot be searched
+ * @param file null unless it is a readable regular file
+ * @param errno the reason why it could not be opened, or 0
+ */
+public record Lookup(FileCalls.@Nullable Status status, @Nullable OpenFile file, int errno) {
+    private static final int EACCES = 13;
+    private static final int ENOTDIR = 20;
+    private static final int ENAMETOOLONG = 36;
+    private static final int ELOOP = 40;
+
+    /** A file that does not exist. */
+    public static final Lookup MISSING = new Lookup(null, null, SystemCallException.ENOENT);
+
+    static final Lookup OVERLOADED = new Lookup(null, null, SystemCallException.EAGAIN);
+
+    /** Bound on the roots and devices that are remembered, since a root may have variables. */
+    private static final int MAX_REMEMBERED = 4_096;
+
+    /** Whether all files that were opened below a root were local. */
+    private static final Map<String, Boolean> LOCAL_ROOTS = new ConcurrentHashMap<>();
+
+    private static final Map<Long, Storage> LOCAL_DEVICES = new ConcurrentHashMap<>();
+
+    /**
+     * Opens a path if that needs no I/O: its root is known to be local, and the kernel has cached
+     * the path or its absence. Otherwise returns null.
+     */
+    static @Nullable Lookup cached(String root, String path) {
+        if (!LOCAL_ROOTS.getOrDefault(root, false)) {
+            return null;
+        }
+        FileCalls calls = FileThreads.calls();
+        int descriptor = calls.openCached(path);
+        if (descriptor < 0) {
+            boolean absent = descriptor == -SystemCallException.ENOENT || descriptor == -ENOTDIR;
+            return absent ? new Lookup(null, null, -descriptor) : null;
+        }
+        FileCalls.Status status = calls.status(descriptor);
+        Storage storage = status == null ? null : LOCAL_DEVICES.get(status.device());
+        if (status == null || storage == null) {
+            FileThreads.close(descriptor);
+            return null;
+        }
+        return opened(descriptor, status, storage);
+    }
+
+    /** Opens a path on one of the {@link FileThreads}, and records the kind of its file system. */
+    static Lookup waiting(String root, String path) {
+        FileCalls calls = FileThreads.calls();
+        int descriptor = calls.open(path);
+        if (descriptor < 0) {
+            return new Lookup(descriptor == -EACCES ? calls.status(path) : null, null, -descriptor);
+        }
+        FileCalls.Status status = calls.status(descriptor);
+        if (status == null) {
+            calls.close(descriptor);
+            return OVERLOADED;
+        }
+        Storage storage = Storage.of(calls.fileSystemType(descriptor));
+        if (LOCAL_ROOTS.size() > MAX_REMEMBERED || LOCAL_DEVICES.size() > MAX_REMEMBERED) {
+            LOCAL_ROOTS.clear();
+            LOCAL_DEVICES.clear();
+        }
+        if (storage == Storage.REMOTE) {
+            LOCAL_DEVICES.remove(status.device());
+        } else {
+            LOCAL_DEVICES.put(status.device(), storage);
+        }
+        LOCAL_ROOTS.merge(root, storage != Storage.REMOTE, Boolean::logicalAnd);
+        return opened(descriptor, status, storage);
+    }
+
+    private static Lookup opened(int descriptor, FileCalls.Status status, Storage storage) {
+        if (status.isFile()) {
+            return new Lookup(status, new OpenFile(descriptor, storage), 0);
+        }
+        FileThreads.calls().close(descriptor);
+        return new Lookup(status, null, 0);
+    }
+
+    public boolean isDirectory() {
+        return status != null && status.isDirectory();
+    }
+
+    /** Returns the status with which nginx answers if there is no {@link #file}. */
+    public int errorStatus() {
+        return switch (errno) {
+            case 0, SystemCallException.ENOENT, ENOTDIR, ENAMETOOLONG -> 404;
+            case EACCES, ELOOP, SystemCallException.EPERM -> 403;
+            default -> 500;
+        };
+    }
+
+    /** Returns the error as nginx logs it. */
+    public String reason() {
+        return errno
+                + switch (errno) {
+                    case 0 -> ": not a regular file";
+                    case SystemCallException.ENOENT -> ": No such file or directory";
+                    case EACCES -> ": Permission denied";
+                    case ENOTDIR -> ": Not a directory";
+                    default -> ": see errno(3)";
+                };
+    }
+
+    void release() {
+        if (file != null) {
+            file.release();
+        }
+    }
+}
