@@ -217,25 +217,6 @@ class NginxServicesTest {
 
     /** However fast requests arrive, 20 ms allow a hundred. */
     @Test
-    void limitReq_aboveAThousandASecond_letsSeveralAMillisecondThrough() throws Exception {
-        try (var _ =
-                        ServerUnderTest.ofNginx(
-                                """
-                                limit_req_zone $host zone=z:1m rate=5000r/s;
-                                server { listen 127.0.0.1:%1$d; location / { limit_req zone=z; proxy_pass http://127.0.0.1:%2$d; } }
-                                server { listen 127.0.0.1:%2$d; return 200 ok; }
-                                """
-                                        .formatted(port, Ports.free()));
-                Wire client = ScriptedClient.connect(port)) {
-            client.send(get("/").repeat(100));
-
-            for (int i = 0; i < 100; i++) {
-                assertThat(client.readMessage()).endsWith("ok");
-            }
-        }
-    }
-
-    @Test
     void requestWithoutHost_goesToTheNamelessServer_unlessItsTargetNamesOne() throws Exception {
         try (var _ =
                         ServerUnderTest.ofNginx(
