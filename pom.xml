@@ -80,6 +80,7 @@
         <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
         <nullaway.version>0.14.3</nullaway.version>
         <picocli.version>4.7.7</picocli.version>
+        <mariadb.version>3.5.6</mariadb.version>
         <postgresql.version>42.7.15</postgresql.version>
         <prometheus.version>1.10.0</prometheus.version>
         <protobuf.version>4.36.2</protobuf.version>
@@ -250,6 +251,11 @@
                 <artifactId>netty-tcnative-boringssl-static</artifactId>
                 <version>${netty-tcnative.version}</version>
                 <classifier>linux-x86_64</classifier>
+            </dependency>
+            <dependency>
+                <groupId>org.mariadb.jdbc</groupId>
+                <artifactId>mariadb-java-client</artifactId>
+                <version>${mariadb.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.postgresql</groupId>

@@ -11,9 +11,7 @@ public enum Engine {
     /** MariaDB with GTIDs and semi-synchronous replication. */
     MARIADB(3306),
     /** MySQL with GTIDs and semi-synchronous replication. */
-    MYSQL(3306),
-    /** Galera Cluster, with one writer. */
-    GALERA(3306);
+    MYSQL(3306);
 
     private final int defaultPort;
 

@@ -1,5 +1,6 @@
 package io.aplomb.databases.node;
 
+import io.aplomb.databases.mysql.MysqlServer;
 import io.aplomb.databases.postgresql.PostgresqlServer;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
@@ -17,8 +18,7 @@ final class Engines {
     static DatabaseServer open(Environment environment) throws IOException, InterruptedException {
         return switch (environment.settings().engine()) {
             case POSTGRESQL -> PostgresqlServer.open(environment);
-            case MARIADB, MYSQL, GALERA ->
-                    throw new IOException("this version supports only the engine postgresql");
+            case MARIADB, MYSQL -> MysqlServer.open(environment);
         };
     }
 }

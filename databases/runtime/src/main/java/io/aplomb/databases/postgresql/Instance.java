@@ -2,6 +2,7 @@ package io.aplomb.databases.postgresql;
 
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.Poll;
 import io.aplomb.databases.server.ServerProcesses;
 import java.io.IOException;
 import java.nio.file.Files;

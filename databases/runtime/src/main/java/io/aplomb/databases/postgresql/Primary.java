@@ -4,6 +4,7 @@ import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.Poll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.aplomb.databases.postgresql;
+package io.aplomb.databases.server;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -7,7 +7,7 @@ import java.time.Duration;
  * The pauses and the deadline of a loop that waits for the server. The pauses are short at first,
  * because most waits are part of a failover. Not thread-safe.
  */
-final class Poll {
+public final class Poll {
     private static final long MIN_PAUSE_MS = 2;
     private static final long MAX_PAUSE_MS = 200;
 
@@ -17,16 +17,18 @@ final class Poll {
     private final long startNs = System.nanoTime();
     private final Duration limit;
 
-    Poll(Duration limit) {
+    /** Starts a wait that may last for the limit. */
+    public Poll(Duration limit) {
         this.limit = limit;
     }
 
-    Duration elapsed() {
+    /** Returns the time since the wait began. */
+    public Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - startNs);
     }
 
     /** Pauses, or returns false if the deadline has passed. */
-    boolean pause() throws InterruptedException {
+    public boolean pause() throws InterruptedException {
         if (elapsed().compareTo(limit) >= 0) {
             return false;
         }
@@ -35,7 +37,7 @@ final class Poll {
     }
 
     /** Pauses, or throws an exception with the message if the deadline has passed. */
-    void pauseOrFail(String message) throws IOException, InterruptedException {
+    public void pauseOrFail(String message) throws IOException, InterruptedException {
         if (!pause()) {
             throw new IOException(message);
         }

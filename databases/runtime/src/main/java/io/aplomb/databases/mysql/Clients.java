@@ -1,0 +1,100 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.server.Poll;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The sessions on a server. */
+final class Clients {
+    private static final Set<String> INTERNAL_USERS = Set.of("system user", "event_scheduler");
+    private static final Pattern TRANSACTION_THREAD =
+            Pattern.compile("(?m)^(?:MariaDB|MySQL) thread id (\\d+),");
+    private static final int UNKNOWN_THREAD = 1094;
+
+    /** A row of the process list. */
+    record Client(long id, String user, String host, String command) {
+        boolean isLoggingIn() {
+            return user.equals("unauthenticated user");
+        }
+
+        boolean isIdle() {
+            return command.equals("Sleep");
+        }
+
+        /** Returns whether it is neither a replica nor a thread of the server. */
+        boolean isOrdinary() {
+            return !INTERNAL_USERS.contains(user)
+                    && !user.startsWith(Accounts.PREFIX)
+                    && !command.startsWith("Binlog Dump")
+                    && !isLoggingIn();
+        }
+
+        /**
+         * Returns whether it is ordinary, and not the daemon or an administrator on the Unix
+         * socket.
+         */
+        boolean isApplication(Installation installation) {
+            return isOrdinary()
+                    && !(user.equals(installation.administrator()) && host.equals("localhost"));
+        }
+    }
+
+    private Clients() {}
+
+    /** Returns all sessions but the one that asks. */
+    static List<Client> list(Session session) throws IOException {
+        return session
+                .rows(
+                        "SELECT id AS i, user AS u, host AS h, command AS c FROM information_schema.processlist WHERE id <> CONNECTION_ID()")
+                .stream()
+                .map(row -> new Client(row.number("i"), row.get("u"), row.get("h"), row.get("c")))
+                .toList();
+    }
+
+    /**
+     * Returns the sessions that have a transaction. The table INNODB_TRX is a cache, and may be out
+     * of date.
+     */
+    static Set<Long> inTransaction(Session session) throws IOException {
+        String status = session.row("SHOW ENGINE INNODB STATUS").get("Status");
+        String current = status.substring(Math.max(0, status.lastIndexOf("\nTRANSACTIONS\n")));
+        return TRANSACTION_THREAD
+                .matcher(current)
+                .results()
+                .map(each -> Long.valueOf(each.group(1)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Closes a session's connection, and rolls back its transaction. */
+    static void kill(Session session, Client client) throws IOException {
+        try {
+            session.execute("KILL CONNECTION " + client.id());
+        } catch (IOException failed) {
+            if (Session.errorNumber(failed) != UNKNOWN_THREAD) {
+                throw failed;
+            }
+        }
+    }
+
+    /** Kills the selected sessions, and waits until they have ended. */
+    static void disconnect(Session session, Predicate<Client> selection)
+            throws IOException, InterruptedException {
+        Set<Long> killed = new HashSet<>();
+        for (Client each : list(session)) {
+            if (selection.test(each)) {
+                kill(session, each);
+                killed.add(each.id());
+            }
+        }
+        Poll poll = new Poll(Session.TIMEOUT);
+        while (!killed.isEmpty()
+                && list(session).stream().anyMatch(each -> killed.contains(each.id()))) {
+            poll.pauseOrFail("a session does not end");
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.server.Account;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A server's data directory, and the small files in which Aplomb describes it. Thread-safe. */
+record DataDirectory(Account account, Path path) {
+    private static final int MAX_FILE_BYTES = 1 << 20;
+    private static final Set<String> SYSTEM_DIRECTORIES =
+            Set.of("mysql", "performance_schema", "sys", "lost+found");
+
+    /** A file that records a fact about the data. */
+    enum Marker {
+        /** The identifier of the set to which the data belongs. */
+        IDENTITY,
+        /** The server was promoted, and its log may contain writes that no replica has. */
+        PRIMARY,
+        /** The GTIDs with which the binary log must begin, after a clone or an adoption. */
+        INITIAL_GTIDS,
+        /** The GTIDs that the server had when it became a replica. */
+        VERIFIED_GTIDS;
+
+        private String file() {
+            return "aplomb-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** Returns whether a server has created its system tables here. */
+    boolean isInitialized() {
+        return Files.isDirectory(path.resolve("mysql"));
+    }
+
+    boolean isEmpty() throws IOException {
+        return entries().stream().allMatch(each -> each.endsWith("lost+found"));
+    }
+
+    /** Returns whether it has a database of an application, or files that are not a server's. */
+    boolean hasUserData() throws IOException {
+        if (!isInitialized()) {
+            return !isEmpty();
+        }
+        return entries().stream()
+                .filter(Files::isDirectory)
+                .map(each -> String.valueOf(each.getFileName()))
+                .anyMatch(name -> !name.startsWith("#") && !SYSTEM_DIRECTORIES.contains(name));
+    }
+
+    boolean has(Marker marker) {
+        return Files.exists(path.resolve(marker.file()));
+    }
+
+    /** Returns the text of a marker, which is empty if it is absent. */
+    String read(Marker marker) throws IOException {
+        return text(path.resolve(marker.file())).strip();
+    }
+
+    void write(Marker marker, String text) throws IOException, InterruptedException {
+        account.write(path.resolve(marker.file()), text + "\n");
+    }
+
+    /** Removes a marker durably. */
+    void remove(Marker marker) throws IOException {
+        if (Files.deleteIfExists(path.resolve(marker.file()))) {
+            sync(path);
+        }
+    }
+
+    /** Makes the entries of a directory durable. */
+    static void sync(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory)) {
+            channel.force(true);
+        }
+    }
+
+    /** Returns the existing log files that an index file lists, oldest first. */
+    List<Path> logs(Path index) throws IOException {
+        return text(path.resolve(index))
+                .lines()
+                .map(path::resolve)
+                .filter(Files::isRegularFile)
+                .toList();
+    }
+
+    /**
+     * Reads a small file of the server's account, without following a link. A missing file is
+     * empty.
+     */
+    static String text(Path file) throws IOException {
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            return "";
+        }
+        try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+            return new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8);
+        }
+    }
+
+    private List<Path> entries() throws IOException {
+        if (!Files.exists(path)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.toList();
+        }
+    }
+}

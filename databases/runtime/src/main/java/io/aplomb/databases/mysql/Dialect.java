@@ -1,0 +1,109 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.model.Position;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The differences between MariaDB and MySQL. */
+sealed interface Dialect permits MariadbDialect, MysqlDialect {
+    /**
+     * Transactions that the primary does not have.
+     *
+     * @param gtids their identifiers, for the history
+     * @param command a command that prints them as SQL; empty if their log has been removed
+     */
+    record Divergence(String gtids, List<String> command) {}
+
+    /** Translates a statement or a name from the syntax of MySQL 8.4. It must contain no value. */
+    String spell(String text);
+
+    /** Returns the options of every server, also a temporary one. */
+    List<String> commonOptions();
+
+    /** Returns the options for replication that only this dialect has. */
+    List<String> replicationOptions();
+
+    /**
+     * Returns the options with which crash recovery removes uncommitted transactions from the log.
+     */
+    List<String> truncationOptions();
+
+    /** Creates the system tables in an empty directory. */
+    void createSystemTables(Path directory) throws IOException, InterruptedException;
+
+    /**
+     * Returns the clause of CREATE USER that sets a password without writing it to the binary log.
+     */
+    String identifiedBy(String password);
+
+    /** Returns the privileges that a replica needs to inspect and clone a member. */
+    String replicationPrivileges();
+
+    /** Returns the statement that forbids as many writes as the server can. */
+    String forbidWrites();
+
+    /** Lets the administrator write on a read-only server. */
+    void allowAdministrator(Session session) throws IOException;
+
+    /** Returns the option of CHANGE REPLICATION SOURCE that selects positioning by GTID. */
+    String autoPosition();
+
+    /** Returns the end of what the server has written or applied. */
+    Position applied(Session session) throws IOException;
+
+    /** Returns the end of what a running replica has received. */
+    Position received(Session session) throws IOException;
+
+    /**
+     * Makes a replica whose receiver is stopped apply its relay log, also after a restart.
+     *
+     * @return the end of the last complete transaction that it has
+     */
+    Position applyRelayLog(Session session) throws IOException;
+
+    /** Returns whether a client has written on the server since it became a replica. */
+    boolean hasErrantTransactions(Session session) throws IOException;
+
+    /**
+     * Records, on a server that is not replicating, that all of its log is part of the set's
+     * history.
+     */
+    void acceptLog(Session session) throws IOException, InterruptedException;
+
+    /**
+     * Returns the transactions that the primary lacks. The server may be stopped if it can
+     * truncate.
+     */
+    Optional<Divergence> divergence(Optional<Session> local, Session primary) throws IOException;
+
+    /** Prepares a running replica that was made by hand for positioning by GTID. */
+    void adopt(Session local, Session primary) throws IOException, InterruptedException;
+
+    /** Completes a clone or an adoption, after the server has started. */
+    void started(Session session) throws IOException;
+
+    /**
+     * Returns the options of CHANGE REPLICATION SOURCE for the file and offset up to which a
+     * stopped replica has applied the log of this primary, if they are known.
+     */
+    Optional<String> appliedFilePosition(Session local, Session primary) throws IOException;
+
+    /**
+     * Copies the primary's data.
+     *
+     * @param scratch a temporary server with empty system tables
+     * @return the directory that holds the copy once that server has stopped
+     */
+    Path copy(Upstream upstream, Session primary, ScratchServer scratch)
+            throws IOException, InterruptedException;
+
+    /** Adds the findings about a running server that only this dialect has. */
+    void diagnose(Session session, List<String> errors, List<String> warnings) throws IOException;
+
+    /** Returns the state of replication, which has no columns on a server without a primary. */
+    default ReplicaStatus status(Session session) throws IOException {
+        return new ReplicaStatus(this, session.row(spell("SHOW REPLICA STATUS")));
+    }
+}

@@ -1,0 +1,258 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.Poll;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One attempt to make the local server a replica of a primary. Not thread-safe. */
+final class Follower {
+    private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
+    private static final Duration PRIMARY_LIMIT = Duration.ofSeconds(30);
+    private static final Duration OTHER_VOTER_LIMIT = Duration.ofMillis(200);
+    private static final Duration ACKNOWLEDGE_LIMIT = Duration.ofSeconds(2);
+
+    private final Instance instance;
+    private final Dialect dialect;
+    private final DataDirectory data;
+    private final Replica replica;
+    private final Step.Follow step;
+    private final Upstream upstream;
+
+    Follower(Instance instance, Step.Follow step) throws IOException {
+        this.instance = instance;
+        this.dialect = instance.dialect();
+        this.data = instance.data();
+        this.replica = new Replica(instance);
+        this.step = step;
+        this.upstream = Upstream.of(instance.environment(), step.primary());
+    }
+
+    /** See {@link DatabaseServer#follow}. */
+    void run() throws IOException, InterruptedException {
+        if (instance.isMember()) {
+            replica.killIfWritable();
+        } else if (step.request() == Member.Request.ADOPT && data.isInitialized()) {
+            adopt();
+        }
+        boolean clones = step.request() == Member.Request.CLONE || data.isEmpty();
+        if (!clones) {
+            instance.requireMember();
+        }
+        Rebuild rebuild = new Rebuild(instance);
+        if (clones || !rejoin()) {
+            try (Session primary = awaitPrimary()) {
+                rebuild.replaceData(upstream, primary);
+            }
+            if (!rejoin()) {
+                throw new IOException(
+                        "the new clone cannot replicate: "
+                                + dialect.status(instance.session()).problem());
+            }
+        }
+        rebuild.removeReplacedData();
+    }
+
+    private Session awaitPrimary() throws IOException, InterruptedException {
+        Poll poll = new Poll(PRIMARY_LIMIT);
+        String promoted =
+                "NOT @@global.read_only AND (SELECT MAX(epoch) FROM aplomb.heartbeat) = "
+                        + step.epoch();
+        while (true) {
+            Session primary = null;
+            try {
+                primary = upstream.connect();
+                while (!primary.holds(promoted)) {
+                    poll.pauseOrFail("it has not been promoted");
+                }
+                Session result = primary;
+                primary = null;
+                return result;
+            } catch (IOException failed) {
+                poll.pauseOrFail(
+                        "cannot use the primary %s: %s".formatted(upstream, failed.getMessage()));
+            } finally {
+                Optional.ofNullable(primary).ifPresent(Session::close);
+            }
+        }
+    }
+
+    /**
+     * Takes over a running replica that was made by hand. It is then restarted with the set's
+     * options.
+     */
+    private void adopt() throws IOException, InterruptedException {
+        try (Session primary = awaitPrimary()) {
+            Session session = instance.session();
+            if (!dialect.status(session).isConfigured()) {
+                throw new IOException(
+                        "the server is not a replica; to replace its data: aplomb db clone");
+            }
+            session.execute(dialect.spell("STOP REPLICA"));
+            dialect.adopt(session, primary);
+            data.write(Marker.IDENTITY, instance.environment().identity());
+        }
+    }
+
+    /** Attaches the server with the data that it has, or returns false if it needs a clone. */
+    private boolean rejoin() throws IOException, InterruptedException {
+        try (Session primary = awaitPrimary()) {
+            start(primary);
+            Session session = instance.ensureRunning();
+            // Nothing is applied on top of an errant transaction, and the relay log may diverge
+            // too.
+            if (saveDivergence(Optional.of(session), primary)) {
+                return false;
+            }
+            boolean applied = replica.detach(session, false);
+            if (saveDivergence(Optional.of(session), primary) || !applied) {
+                return false;
+            }
+            dialect.acceptLog(session);
+            data.remove(Marker.PRIMARY);
+            new SemiSync(instance).require(session, false);
+            session.execute(
+                    dialect.forbidWrites(),
+                    dialect.spell("SET GLOBAL rpl_semi_sync_replica_enabled = ")
+                            + (step.voter() ? "ON" : "OFF"));
+            return attach(session, primary);
+        }
+    }
+
+    /**
+     * Only a former primary truncates its log, and only here: the truncated transactions may have
+     * been acknowledged, which is harmless once another node has been promoted with them.
+     */
+    private void start(Session primary) throws IOException, InterruptedException {
+        if (instance.isRunning() && !instance.hasOwnOptions()) {
+            instance.session()
+                    .execute(dialect.spell("STOP REPLICA"), dialect.spell("RESET REPLICA ALL"));
+            instance.shutDown();
+        }
+        if (!instance.isRunning()
+                && data.has(Marker.PRIMARY)
+                && !step.voter()
+                && !dialect.truncationOptions().isEmpty()) {
+            boolean _ = saveDivergence(Optional.empty(), primary);
+            try {
+                instance.start(dialect.truncationOptions());
+            } catch (IOException failed) {
+                LOG.info("cannot truncate the binary log: {}", failed.getMessage());
+            }
+        }
+    }
+
+    /** Saves the transactions that the primary does not have, and returns whether there are any. */
+    private boolean saveDivergence(Optional<Session> local, Session primary)
+            throws IOException, InterruptedException {
+        Optional<Dialect.Divergence> divergence = dialect.divergence(local, primary);
+        if (divergence.isPresent()) {
+            new Rebuild(instance).save(divergence.get());
+        }
+        return divergence.isPresent();
+    }
+
+    private boolean attach(Session session, Session primary)
+            throws IOException, InterruptedException {
+        if (step.voter() && !acknowledgeReceived(session, primary)) {
+            return false;
+        }
+        Position start = dialect.applied(session);
+        Position end = dialect.applied(primary);
+        connect(session, dialect.autoPosition());
+        return awaitStreaming(session, start, end);
+    }
+
+    /**
+     * The primary may refuse a position after the login, so only a new transaction shows success.
+     */
+    private boolean awaitStreaming(Session session, Position start, Position end)
+            throws IOException, InterruptedException {
+        Poll poll = new Poll(Session.TIMEOUT);
+        while (true) {
+            ReplicaStatus status = dialect.status(session);
+            if (status.isPositionRefused()) {
+                return false;
+            }
+            if (status.isReceiving()
+                    && (start.includes(end) || !start.includes(dialect.received(session)))) {
+                return true;
+            }
+            poll.pauseOrFail(
+                    "cannot receive the log of %s (error %s)"
+                            .formatted(upstream, status.get("Last_IO_Errno")));
+            retryRefusedLogin(session, status);
+        }
+    }
+
+    /**
+     * The primary creates a voter's account a moment after the commit, and the server retries only
+     * each second.
+     */
+    private void retryRefusedLogin(Session session, ReplicaStatus status) throws IOException {
+        if (!status.isReceiving()
+                && status.isApplying()
+                && !status.get("Last_IO_Errno").equals("0")) {
+            session.execute(
+                    dialect.spell("STOP REPLICA IO_THREAD"),
+                    dialect.spell("START REPLICA IO_THREAD"));
+        }
+    }
+
+    /**
+     * Releases the primary's commits that wait for transactions which this replica has already. A
+     * connection by GTID skips them without an acknowledgement, and they block all later ones. A
+     * connection by file and offset acknowledges its starting point.
+     *
+     * @return false if a transaction cannot be applied
+     */
+    private boolean acknowledgeReceived(Session session, Session primary)
+            throws IOException, InterruptedException {
+        SemiSync semiSync = new SemiSync(instance);
+        Optional<String> position =
+                semiSync.hasWaitingCommit(primary)
+                        ? dialect.appliedFilePosition(session, primary)
+                        : Optional.empty();
+        if (position.isEmpty()) {
+            return true;
+        }
+        String acknowledged = semiSync.acknowledgedCommits(primary);
+        Poll others = new Poll(OTHER_VOTER_LIMIT);
+        while (others.pause()) {
+            if (!acknowledged.equals(semiSync.acknowledgedCommits(primary))) {
+                return true;
+            }
+        }
+        connect(session, position.get());
+        Poll poll = new Poll(ACKNOWLEDGE_LIMIT);
+        while (acknowledged.equals(semiSync.acknowledgedCommits(primary)) && poll.pause()) {
+            retryRefusedLogin(session, dialect.status(session));
+        }
+        return replica.detach(session, false);
+    }
+
+    private void connect(Session session, String position) throws IOException {
+        String user =
+                step.voter() ? Accounts.voter(instance.environment().node()) : Accounts.REPLICATION;
+        String statement =
+                dialect.spell(
+                        "CHANGE REPLICATION SOURCE TO SOURCE_HOST = %s, SOURCE_PORT = %d, SOURCE_USER = %s, SOURCE_PASSWORD = %s,"
+                                + " SOURCE_SSL = 1, SOURCE_CONNECT_RETRY = 1, SOURCE_HEARTBEAT_PERIOD = 1, %s");
+        session.execute(
+                statement.formatted(
+                        Session.literal(upstream.address()),
+                        upstream.port(),
+                        Session.literal(user),
+                        Session.literal(upstream.password()),
+                        position),
+                "SET GLOBAL relay_log_purge = ON",
+                dialect.spell("START REPLICA"));
+    }
+}

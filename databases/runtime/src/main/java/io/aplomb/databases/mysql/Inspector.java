@@ -1,0 +1,192 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.Inspection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The inspection of a node before a setup or an adoption. For one use. */
+final class Inspector {
+    private static final Pattern VERSION = Pattern.compile("Ver (\\d+)\\.(\\d+)");
+    private static final Pattern FILTER =
+            Pattern.compile("(binlog|replicate)-(wild-)?(do|ignore|rewrite)-(db|table)");
+    private static final List<String> EXTERNAL_FILES =
+            List.of(
+                    "innodb-data-home-dir",
+                    "innodb-log-group-home-dir",
+                    "innodb-undo-directory",
+                    "aria-log-dir-path");
+
+    /** The oldest releases, as 100 times the first number plus the second. */
+    private static final int OLDEST_MARIADB = 1011;
+
+    private static final int OLDEST_MYSQL = 804;
+
+    private final Instance instance;
+    private final Installation installation;
+    private final List<String> errors = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private Inspection.Role role = Inspection.Role.STOPPED;
+    private String identity = "";
+
+    Inspector(Instance instance) {
+        this.instance = instance;
+        this.installation = instance.installation();
+    }
+
+    Inspection inspect() throws IOException, InterruptedException {
+        String version = version();
+        identity = instance.data().read(Marker.IDENTITY);
+        checkFiles();
+        checkGalera();
+        if (instance.find().isPresent()) {
+            try (Session session = instance.connect(Session.TIMEOUT)) {
+                checkServer(session);
+            } catch (IOException failed) {
+                errors.add(
+                        Instance.isAccessDenied(failed)
+                                ? "%s@localhost cannot log in on the Unix socket without a password; give it the plugin unix_socket (MariaDB) or auth_socket (MySQL)"
+                                        .formatted(installation.administrator())
+                                : "cannot query the server on %s: %s"
+                                        .formatted(installation.socket(), failed.getMessage()));
+            }
+        }
+        return new Inspection(
+                version,
+                installation.data().toString(),
+                identity,
+                instance.data().hasUserData(),
+                role,
+                errors,
+                warnings);
+    }
+
+    private String version() throws IOException, InterruptedException {
+        String text =
+                installation
+                        .account()
+                        .run(installation.server().toString(), "--no-defaults", "--version");
+        Matcher version = VERSION.matcher(text);
+        boolean mariadb = instance.dialect() instanceof MariadbDialect;
+        if (!version.find() || text.contains("MariaDB") != mariadb) {
+            throw new IOException(
+                    "%s is not a server of the engine %s: %s"
+                            .formatted(
+                                    installation.server(),
+                                    instance.environment().settings().engine().label(),
+                                    text.strip()));
+        }
+        if (Integer.parseInt(version.group(1)) * 100 + Integer.parseInt(version.group(2))
+                < (mariadb ? OLDEST_MARIADB : OLDEST_MYSQL)) {
+            errors.add("this version is too old; install MariaDB 10.11, MySQL 8.4 or a later one");
+        }
+        return version.group(1) + "." + version.group(2);
+    }
+
+    private void checkFiles() throws IOException {
+        Path data = installation.data();
+        if (Files.isSymbolicLink(data)
+                || (Files.exists(data)
+                        && !Files.getAttribute(data, "unix:dev")
+                                .equals(
+                                        Files.getAttribute(
+                                                Objects.requireNonNull(data.getParent()),
+                                                "unix:dev")))) {
+            errors.add(
+                    "%s is a mount point or a link, so a clone cannot replace it; use a plain directory"
+                            .formatted(data));
+        }
+        for (String option : new TreeSet<>(installation.configured().keySet())) {
+            if (FILTER.matcher(option).matches()) {
+                errors.add(filtered(option.replace('-', '_')));
+            } else if (EXTERNAL_FILES.contains(option)) {
+                errors.add(
+                        "%s keeps data where a clone cannot replace it; remove the option"
+                                .formatted(option.replace('-', '_')));
+            }
+        }
+    }
+
+    private static String filtered(String option) {
+        return "%s leaves writes out of replication, and a failover would lose them; remove it and restart the server"
+                .formatted(option);
+    }
+
+    private void checkGalera() {
+        Optional<String> cluster = installation.option("wsrep-cluster-address");
+        if (cluster.isEmpty()) {
+            return;
+        }
+        errors.add(
+                "the server is configured for Galera, which this engine cannot manage; remove the wsrep options");
+        Environment environment = instance.environment();
+        List<String> known =
+                environment.set().members().stream()
+                        .map(each -> environment.address(each.node()))
+                        .toList();
+        List<String> listed =
+                Pattern.compile("\\d+(\\.\\d+){3}")
+                        .matcher(cluster.get())
+                        .results()
+                        .map(each -> each.group())
+                        .toList();
+        if (listed.size() == 2) {
+            warnings.add(
+                    "a Galera cluster of two nodes stops when either fails, unless it has an arbitrator");
+        }
+        Stream.concat(listed.stream(), installation.option("wsrep-node-address").stream())
+                .distinct()
+                .filter(each -> !known.contains(each))
+                .forEach(
+                        each ->
+                                warnings.add(
+                                        "the wsrep options name %s, which is none of the nodes' addresses %s"
+                                                .formatted(each, known)));
+    }
+
+    /** The server ID of the primary identifies a set that was made by hand. */
+    private void checkServer(Session session) throws IOException {
+        ReplicaStatus status = instance.dialect().status(session);
+        role = status.isConfigured() ? Inspection.Role.REPLICA : Inspection.Role.PRIMARY;
+        identity =
+                "server-id "
+                        + (status.isConfigured()
+                                ? status.get("Source_Server_Id")
+                                : session.text("@@server_id"));
+        if (status.isConfigured() && !status.isReceiving()) {
+            warnings.add(
+                    "the replica does not receive the log from %s:%s; check that address: %s"
+                            .formatted(
+                                    status.get("Source_Host"),
+                                    status.get("Source_Port"),
+                                    status.get("Last_IO_Error")));
+        }
+        if (status.hasApplierFailed()) {
+            warnings.add(status.problem());
+        }
+        Session.Row log =
+                session.row(
+                        instance.dialect() instanceof MysqlDialect
+                                ? "SHOW BINARY LOG STATUS"
+                                : "SHOW MASTER STATUS");
+        for (String column : List.of("Binlog_Do_DB", "Binlog_Ignore_DB")) {
+            String error = filtered(column.toLowerCase(Locale.ROOT));
+            if (!log.get(column).isEmpty() && !errors.contains(error)) {
+                errors.add(error);
+            }
+        }
+        instance.dialect().diagnose(session, errors, warnings);
+        warnings.add("the server will be restarted once, and Aplomb will start it from then on");
+    }
+}

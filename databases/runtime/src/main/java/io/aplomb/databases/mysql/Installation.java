@@ -1,0 +1,151 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.Environment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The programs, the option files and the paths of the local server. Immutable.
+ *
+ * @param defaults the first argument of the server, which selects its option files; empty for the
+ *     system's
+ * @param configured the server's options in those files, with hyphens in their names
+ */
+record Installation(
+        Account account,
+        List<Path> directories,
+        Path server,
+        List<String> defaults,
+        Map<String, String> configured,
+        Path data) {
+    private static final Path PACKAGE_DATA = Path.of("/var/lib/mysql");
+    private static final String NO_DEFAULTS = "--no-defaults";
+
+    /**
+     * Locates the server. The system's option files apply only to the data directory that they
+     * name.
+     *
+     * @throws IOException if it is not installed
+     */
+    static Installation find(Environment environment) throws IOException, InterruptedException {
+        List<Path> directories =
+                environment
+                        .path(Option.PROGRAM_DIRECTORY)
+                        .map(List::of)
+                        .orElse(
+                                Stream.of("/usr/sbin", "/usr/bin", "/usr/libexec")
+                                        .map(Path::of)
+                                        .toList());
+        Path server =
+                program(
+                        directories,
+                        environment.settings().engine() == Engine.MYSQL ? "mysqld" : "mariadbd");
+        Account account = Account.of("mysql");
+        List<String> defaults =
+                environment.path(Option.CONFIGURATION_FILE).stream()
+                        .map(file -> "--defaults-file=" + file)
+                        .toList();
+        Map<String, String> configured = options(account, server, defaults);
+        Path usual = Path.of(configured.getOrDefault("datadir", PACKAGE_DATA.toString()));
+        Path data = environment.path(Option.DATA_DIRECTORY).orElse(usual);
+        return defaults.isEmpty() && !data.equals(usual)
+                ? new Installation(
+                        account, directories, server, List.of(NO_DEFAULTS), Map.of(), data)
+                : new Installation(account, directories, server, defaults, configured, data);
+    }
+
+    private static Map<String, String> options(Account account, Path server, List<String> defaults)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(server.toString()));
+        command.addAll(defaults);
+        command.add("--print-defaults");
+        Map<String, String> options = new HashMap<>();
+        Matcher option =
+                Pattern.compile("\\s--(?:loose[-_])?([\\w-]+)(?:=(\\S*))?")
+                        .matcher(account.run(command.toArray(String[]::new)));
+        while (option.find()) {
+            options.put(
+                    option.group(1).replace('_', '-'),
+                    Objects.requireNonNullElse(option.group(2), ""));
+        }
+        return Map.copyOf(options);
+    }
+
+    private static Path program(List<Path> directories, String name) throws IOException {
+        return directories.stream()
+                .map(each -> each.resolve(name))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "%s is not in %s; install it, or set program-directory"
+                                                .formatted(name, directories)));
+    }
+
+    String program(String name) throws IOException {
+        return program(directories, name).toString();
+    }
+
+    /** Returns the value of an option in the option files, unless it is absent or empty. */
+    Optional<String> option(String name) {
+        return Optional.ofNullable(configured.get(name)).filter(value -> !value.isEmpty());
+    }
+
+    /**
+     * Returns the beginning of a command that starts the server, in a list that can be extended.
+     */
+    List<String> serverCommand() {
+        List<String> command = new ArrayList<>(List.of(server.toString()));
+        command.addAll(defaults);
+        if (defaults.contains(NO_DEFAULTS)) {
+            command.addAll(List.of("--skip-name-resolve", "--character-set-server=utf8mb4"));
+        }
+        return command;
+    }
+
+    /** Returns whether this is the server that the package's service starts. */
+    boolean isSystemService() {
+        return defaults.isEmpty();
+    }
+
+    /** Returns the server's account that the daemon uses, which is named like its own. */
+    String administrator() {
+        return account.switched() ? "root" : account.name();
+    }
+
+    Path socket() {
+        return data.resolve(option("socket").orElse("mysqld.sock"));
+    }
+
+    Path pidFile() {
+        return data.resolve(option("pid-file").orElse("mysqld.pid"));
+    }
+
+    /** Returns the path of the binary logs, without their numbers. */
+    Path binaryLog() {
+        return data.resolve(option("log-bin").orElse("binlog").replaceFirst("\\.[^./]*$", ""));
+    }
+
+    Path binaryLogIndex() {
+        return data.resolve(option("log-bin-index").orElse(binaryLog() + ".index"));
+    }
+
+    /** Returns a path beside the data directory. */
+    Path sibling(String suffix) {
+        return data.resolveSibling(data.getFileName() + "." + suffix);
+    }
+}

@@ -1,0 +1,356 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.Poll;
+import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.security.Pem;
+import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.ProcessStatus;
+import io.aplomb.linux.ProcessTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.security.cert.CertificateEncodingException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The process of the local server, and the daemon's session on it. {@link #tryKill} and {@link
+ * #connect} are thread-safe.
+ */
+final class Instance {
+    /** The limit of work whose duration depends on the amount of data. */
+    static final Duration LONG_LIMIT = Duration.ofDays(7);
+
+    static final String RELAY_LOG = "aplomb-relay";
+
+    private static final Set<String> PROCESS_NAMES = Set.of("mariadbd", "mysqld");
+    private static final Duration SHUTDOWN_LIMIT = Duration.ofMinutes(1);
+    private static final int ACCESS_DENIED = 1045;
+    private static final int ACCESS_DENIED_WITHOUT_PASSWORD = 1698;
+    private static final int MAX_LOG_FILE_MIB = 64;
+    private static final int LOG_FILES = 4;
+
+    private final Environment environment;
+    private final Installation installation;
+    private final Dialect dialect;
+    private final DataDirectory data;
+    private @Nullable Session session;
+
+    Instance(Environment environment, Installation installation) {
+        this.environment = environment;
+        this.installation = installation;
+        this.data = new DataDirectory(installation.account(), installation.data());
+        this.dialect =
+                environment.settings().engine() == Engine.MYSQL
+                        ? new MysqlDialect(installation, data)
+                        : new MariadbDialect(installation, data);
+    }
+
+    Environment environment() {
+        return environment;
+    }
+
+    Installation installation() {
+        return installation;
+    }
+
+    Dialect dialect() {
+        return dialect;
+    }
+
+    DataDirectory data() {
+        return data;
+    }
+
+    /** Returns whether the data is this set's. */
+    boolean isMember() throws IOException {
+        return !environment.identity().isEmpty()
+                && data.isInitialized()
+                && data.read(Marker.IDENTITY).equals(environment.identity());
+    }
+
+    void requireMember() throws IOException {
+        if (!isMember()) {
+            throw new IOException(
+                    "%s does not hold the data of this set; to replace it: aplomb db clone"
+                            .formatted(data.path()));
+        }
+    }
+
+    /** Returns the server that runs in the data directory, whoever has started it. */
+    Optional<ProcessStatus> find() throws IOException {
+        return ProcessTable.pids().stream()
+                .flatMap(pid -> ProcessTable.running(pid).stream())
+                .filter(each -> runsIn(each, data.path()))
+                .findFirst();
+    }
+
+    /**
+     * Returns whether the server is running. One with this set's data is put under the watchdog.
+     */
+    boolean isRunning() throws IOException {
+        if (environment.processes().isRunning()) {
+            return true;
+        }
+        Optional<ProcessStatus> found = find();
+        if (found.isPresent() && isMember()) {
+            environment.processes().adopt(found.get().pid());
+        }
+        return found.isPresent();
+    }
+
+    /** A server changes to its data directory. Seeing that needs CAP_SYS_PTRACE. */
+    private boolean runsIn(ProcessStatus process, Path directory) {
+        if (!PROCESS_NAMES.contains(process.name()) || !Files.isDirectory(directory)) {
+            return false;
+        }
+        try {
+            return Files.isSameFile(Path.of("/proc/" + process.pid() + "/cwd"), directory);
+        } catch (IOException _) {
+            return isInPidFile(
+                    process,
+                    directory.equals(data.path())
+                            ? installation.pidFile()
+                            : directory.resolve("mysqld.pid"));
+        }
+    }
+
+    private static boolean isInPidFile(ProcessStatus process, Path file) {
+        try {
+            return DataDirectory.text(file).strip().equals(Integer.toString(process.pid()));
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    Session connect(Duration limit) throws IOException {
+        return Session.local(installation.socket(), installation.administrator(), limit);
+    }
+
+    /**
+     * Returns the connection that is kept open, so that the daemon has one when clients use up the
+     * rest.
+     */
+    Session session() throws IOException {
+        Session current = session;
+        if (current == null || current.isClosed()) {
+            current = connect(Session.TIMEOUT);
+            session = current;
+        }
+        return current;
+    }
+
+    void disconnect() {
+        if (session != null) {
+            session.close();
+            session = null;
+        }
+    }
+
+    /** Returns whether the running server has the options of {@link #start}. */
+    boolean hasOwnOptions() throws IOException {
+        return session().text("@@relay_log").equals(RELAY_LOG);
+    }
+
+    /** Starts the server if necessary, and returns the session once it has recovered. */
+    Session ensureRunning() throws IOException, InterruptedException {
+        if (!isRunning()) {
+            start(List.of());
+        }
+        Session ready = await(this::session);
+        dialect.started(ready);
+        return ready;
+    }
+
+    /** Starts the server read-only and detached, and waits until it accepts connections. */
+    void start(List<String> additionalOptions) throws IOException, InterruptedException {
+        disconnect();
+        disableService();
+        createSocketDirectory();
+        List<String> command = installation.serverCommand();
+        command.addAll(dialect.commonOptions());
+        command.addAll(dialect.replicationOptions());
+        command.addAll(localOptions());
+        command.addAll(replicationOptions());
+        command.addAll(tlsOptions());
+        command.addAll(additionalOptions);
+        environment.processes().start(installation.account(), command);
+        Session _ = await(this::session);
+    }
+
+    private List<String> localOptions() {
+        Settings settings = environment.settings();
+        boolean everywhere = settings.text(Option.LISTEN).equals("all");
+        return List.of(
+                "--datadir=" + data.path(),
+                "--socket=" + installation.socket(),
+                "--pid-file=" + installation.pidFile(),
+                "--port=" + settings.port(),
+                "--bind-address=" + (everywhere ? "*" : environment.address(environment.node())),
+                "--skip-networking=OFF",
+                "--report-host=" + environment.node(),
+                "--server-id=" + new SecureRandom().nextInt(1, Integer.MAX_VALUE),
+                "--log-bin=" + installation.binaryLog(),
+                "--relay-log=" + RELAY_LOG,
+                "--relay-log-index=" + RELAY_LOG + ".index",
+                "--max-binlog-size=%dM"
+                        .formatted(
+                                Math.clamp(
+                                        settings.number(Option.MAX_RETAINED_LOG) / LOG_FILES,
+                                        1,
+                                        MAX_LOG_FILE_MIB)));
+    }
+
+    private List<String> replicationOptions() {
+        return Stream.of(
+                        "--read-only=ON",
+                        "--skip-replica-start",
+                        "--event-scheduler=OFF",
+                        "--log-replica-updates=ON",
+                        "--binlog-format=ROW",
+                        "--sync-binlog=1",
+                        "--innodb-flush-log-at-trx-commit=1",
+                        // An acknowledged transaction may be in the relay log only.
+                        "--sync-relay-log=1",
+                        "--relay-log-recovery=OFF",
+                        "--replica-net-timeout=4",
+                        "--rpl-semi-sync-source-enabled=OFF",
+                        "--rpl-semi-sync-replica-enabled=OFF",
+                        // A balancer's TCP checks count as connection errors.
+                        "--max-connect-errors=4294967295")
+                .map(dialect::spell)
+                .toList();
+    }
+
+    private List<String> tlsOptions() throws IOException, InterruptedException {
+        HostIdentity identity = environment.certificate();
+        Path file = data.path().resolve("aplomb-tls.pem");
+        if (installation.option("ssl-cert").isPresent()) {
+            return List.of();
+        }
+        try {
+            installation
+                    .account()
+                    .write(file, Pem.of(identity.key()) + Pem.of(identity.certificate()));
+        } catch (CertificateEncodingException failed) {
+            throw new IOException(failed.getMessage(), failed);
+        }
+        return List.of("--ssl-cert=" + file, "--ssl-key=" + file);
+    }
+
+    private void createSocketDirectory() throws IOException {
+        for (Path file : List.of(installation.socket(), installation.pidFile())) {
+            Path directory = Objects.requireNonNull(file.getParent());
+            if (!Files.exists(directory)) {
+                installation.account().own(Files.createDirectories(directory));
+            }
+        }
+    }
+
+    /** Keeps systemd from starting the package's service at the next boot. */
+    private void disableService() throws IOException, InterruptedException {
+        if (installation.isSystemService()
+                && installation.account().switched()
+                && Files.isDirectory(Path.of("/run/systemd/system"))) {
+            for (String unit : List.of("mariadb.service", "mysql.service", "mysqld.service")) {
+                if (systemctl("is-enabled", unit) && !systemctl("disable", unit)) {
+                    throw new IOException("cannot disable " + unit);
+                }
+            }
+        }
+    }
+
+    private static boolean systemctl(String verb, String unit)
+            throws IOException, InterruptedException {
+        return new ProcessRunner(List.of("systemctl", verb, unit))
+                        .run(SHUTDOWN_LIMIT.toSeconds(), TimeUnit.SECONDS)
+                        .status()
+                == 0;
+    }
+
+    /** A way to connect to a server. */
+    interface Connector {
+        Session connect() throws IOException;
+    }
+
+    /** Waits for a server that is starting. Crash recovery may take any time. */
+    Session await(Connector connector) throws IOException, InterruptedException {
+        Poll poll = new Poll(LONG_LIMIT);
+        while (true) {
+            try {
+                return connector.connect();
+            } catch (IOException failed) {
+                if (isAccessDenied(failed)) {
+                    throw failed;
+                }
+                if (!isRunning()) {
+                    throw new IOException("the server has exited: " + lastError(), failed);
+                }
+                environment.progress(
+                        "starting or recovering for %d s".formatted(poll.elapsed().toSeconds()));
+                poll.pauseOrFail("the server does not start");
+            }
+        }
+    }
+
+    static boolean isAccessDenied(IOException failure) {
+        int number = Session.errorNumber(failure);
+        return number == ACCESS_DENIED || number == ACCESS_DENIED_WITHOUT_PASSWORD;
+    }
+
+    private String lastError() {
+        return environment.processes().logTail().reversed().stream()
+                .filter(line -> line.contains("[ERROR]") && !line.contains("Aborting"))
+                .map(line -> line.substring(line.indexOf("[ERROR]")))
+                .findFirst()
+                .orElse(
+                        "see "
+                                + installation
+                                        .option("log-error")
+                                        .orElse(environment.processes().log().toString()));
+    }
+
+    /** Shuts down a server on which no commit is waiting, and kills one that takes too long. */
+    void shutDown() throws IOException, InterruptedException {
+        disconnect();
+        Optional<ProcessStatus> found = find();
+        found.ifPresent(process -> environment.processes().adopt(process.pid()));
+        environment.processes().signal(ChildProcess.SIGTERM);
+        if (!environment.processes().awaitExit(SHUTDOWN_LIMIT)) {
+            kill();
+        }
+    }
+
+    /** Kills the server, and a temporary one that an interrupted clone has left. */
+    void kill() throws IOException, InterruptedException {
+        Poll poll = new Poll(SHUTDOWN_LIMIT);
+        while (!tryKill()) {
+            poll.pauseOrFail("the server does not exit after SIGKILL");
+        }
+    }
+
+    /** Kills them, and returns whether they have exited within a moment. */
+    boolean tryKill() throws IOException, InterruptedException {
+        Path scratch = scratch().data();
+        return environment
+                .processes()
+                .kill(each -> runsIn(each, data.path()) || runsIn(each, scratch));
+    }
+
+    ScratchServer scratch() {
+        return new ScratchServer(installation, installation.sibling("clone").resolve("data"));
+    }
+}

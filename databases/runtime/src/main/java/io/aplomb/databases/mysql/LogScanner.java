@@ -1,0 +1,119 @@
+package io.aplomb.databases.mysql;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A reader of the complete transactions in MariaDB's binary logs or relay logs. The format is in
+ * the MariaDB manual, under "Replication Protocol". Not thread-safe.
+ */
+final class LogScanner {
+    private static final int MAGIC_BYTES = 4;
+    private static final int HEADER_BYTES = 19;
+    private static final int TYPE_OFFSET = 4;
+    private static final int SERVER_OFFSET = 5;
+    private static final int SIZE_OFFSET = 9;
+    private static final int DOMAIN_OFFSET = 8;
+    private static final int FLAGS_OFFSET = 12;
+    private static final int STANDALONE_FLAG = 1;
+    private static final int QUERY = 2;
+    private static final int XID = 16;
+    private static final int XA_PREPARE = 38;
+    private static final int GTID = 162;
+    private static final int QUERY_COMPRESSED = 165;
+
+    /** Only the end of a longer event is read. */
+    private static final int MAX_BODY_BYTES = 4096;
+
+    /** The end of a query event that ends a transaction, with or without a checksum. */
+    private static final Pattern LAST_QUERY = Pattern.compile("(?s)\0(COMMIT|ROLLBACK)(.{4})?\\z");
+
+    private final Consumer<Transaction> consumer;
+    private @Nullable Transaction open;
+    private boolean standalone;
+
+    /** A transaction, and the place at which it begins. */
+    record Transaction(Gtid gtid, Path file, long offset) {}
+
+    private LogScanner(Consumer<Transaction> consumer) {
+        this.consumer = consumer;
+    }
+
+    /**
+     * Passes on the complete transactions of consecutive files. One may span several relay logs.
+     */
+    static void scan(List<Path> files, Consumer<Transaction> consumer) throws IOException {
+        LogScanner scanner = new LogScanner(consumer);
+        for (Path file : files) {
+            try (InputStream in =
+                    new BufferedInputStream(
+                            Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS))) {
+                scanner.read(file, in);
+            } catch (EOFException | NoSuchFileException _) {
+                // The file ends here, or the server has removed it after applying it.
+            }
+        }
+    }
+
+    private void read(Path file, InputStream in) throws IOException {
+        in.skipNBytes(MAGIC_BYTES);
+        long offset = MAGIC_BYTES;
+        while (true) {
+            ByteBuffer header = bytes(in, HEADER_BYTES);
+            long length = Integer.toUnsignedLong(header.getInt(SIZE_OFFSET)) - HEADER_BYTES;
+            if (length < 0) {
+                return;
+            }
+            int kept = (int) Math.min(length, MAX_BODY_BYTES);
+            in.skipNBytes(length - kept);
+            accept(header, bytes(in, kept), file, offset);
+            offset += HEADER_BYTES + length;
+        }
+    }
+
+    private void accept(ByteBuffer header, ByteBuffer body, Path file, long offset) {
+        int type = Byte.toUnsignedInt(header.get(TYPE_OFFSET));
+        Transaction current = open;
+        if (type == GTID && body.limit() > FLAGS_OFFSET) {
+            long domain = Integer.toUnsignedLong(body.getInt(DOMAIN_OFFSET));
+            long server = Integer.toUnsignedLong(header.getInt(SERVER_OFFSET));
+            open = new Transaction(new Gtid(domain, server, body.getLong(0)), file, offset);
+            standalone = (body.get(FLAGS_OFFSET) & STANDALONE_FLAG) != 0;
+        } else if (current != null && endsTransaction(type, body)) {
+            consumer.accept(current);
+            open = null;
+        }
+    }
+
+    private boolean endsTransaction(int type, ByteBuffer body) {
+        return switch (type) {
+            case XID, XA_PREPARE -> true;
+            case QUERY_COMPRESSED -> standalone;
+            case QUERY ->
+                    standalone
+                            || LAST_QUERY.matcher(StandardCharsets.ISO_8859_1.decode(body)).find();
+            default -> false;
+        };
+    }
+
+    private static ByteBuffer bytes(InputStream in, int count) throws IOException {
+        byte[] bytes = in.readNBytes(count);
+        if (bytes.length < count) {
+            throw new EOFException();
+        }
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    }
+}

@@ -1,0 +1,344 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.mysql.LogScanner.Transaction;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** MariaDB 10.11 and later. Thread-safe. */
+record MariadbDialect(Installation installation, DataDirectory data) implements Dialect {
+    private static final String NONTRANSACTIONAL_TABLES =
+            """
+            SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.tables
+            WHERE engine <> 'InnoDB'
+            AND table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') LIMIT 5
+            """;
+
+    @Override
+    public String spell(String text) {
+        return text.replace("REPLICATION SOURCE", "MASTER")
+                .replace("SHOW REPLICAS", "SHOW SLAVE HOSTS")
+                .replace("SOURCE", "MASTER")
+                .replace("Source", "Master")
+                .replace("source", "master")
+                .replace("REPLICA", "SLAVE")
+                .replace("Replica", "Slave")
+                .replace("replica", "slave");
+    }
+
+    @Override
+    public List<String> commonOptions() {
+        return List.of();
+    }
+
+    @Override
+    public List<String> replicationOptions() {
+        return List.of(
+                "--gtid-strict-mode=ON",
+                "--rpl-semi-sync-master-wait-no-slave=ON",
+                // Otherwise STOP SLAVE connects to the primary, and waits for one that is down.
+                "--rpl-semi-sync-slave-kill-conn-timeout=1");
+    }
+
+    @Override
+    public List<String> truncationOptions() {
+        return List.of("--rpl-semi-sync-slave-enabled=ON", "--init-rpl-role=SLAVE");
+    }
+
+    @Override
+    public void createSystemTables(Path directory) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(installation.program("mariadb-install-db")));
+        command.addAll(installation.defaults());
+        command.addAll(
+                List.of(
+                        "--datadir=" + directory,
+                        "--skip-test-db",
+                        "--skip-name-resolve",
+                        "--skip-log-bin",
+                        "--auth-root-socket-user=" + installation.account().name()));
+        String _ = installation.account().run(command, Map.of(), "", Instance.LONG_LIMIT);
+    }
+
+    @Override
+    public String identifiedBy(String password) {
+        byte[] hash =
+                Accounts.digest(
+                        "SHA-1",
+                        Accounts.digest("SHA-1", password.getBytes(StandardCharsets.UTF_8)));
+        return "IDENTIFIED BY PASSWORD '*" + HexFormat.of().withUpperCase().formatHex(hash) + "'";
+    }
+
+    @Override
+    public String replicationPrivileges() {
+        return "REPLICATION SLAVE, BINLOG MONITOR, SLAVE MONITOR, SELECT, SHOW VIEW, TRIGGER, EVENT, LOCK TABLES, RELOAD";
+    }
+
+    @Override
+    public String forbidWrites() {
+        return "SET GLOBAL read_only = ON";
+    }
+
+    @Override
+    public void allowAdministrator(Session session) {
+        // read_only does not apply to the administrator.
+    }
+
+    @Override
+    public String autoPosition() {
+        return "MASTER_USE_GTID = slave_pos, MASTER_SSL_VERIFY_SERVER_CERT = 0";
+    }
+
+    @Override
+    public Position applied(Session session) throws IOException {
+        return Gtid.position(appliedGtids(session));
+    }
+
+    private static List<Gtid> appliedGtids(Session session) throws IOException {
+        return Gtid.latest(
+                Gtid.parse(session.text("CONCAT(@@gtid_binlog_pos, ',', @@gtid_slave_pos)")));
+    }
+
+    @Override
+    public Position received(Session session) throws IOException {
+        List<Gtid> all = new ArrayList<>(appliedGtids(session));
+        all.addAll(Gtid.parse(status(session).get("Gtid_IO_Pos")));
+        return Gtid.position(all);
+    }
+
+    /**
+     * With GTIDs, a replica discards its relay log when it starts with both threads stopped. It is
+     * therefore given the file and offset of the first transaction that it has not applied.
+     */
+    @Override
+    public Position applyRelayLog(Session session) throws IOException {
+        ReplicaStatus status = status(session);
+        if (status.isApplying() && !status.get("Using_Gtid").equals("No")) {
+            return received(session);
+        }
+        session.execute("STOP SLAVE");
+        List<Gtid> applied = appliedGtids(session);
+        List<Transaction> pending = new ArrayList<>();
+        LogScanner.scan(
+                data.logs(Path.of(Instance.RELAY_LOG + ".index")),
+                each -> {
+                    if (each.gtid().isAfter(applied)) {
+                        pending.add(each);
+                    }
+                });
+        if (!pending.isEmpty()) {
+            Transaction first = pending.getFirst();
+            session.execute(
+                    "CHANGE MASTER TO MASTER_USE_GTID = no, RELAY_LOG_FILE = %s, RELAY_LOG_POS = %d"
+                            .formatted(
+                                    Session.literal(String.valueOf(first.file().getFileName())),
+                                    first.offset()),
+                    "START SLAVE SQL_THREAD");
+        }
+        return Gtid.position(
+                Stream.concat(applied.stream(), pending.stream().map(Transaction::gtid)).toList());
+    }
+
+    /** A running applier logs a transaction shortly before it records it as replicated. */
+    @Override
+    public boolean hasErrantTransactions(Session session) throws IOException {
+        boolean applying = status(session).isApplying();
+        Session.Row row =
+                session.row(
+                        "SELECT @@gtid_binlog_pos AS log, @@gtid_slave_pos AS replicated, @@server_id AS id");
+        List<Gtid> replicated = Gtid.parse(row.get("replicated"));
+        return Gtid.parse(row.get("log")).stream()
+                .filter(each -> each.server() == row.number("id") || !applying)
+                .anyMatch(each -> each.isAfter(replicated));
+    }
+
+    @Override
+    public void acceptLog(Session session) throws IOException {
+        session.execute("SET GLOBAL gtid_slave_pos = " + Session.literal(applied(session).text()));
+    }
+
+    @Override
+    public Optional<Divergence> divergence(Optional<Session> local, Session primary)
+            throws IOException {
+        List<Gtid> state = Gtid.parse(primary.text("@@gtid_binlog_state"));
+        List<Gtid> unknown =
+                local.isEmpty()
+                        ? List.of()
+                        : Gtid.parse(local.get().text("@@gtid_binlog_state")).stream()
+                                .filter(each -> !each.isIn(state))
+                                .toList();
+        if (local.isPresent() && unknown.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Path> logs = data.logs(installation.binaryLogIndex());
+        List<Transaction> extra = new ArrayList<>();
+        for (Path log : logs.reversed()) {
+            List<Transaction> found = new ArrayList<>();
+            LogScanner.scan(List.of(log), found::add);
+            extra.addAll(0, found.stream().filter(each -> !each.gtid().isIn(state)).toList());
+            boolean complete = extra.stream().map(Transaction::gtid).toList().containsAll(unknown);
+            if (complete && !found.isEmpty() && found.getFirst().gtid().isIn(state)) {
+                break;
+            }
+        }
+        if (extra.isEmpty()) {
+            return unknown.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Divergence(Gtid.format(unknown), List.of()));
+        }
+        Transaction first = extra.getFirst();
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                installation.program("mariadb-binlog"),
+                                "--no-defaults",
+                                "--verbose",
+                                "--start-position=" + first.offset()));
+        logs.subList(logs.indexOf(first.file()), logs.size())
+                .forEach(each -> command.add(each.toString()));
+        return Optional.of(
+                new Divergence(
+                        first.gtid() + (extra.size() == 1 ? "" : " to " + extra.getLast().gtid()),
+                        command));
+    }
+
+    @Override
+    public void adopt(Session local, Session primary) throws IOException, InterruptedException {
+        ReplicaStatus status = status(local);
+        String position =
+                status.get("Using_Gtid").equals("No")
+                        ? gtidsAt(status, primary)
+                        : local.text("@@gtid_slave_pos");
+        if (position.equals("unknown")) {
+            throw new IOException(
+                    "the primary no longer has the log that this replica needs; clone it");
+        }
+        if (local.holds("@@log_bin")) {
+            local.execute("RESET MASTER");
+        }
+        local.execute("SET GLOBAL gtid_slave_pos = " + Session.literal(position));
+        data.write(Marker.INITIAL_GTIDS, initialState(position, primary));
+    }
+
+    /** Returns the GTID position for the place in the primary's log that a replica has applied. */
+    private static String gtidsAt(ReplicaStatus status, Session primary) throws IOException {
+        return primary.text(
+                "IFNULL(BINLOG_GTID_POS(%s, %d), 'unknown')"
+                        .formatted(
+                                Session.literal(status.get("Relay_Master_Log_File")),
+                                status.row().number("Exec_Master_Log_Pos")));
+    }
+
+    /** Returns the value that the primary's gtid_binlog_state had at a position. */
+    private static String initialState(String position, Session primary) throws IOException {
+        List<Gtid> last = Gtid.parse(position);
+        Stream<Gtid> earlier =
+                Gtid.parse(primary.text("@@gtid_binlog_state")).stream()
+                        .filter(each -> !each.isAfter(last) && !each.isIn(last));
+        return Gtid.format(Stream.concat(earlier, last.stream()).toList());
+    }
+
+    @Override
+    public void started(Session session) throws IOException {
+        if (data.has(Marker.INITIAL_GTIDS)) {
+            session.execute(
+                    "RESET MASTER",
+                    "SET GLOBAL gtid_binlog_state = "
+                            + Session.literal(data.read(Marker.INITIAL_GTIDS)));
+            data.remove(Marker.INITIAL_GTIDS);
+        }
+    }
+
+    @Override
+    public Optional<String> appliedFilePosition(Session local, Session primary) throws IOException {
+
+        ReplicaStatus status = status(local);
+        if (!status.get("Master_Server_Id").equals(primary.text("@@server_id"))
+                || !Set.copyOf(Gtid.parse(gtidsAt(status, primary)))
+                        .equals(Set.copyOf(appliedGtids(local)))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "MASTER_USE_GTID = no, MASTER_LOG_FILE = %s, MASTER_LOG_POS = %d"
+                        .formatted(
+                                Session.literal(status.get("Relay_Master_Log_File")),
+                                status.row().number("Exec_Master_Log_Pos")));
+    }
+
+    @Override
+    public Path copy(Upstream upstream, Session primary, ScratchServer scratch)
+            throws IOException, InterruptedException {
+        String consistency =
+                primary.column(NONTRANSACTIONAL_TABLES).isEmpty()
+                        ? "--single-transaction"
+                        : "--lock-all-tables";
+        String script =
+                """
+                set -o pipefail
+                "$1" --no-defaults --ssl --skip-ssl-verify-server-cert --protocol=tcp --host="$2" --port="$3" --user="$4" "$5" \
+                --all-databases --routines --events --hex-blob --master-data --gtid --max-allowed-packet=1G \
+                | MYSQL_PWD= "$6" --no-defaults --socket="$7" --user="$8" --binary-mode --max-allowed-packet=1G
+                """;
+        List<String> command =
+                List.of(
+                        "bash",
+                        "-c",
+                        script,
+                        "bash",
+                        installation.program("mariadb-dump"),
+                        upstream.address(),
+                        Integer.toString(upstream.port()),
+                        Accounts.REPLICATION,
+                        consistency,
+                        installation.program("mariadb"),
+                        scratch.socket().toString(),
+                        installation.account().name());
+        String _ =
+                installation
+                        .account()
+                        .run(
+                                command,
+                                Map.of("MYSQL_PWD", upstream.password()),
+                                "",
+                                Instance.LONG_LIMIT);
+        try (Session copy = scratch.connect();
+                Session source = upstream.connect()) {
+            copy.execute("RESET SLAVE ALL");
+            new DataDirectory(installation.account(), scratch.data())
+                    .write(
+                            Marker.INITIAL_GTIDS,
+                            initialState(copy.text("@@gtid_slave_pos"), source));
+        }
+        return scratch.data();
+    }
+
+    @Override
+    public void diagnose(Session session, List<String> errors, List<String> warnings)
+            throws IOException {
+        List<String> writers =
+                session.column(
+                        """
+                SELECT grantee FROM information_schema.user_privileges WHERE privilege_type = 'READ_ONLY ADMIN'
+                AND grantee NOT IN ('''root''@''localhost''', '''mysql''@''localhost''')
+                """);
+        if (!writers.isEmpty()) {
+            warnings.add(
+                    "%s can write on a replica despite read_only; run REVOKE READ_ONLY ADMIN ON *.* FROM each"
+                            .formatted(String.join(", ", writers)));
+        }
+        List<String> tables = session.column(NONTRANSACTIONAL_TABLES);
+        if (!tables.isEmpty()) {
+            warnings.add(
+                    "tables such as %s can lose writes in a crash, and make a clone block writes; convert them to InnoDB"
+                            .formatted(String.join(", ", tables)));
+        }
+    }
+}

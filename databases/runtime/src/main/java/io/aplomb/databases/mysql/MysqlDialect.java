@@ -1,0 +1,256 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.mysql.DataDirectory.Marker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** MySQL 8.4 and later. Thread-safe. */
+record MysqlDialect(Installation installation, DataDirectory data) implements Dialect {
+    private static final Pattern INTERVAL = Pattern.compile(":(\\d+)(?:-(\\d+))?(?=[:,]|$)");
+    private static final String ALL_NUMBERS = ":1-" + (Long.MAX_VALUE - 1);
+
+    /** Returns the number of transactions in a GTID set. */
+    static long count(String gtids) {
+        return INTERVAL.matcher(gtids)
+                .results()
+                .mapToLong(
+                        each ->
+                                each.group(2) == null
+                                        ? 1
+                                        : Long.parseLong(each.group(2))
+                                                - Long.parseLong(each.group(1))
+                                                + 1)
+                .sum();
+    }
+
+    @Override
+    public String spell(String text) {
+        return text;
+    }
+
+    @Override
+    public List<String> commonOptions() {
+        return List.of(
+                "--plugin-load-add=auth_socket.so",
+                "--plugin-load-add=mysql_clone.so",
+                "--loose-mysqlx=OFF",
+                // SET PERSIST would override the options with which a replica must start.
+                "--persisted-globals-load=OFF");
+    }
+
+    @Override
+    public List<String> replicationOptions() {
+        return List.of(
+                "--plugin-load-add=semisync_source.so",
+                "--plugin-load-add=semisync_replica.so",
+                "--gtid-mode=ON",
+                "--enforce-gtid-consistency=ON",
+                "--super-read-only=ON");
+    }
+
+    @Override
+    public List<String> truncationOptions() {
+        return List.of();
+    }
+
+    /**
+     * The administrator gets socket authentication at the first start, when the plugin is loaded.
+     */
+    @Override
+    public void createSystemTables(Path directory) throws IOException, InterruptedException {
+        List<String> command = installation.serverCommand();
+        command.addAll(
+                List.of(
+                        "--initialize-insecure",
+                        "--datadir=" + directory,
+                        "--skip-log-bin",
+                        "--innodb-flush-log-at-trx-commit=0"));
+        String _ = installation.account().run(command, Map.of(), "", Instance.LONG_LIMIT);
+        String administrator = Session.literal(installation.administrator()) + "@localhost";
+        Path script = directory.resolve("aplomb-first-start.sql");
+        installation
+                .account()
+                .write(
+                        script,
+                        """
+                CREATE USER IF NOT EXISTS %1$s IDENTIFIED WITH auth_socket;
+                GRANT ALL ON *.* TO %1$s WITH GRANT OPTION;
+                ALTER USER root@localhost IDENTIFIED WITH auth_socket;
+                SHUTDOWN;
+                """
+                                .formatted(administrator));
+        List<String> start = new ScratchServer(installation, directory).command(commonOptions());
+        String _ =
+                installation
+                        .account()
+                        .run(
+                                Stream.concat(start.stream(), Stream.of("--init-file=" + script))
+                                        .toList(),
+                                Map.of(),
+                                "",
+                                Instance.LONG_LIMIT);
+        Files.delete(script);
+    }
+
+    @Override
+    public String identifiedBy(String password) {
+        return "IDENTIFIED BY " + Session.literal(password);
+    }
+
+    @Override
+    public String replicationPrivileges() {
+        return "REPLICATION SLAVE, REPLICATION CLIENT, BACKUP_ADMIN";
+    }
+
+    @Override
+    public String forbidWrites() {
+        return "SET GLOBAL super_read_only = ON";
+    }
+
+    @Override
+    public void allowAdministrator(Session session) throws IOException {
+        session.execute("SET GLOBAL super_read_only = OFF");
+    }
+
+    @Override
+    public String autoPosition() {
+        return "SOURCE_AUTO_POSITION = 1";
+    }
+
+    @Override
+    public Position applied(Session session) throws IOException {
+        return position(session.text("@@global.gtid_executed"));
+    }
+
+    /** The difference from the empty set is the union of the two sets in normal form. */
+    @Override
+    public Position received(Session session) throws IOException {
+        String retrieved = Session.literal(status(session).get("Retrieved_Gtid_Set"));
+        return position(
+                session.text(
+                        "GTID_SUBTRACT(CONCAT(@@global.gtid_executed, ',', %s), '')"
+                                .formatted(retrieved)));
+    }
+
+    private static Position position(String gtids) {
+        String text = gtids.replace("\n", "");
+        return new Position(count(text), text, 0);
+    }
+
+    @Override
+    public Position applyRelayLog(Session session) throws IOException {
+        Position received = received(session);
+        if (!status(session).isApplying() && !applied(session).includes(received)) {
+            session.execute("START REPLICA SQL_THREAD");
+        }
+        return received;
+    }
+
+    @Override
+    public boolean hasErrantTransactions(Session session) throws IOException {
+        String added =
+                "GTID_SUBTRACT(@@global.gtid_executed, %s)"
+                        .formatted(Session.literal(data.read(Marker.VERIFIED_GTIDS)));
+        return session.holds("LOCATE(@@server_uuid, %s) > 0".formatted(added));
+    }
+
+    @Override
+    public void acceptLog(Session session) throws IOException, InterruptedException {
+        if (hasErrantTransactions(session)) {
+            data.write(Marker.VERIFIED_GTIDS, applied(session).text());
+        }
+    }
+
+    /**
+     * The primary's own transactions are left out, because those that wait are not yet in its set.
+     */
+    @Override
+    public Optional<Divergence> divergence(Optional<Session> local, Session primary)
+            throws IOException {
+        String own = Session.literal(applied(local.orElseThrow()).text());
+        String extra =
+                primary.text(
+                                "GTID_SUBTRACT(%s, CONCAT(@@global.gtid_executed, ',', @@server_uuid, '%s'))"
+                                        .formatted(own, ALL_NUMBERS))
+                        .replace("\n", "");
+        if (extra.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                installation.program("mysqlbinlog"),
+                                "--no-defaults",
+                                "--verbose",
+                                "--include-gtids=" + extra));
+        data.logs(installation.binaryLogIndex()).forEach(each -> command.add(each.toString()));
+        return Optional.of(new Divergence(extra, command));
+    }
+
+    @Override
+    public void adopt(Session local, Session primary) {
+        // The inspection has made sure that it has GTIDs.
+    }
+
+    @Override
+    public void started(Session session) throws IOException {
+        if (data.has(Marker.INITIAL_GTIDS)) {
+            session.execute("RESET REPLICA ALL");
+            data.remove(Marker.INITIAL_GTIDS);
+        }
+    }
+
+    @Override
+    public Optional<String> appliedFilePosition(Session local, Session primary) throws IOException {
+        ReplicaStatus status = status(local);
+        String file = status.get("Relay_Source_Log_File");
+        if (file.isEmpty() || !status.get("Source_UUID").equals(primary.text("@@server_uuid"))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "SOURCE_AUTO_POSITION = 0, SOURCE_LOG_FILE = %s, SOURCE_LOG_POS = %d"
+                        .formatted(
+                                Session.literal(file), status.row().number("Exec_Source_Log_Pos")));
+    }
+
+    @Override
+    public Path copy(Upstream upstream, Session primary, ScratchServer scratch)
+            throws IOException, InterruptedException {
+        Path copy = scratch.data().resolveSibling("copy");
+        try (Session session = scratch.connect()) {
+            session.execute(
+                    "SET GLOBAL clone_valid_donor_list = "
+                            + Session.literal(upstream.address() + ":" + upstream.port()),
+                    "CLONE INSTANCE FROM %s@%s:%d IDENTIFIED BY %s DATA DIRECTORY = %s REQUIRE SSL"
+                            .formatted(
+                                    Accounts.REPLICATION,
+                                    Session.literal(upstream.address()),
+                                    upstream.port(),
+                                    Session.literal(upstream.password()),
+                                    Session.literal(copy.toString())));
+        }
+        new DataDirectory(installation.account(), copy).write(Marker.INITIAL_GTIDS, "");
+        return copy;
+    }
+
+    @Override
+    public void diagnose(Session session, List<String> errors, List<String> warnings)
+            throws IOException {
+        if (status(session).isConfigured() && !session.holds("@@gtid_mode = 'ON'")) {
+            errors.add(
+                    "this replica has no GTIDs; set gtid_mode = ON on all servers, or replace it by 'aplomb db setup'");
+        }
+        if (!installation.binaryLog().startsWith(installation.data())) {
+            errors.add(
+                    "a clone cannot replace binary logs outside the data directory; give log_bin a plain name");
+        }
+    }
+}

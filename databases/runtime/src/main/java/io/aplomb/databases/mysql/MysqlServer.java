@@ -1,0 +1,197 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.Inspection;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.UUID;
+
+/** A MariaDB or MySQL server with GTIDs and semi-synchronous replication. */
+public final class MysqlServer implements DatabaseServer {
+    private final Environment environment;
+    private final Instance instance;
+    private final Primary primary;
+    private final Replica replica;
+    private final Probe probe;
+
+    private MysqlServer(Environment environment, Installation installation) {
+        this.environment = environment;
+        this.instance = new Instance(environment, installation);
+        this.primary = new Primary(instance);
+        this.replica = new Replica(instance);
+        this.probe = new Probe(instance);
+    }
+
+    /**
+     * Locates the local server of a set.
+     *
+     * @throws IOException if it is not installed
+     */
+    public static DatabaseServer open(Environment environment)
+            throws IOException, InterruptedException {
+        return new MysqlServer(environment, Installation.find(environment));
+    }
+
+    @Override
+    public Inspection inspect() throws IOException, InterruptedException {
+        return new Inspector(instance).inspect();
+    }
+
+    @Override
+    public String initialize() throws IOException, InterruptedException {
+        DataDirectory data = instance.data();
+        if (data.isEmpty()) {
+            environment.progress("creating the data directory");
+            data.account().createDirectory(data.path());
+            data.account().own(data.path());
+            instance.dialect().createSystemTables(data.path());
+        }
+        if (!data.isInitialized()) {
+            throw new IOException(data.path() + " does not hold the data of a server");
+        }
+        instance.shutDown();
+        Session session = instance.ensureRunning();
+        if (instance.dialect().status(session).isConfigured()) {
+            throw new IOException(data.path() + " holds the data of a replica");
+        }
+        instance.dialect().allowAdministrator(session);
+        Heartbeat.createTable(session);
+        createReplicationAccount(session);
+        createApplication(session);
+        String identity = UUID.randomUUID().toString();
+        data.write(Marker.PRIMARY, "0");
+        data.write(Marker.IDENTITY, identity);
+        return identity;
+    }
+
+    private void createReplicationAccount(Session session) throws IOException {
+        Dialect dialect = instance.dialect();
+        session.execute(
+                "DROP USER IF EXISTS " + Accounts.REPLICATION,
+                "CREATE USER %s %s REQUIRE SSL"
+                        .formatted(
+                                Accounts.REPLICATION,
+                                dialect.identifiedBy(Accounts.password(environment))),
+                "GRANT %s ON *.* TO %s"
+                        .formatted(dialect.replicationPrivileges(), Accounts.REPLICATION),
+                "GRANT SELECT ON aplomb.* TO " + Accounts.REPLICATION);
+    }
+
+    /** An existing user keeps its password, because applications may be using it. */
+    private void createApplication(Session session) throws IOException {
+        Settings settings = environment.settings();
+        String database = settings.text(Option.DATABASE);
+        if (!database.isEmpty()) {
+            String user = Session.literal(settings.user());
+            String password = environment.secret(settings.text(Option.PASSWORD_SECRET));
+            session.execute(
+                    "CREATE DATABASE IF NOT EXISTS `%s`".formatted(database),
+                    "CREATE USER IF NOT EXISTS %s %s"
+                            .formatted(user, instance.dialect().identifiedBy(password)),
+                    "GRANT ALL ON `%s`.* TO %s".formatted(database.replace("_", "\\_"), user));
+        }
+    }
+
+    @Override
+    public Observation observe() {
+        try {
+            if (!instance.isRunning()) {
+                instance.disconnect();
+                return new Observation.Stopped();
+            }
+            Session session = instance.session();
+            return Primary.isWritable(session)
+                    ? primary.observe(session)
+                    : replica.observe(session);
+        } catch (IOException failed) {
+            return new Observation.Unavailable(
+                    Session.errorNumber(failed) > 0
+                            ? "the server refuses the monitor: " + failed.getMessage()
+                            : "the server does not answer");
+        }
+    }
+
+    @Override
+    public Health probe(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
+        return probe.run(hangLimit, replicaLimit);
+    }
+
+    @Override
+    public Position freeze() throws IOException, InterruptedException {
+        return replica.freeze();
+    }
+
+    @Override
+    public void promote(long epoch, Quorum quorum, Position floor)
+            throws IOException, InterruptedException {
+        primary.promote(epoch, quorum, floor);
+    }
+
+    @Override
+    public void setQuorum(Quorum quorum) throws IOException, InterruptedException {
+        primary.setQuorum(quorum);
+    }
+
+    @Override
+    public boolean awaitReplication(Duration limit) throws IOException, InterruptedException {
+        return primary.awaitReplication(limit);
+    }
+
+    @Override
+    public Position handOver(Phase.SwitchingOver switchover)
+            throws IOException, InterruptedException {
+        return primary.handOver(switchover);
+    }
+
+    @Override
+    public void follow(Step.Follow upstream) throws IOException, InterruptedException {
+        new Follower(instance, upstream).run();
+        replica.attached();
+    }
+
+    /**
+     * On SIGTERM, MySQL reports success for the commits that are waiting, so writes must have
+     * ended.
+     */
+    @Override
+    public void stop() throws IOException, InterruptedException {
+        if (!instance.isRunning() || !environment.processes().isRunning()) {
+            return;
+        }
+        try {
+            Session session = instance.session();
+            if (new SemiSync(instance).hasWaitingCommit(session)) {
+                instance.kill();
+            } else {
+                primary.endWrites(session);
+            }
+        } catch (IOException _) {
+            instance.kill();
+        }
+        instance.shutDown();
+    }
+
+    @Override
+    public void kill() throws IOException, InterruptedException {
+        if (!instance.tryKill()) {
+            throw new IOException("the server has not exited yet after SIGKILL");
+        }
+    }
+
+    @Override
+    public void close() {
+        probe.close();
+        primary.close();
+        instance.disconnect();
+    }
+}

@@ -1,0 +1,170 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.DiskSpace;
+import io.aplomb.databases.server.Poll;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The operations that begin and end a server's time as the primary. Not thread-safe. */
+final class Primary implements AutoCloseable {
+    private final Instance instance;
+    private final Dialect dialect;
+    private final SemiSync semiSync;
+    private final Replica replica;
+    private final Heartbeat barrier;
+
+    Primary(Instance instance) {
+        this.instance = instance;
+        this.dialect = instance.dialect();
+        this.semiSync = new SemiSync(instance);
+        this.replica = new Replica(instance);
+        this.barrier = new Heartbeat(instance, Heartbeat.BARRIER_ROW);
+    }
+
+    static boolean isWritable(Session session) throws IOException {
+        return !session.holds("@@global.read_only");
+    }
+
+    Observation observe(Session session) throws IOException {
+        Set<String> attached =
+                session.rows(dialect.spell("SHOW REPLICAS")).stream()
+                        .map(row -> row.get("Host"))
+                        .collect(Collectors.toSet());
+        return new Observation.Primary(
+                replica.dated(session, dialect.applied(session)),
+                semiSync.quorum(session),
+                attached,
+                DiskSpace.of(instance.data().path()).problem());
+    }
+
+    /** See {@link DatabaseServer#promote}. */
+    void promote(long epoch, Quorum quorum, Position floor)
+            throws IOException, InterruptedException {
+        instance.requireMember();
+        Session session = instance.ensureRunning();
+        if (isWritable(session)) {
+            semiSync.change(session, quorum);
+            return;
+        }
+        if (!replica.detach(session, true)) {
+            throw new IOException(dialect.status(session).problem());
+        }
+        Position applied = dialect.applied(session);
+        if (!applied.includes(floor)) {
+            throw new IOException(
+                    "its log ends at %s, before %s".formatted(applied.text(), floor.text()));
+        }
+        instance.data().write(Marker.PRIMARY, Long.toString(epoch));
+        session.execute(
+                dialect.spell("RESET REPLICA ALL"),
+                dialect.spell("SET GLOBAL rpl_semi_sync_replica_enabled = OFF"));
+        dialect.allowAdministrator(session);
+        semiSync.require(session, false);
+        Heartbeat.beginEpoch(session, epoch);
+        semiSync.require(session, quorum.required());
+        semiSync.admit(session, quorum.nodes());
+        allowWrites(session);
+    }
+
+    private void allowWrites(Session session) throws IOException {
+        String usual = dialect instanceof MysqlDialect ? "ON" : "OFF";
+        String events = instance.installation().configured().getOrDefault("event-scheduler", usual);
+        session.execute("SET GLOBAL read_only = OFF");
+        if (events.matches("(?i)|on|1|true")) {
+            session.execute("SET GLOBAL event_scheduler = ON");
+        }
+    }
+
+    void setQuorum(Quorum quorum) throws IOException, InterruptedException {
+        semiSync.change(instance.session(), quorum);
+    }
+
+    /**
+     * See {@link DatabaseServer#awaitReplication}. A commit that began before the call proves
+     * nothing.
+     */
+    boolean awaitReplication(Duration limit) throws IOException, InterruptedException {
+        if (!barrier.await(limit) && barrier.isPending()) {
+            return false;
+        }
+        barrier.begin();
+        return barrier.await(limit) && semiSync.quorum(instance.session()).required();
+    }
+
+    /** See {@link DatabaseServer#handOver}. */
+    Position handOver(Phase.SwitchingOver switchover) throws IOException, InterruptedException {
+        Session session = instance.session();
+        try (Session target = Upstream.of(instance.environment(), switchover.target()).connect()) {
+            session.execute("SET GLOBAL event_scheduler = OFF");
+            drain(session, switchover);
+            endWrites(session);
+            Position end = dialect.applied(session);
+            Poll poll = new Poll(Session.TIMEOUT);
+            while (!dialect.received(target).includes(end)) {
+                poll.pauseOrFail(switchover.target() + " has not received the end of the log");
+            }
+            dialect.acceptLog(session);
+            instance.data().remove(Marker.PRIMARY);
+            return replica.dated(session, end);
+        } catch (IOException failed) {
+            allowWrites(instance.session());
+            throw failed;
+        }
+    }
+
+    /** Closes each session of an application when it is idle outside a transaction. */
+    private void drain(Session session, Phase.SwitchingOver switchover)
+            throws IOException, InterruptedException {
+        Poll poll = new Poll(Duration.ofMillis(switchover.drainMs()));
+        while (true) {
+            List<Clients.Client> open =
+                    Clients.list(session).stream()
+                            .filter(each -> each.isApplication(instance.installation()))
+                            .toList();
+            Set<Long> busy = Clients.inTransaction(session);
+            boolean waits = false;
+            for (Clients.Client each : open) {
+                if (each.isIdle() && !busy.contains(each.id())) {
+                    Clients.kill(session, each);
+                } else {
+                    waits = true;
+                }
+            }
+            if (!waits) {
+                return;
+            }
+            if (!poll.pause()) {
+                if (switchover.cut()) {
+                    return;
+                }
+                throw new IOException(
+                        "transactions were still open after %d ms".formatted(switchover.drainMs()));
+            }
+        }
+    }
+
+    /** Makes the server read-only, which fails if a commit goes on waiting for a replica. */
+    void endWrites(Session session) throws IOException, InterruptedException {
+        for (Clients.Client each : Clients.list(session)) {
+            if (each.isApplication(instance.installation())) {
+                Clients.kill(session, each);
+            }
+        }
+        session.execute("SET GLOBAL event_scheduler = OFF", dialect.forbidWrites());
+        Clients.disconnect(session, Clients.Client::isOrdinary);
+    }
+
+    @Override
+    public void close() {
+        barrier.close();
+    }
+}

@@ -1,0 +1,108 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.DiskSpace;
+import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.Poll;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalInt;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The periodic check of the server, which also removes old binary logs. For one thread. */
+final class Probe implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Probe.class);
+    private static final Duration STEP = Duration.ofMillis(200);
+    private static final int PROBES_PER_PURGE = 10;
+    private static final long MIB = 1 << 20;
+
+    private final Instance instance;
+    private final SemiSync semiSync;
+    private final Heartbeat heartbeat;
+    private long count;
+
+    Probe(Instance instance) {
+        this.instance = instance;
+        this.semiSync = new SemiSync(instance);
+        this.heartbeat = new Heartbeat(instance, Heartbeat.PROBE_ROW);
+    }
+
+    /** See {@link DatabaseServer#probe}. */
+    Health run(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
+        try (Session session = instance.connect(hangLimit)) {
+            Health health =
+                    session.holds("@@global.read_only")
+                            ? Health.ALIVE
+                            : commit(session, hangLimit, replicaLimit);
+            if (health != Health.UNRESPONSIVE && ++count % PROBES_PER_PURGE == 0) {
+                purge();
+            }
+            return health;
+        } catch (IOException failed) {
+            return Session.isTimeout(failed) && hasStarted() ? Health.UNRESPONSIVE : Health.ALIVE;
+        }
+    }
+
+    /**
+     * A server opens its socket before it has recovered, and writes the file of its ID afterwards.
+     */
+    private boolean hasStarted() {
+        try {
+            OptionalInt pid = instance.environment().processes().pid();
+            return pid.isPresent()
+                    && DataDirectory.text(instance.installation().pidFile())
+                            .strip()
+                            .equals(Integer.toString(pid.getAsInt()));
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
+    private Health commit(Session session, Duration hangLimit, Duration replicaLimit)
+            throws IOException, InterruptedException {
+        if (!heartbeat.isPending()) {
+            heartbeat.begin();
+        }
+        Poll poll = new Poll(hangLimit);
+        while (!heartbeat.await(STEP) && heartbeat.isPending()) {
+            boolean expired = poll.elapsed().compareTo(hangLimit) >= 0;
+            if ((expired || poll.elapsed().compareTo(replicaLimit) >= 0)
+                    && semiSync.hasWaitingCommit(session)) {
+                return Health.UNACKNOWLEDGED;
+            }
+            if (expired && heartbeat.isPending()) {
+                return Health.UNRESPONSIVE;
+            }
+        }
+        return DiskSpace.of(instance.data().path()) == DiskSpace.EXHAUSTED
+                ? Health.DISK_FULL
+                : Health.ALIVE;
+    }
+
+    /** It has its own connection, because a waiting commit can delay it, which is not a hang. */
+    private void purge() {
+        long allowedBytes = instance.environment().settings().number(Option.MAX_RETAINED_LOG) * MIB;
+        try (Session session = instance.connect(Duration.ofSeconds(1))) {
+            List<Session.Row> logs = session.rows("SHOW BINARY LOGS");
+            long bytes = 0;
+            for (int i = logs.size() - 1; i > 0; i--) {
+                bytes += logs.get(i).number("File_size");
+                if (bytes >= allowedBytes) {
+                    session.execute(
+                            "PURGE BINARY LOGS TO " + Session.literal(logs.get(i).get("Log_name")));
+                    return;
+                }
+            }
+        } catch (IOException failed) {
+            LOG.debug("cannot remove old binary logs: {}", failed.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        heartbeat.close();
+    }
+}

@@ -1,0 +1,155 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.DiskSpace;
+import io.aplomb.databases.server.Poll;
+import java.io.IOException;
+import java.time.Duration;
+
+/**
+ * The state of a read-only server, and the ways to stop its replication without losing what it has
+ * received. Not thread-safe.
+ */
+final class Replica {
+    private static final String ERRANT =
+            "a client has written on this replica (errant transactions)";
+
+    /**
+     * The time without progress after which readers lose their sessions, because they may hold
+     * locks.
+     */
+    private static final Duration READER_LIMIT = Duration.ofSeconds(1);
+
+    private final Instance instance;
+    private final Dialect dialect;
+    private long lastSequence = -1;
+    private long lastReceivedNs;
+
+    Replica(Instance instance) {
+        this.instance = instance;
+        this.dialect = instance.dialect();
+    }
+
+    Observation observe(Session session) throws IOException {
+        ReplicaStatus status = dialect.status(session);
+        Position received = dated(session, dialect.received(session));
+        boolean errant = hasErrantTransactions(session);
+        String problem = errant ? ERRANT : status.problem();
+        return new Observation.Replica(
+                received,
+                status.isReceiving() && status.isApplying() && !errant && !isStalled(received),
+                Math.max(0, System.currentTimeMillis() - received.lastWriteMs()),
+                problem.isEmpty() ? DiskSpace.of(instance.data().path()).problem() : problem);
+    }
+
+    /**
+     * Returns whether a voter has received no heartbeat for so long that it must be attached again.
+     * After it has reconnected by itself, commits may wait for transactions that it has and does
+     * not acknowledge.
+     */
+    private boolean isStalled(Position received) {
+        if (received.sequence() != lastSequence) {
+            lastSequence = received.sequence();
+            lastReceivedNs = System.nanoTime();
+        }
+        ReplicaSet set = instance.environment().set();
+        return set.settings().blocksWithoutReplica()
+                && set.voters().nodes().contains(instance.environment().node())
+                && System.nanoTime() - lastReceivedNs
+                        > set.settings().duration(Option.REPLICA_TIMEOUT).toNanos();
+    }
+
+    /** Records that the replica has just been attached. */
+    void attached() {
+        lastReceivedNs = System.nanoTime();
+    }
+
+    /** Adds the time of the last heartbeat to a position. */
+    Position dated(Session session, Position position) throws IOException {
+        return new Position(position.sequence(), position.text(), Heartbeat.lastWriteMs(session));
+    }
+
+    private boolean hasErrantTransactions(Session session) throws IOException {
+        return !instance.data().has(Marker.PRIMARY) && dialect.hasErrantTransactions(session);
+    }
+
+    /** See {@link DatabaseServer#freeze}. */
+    Position freeze() throws IOException, InterruptedException {
+        instance.requireMember();
+        killIfWritable();
+        Session session = instance.ensureRunning();
+        stopReceiver(session);
+        if (hasErrantTransactions(session)) {
+            throw new IOException(ERRANT);
+        }
+        ReplicaStatus status = dialect.status(session);
+        Position received = dialect.applyRelayLog(session);
+        if (status.hasApplierFailed() && !awaitApplied(session, received, false)) {
+            throw new IOException(status.problem());
+        }
+        return dated(session, received);
+    }
+
+    /** Kills a member's server that could still report a commit as successful. */
+    void killIfWritable() throws IOException, InterruptedException {
+        if (instance.isRunning()) {
+            Session session = instance.await(instance::session);
+            if (Primary.isWritable(session) || new SemiSync(instance).hasWaitingCommit(session)) {
+                instance.kill();
+            }
+        }
+    }
+
+    /**
+     * Stops receiving, applies everything that was received, and stops the applier.
+     *
+     * @param urgent whether readers that delay it are disconnected
+     * @return false if a transaction cannot be applied
+     */
+    boolean detach(Session session, boolean urgent) throws IOException, InterruptedException {
+        stopReceiver(session);
+        if (!awaitApplied(session, dialect.applyRelayLog(session), urgent)) {
+            return false;
+        }
+        if (dialect.status(session).isConfigured()) {
+            session.execute(dialect.spell("STOP REPLICA"));
+        }
+        return true;
+    }
+
+    private void stopReceiver(Session session) throws IOException {
+        if (dialect.status(session).isConfigured()) {
+            session.execute(dialect.spell("STOP REPLICA IO_THREAD"));
+        }
+    }
+
+    private boolean awaitApplied(Session session, Position target, boolean urgent)
+            throws IOException, InterruptedException {
+        Poll poll = new Poll(Instance.LONG_LIMIT);
+        long last = -1;
+        Duration progressedAt = Duration.ZERO;
+        while (true) {
+            boolean applying = dialect.status(session).isApplying();
+            long applied = dialect.applied(session).sequence();
+            if (applied >= target.sequence() || !applying) {
+                return applied >= target.sequence();
+            }
+            if (applied != last) {
+                last = applied;
+                progressedAt = poll.elapsed();
+            } else if (urgent && poll.elapsed().minus(progressedAt).compareTo(READER_LIMIT) > 0) {
+                Clients.disconnect(session, each -> each.isApplication(instance.installation()));
+            }
+            instance.environment()
+                    .progress(
+                            "applying the relay log: %d transactions left"
+                                    .formatted(target.sequence() - applied));
+            poll.pauseOrFail("the relay log is not applied");
+        }
+    }
+}

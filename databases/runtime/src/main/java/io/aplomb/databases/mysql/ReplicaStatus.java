@@ -1,0 +1,46 @@
+package io.aplomb.databases.mysql;
+
+import java.util.Set;
+
+/** The result of SHOW REPLICA STATUS. Immutable. */
+record ReplicaStatus(Dialect dialect, Session.Row row) {
+    /** The errors with which a primary refuses a position that is purged or not in its history. */
+    private static final Set<Long> POSITION_REFUSED = Set.of(1236L, 13114L);
+
+    /** Returns a column, given its name in MySQL 8.4. */
+    String get(String column) {
+        return row.get(dialect.spell(column));
+    }
+
+    boolean isConfigured() {
+        return !get("Source_Host").isEmpty();
+    }
+
+    boolean isReceiving() {
+        return get("Replica_IO_Running").equals("Yes");
+    }
+
+    boolean isApplying() {
+        return get("Replica_SQL_Running").equals("Yes");
+    }
+
+    boolean isPositionRefused() {
+        return POSITION_REFUSED.contains(row.number("Last_IO_Errno"));
+    }
+
+    boolean hasApplierFailed() {
+        return !isApplying() && row.number("Last_SQL_Errno") != 0;
+    }
+
+    /** Returns why it is not replicating, without the counters in the server's messages. */
+    String problem() {
+        if (hasApplierFailed()) {
+            return "a transaction cannot be applied: " + get("Last_SQL_Error");
+        }
+        if (isReceiving()) {
+            return isApplying() ? "" : "the replication applier is stopped";
+        }
+        long error = row.number("Last_IO_Errno");
+        return error == 0 ? "" : "cannot receive the primary's log (error %d)".formatted(error);
+    }
+}

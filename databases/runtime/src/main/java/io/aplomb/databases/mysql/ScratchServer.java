@@ -1,0 +1,36 @@
+package io.aplomb.databases.mysql;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** A temporary server that has no network and no binary log, and receives a clone. Immutable. */
+record ScratchServer(Installation installation, Path data) {
+    Path socket() {
+        return data.resolve("mysqld.sock");
+    }
+
+    /** Connects as the administrator, with no time limit. */
+    Session connect() throws IOException {
+        return Session.local(socket(), installation.administrator(), Duration.ZERO);
+    }
+
+    List<String> command(List<String> options) {
+        List<String> command = installation.serverCommand();
+        command.addAll(options);
+        command.addAll(
+                List.of(
+                        "--datadir=" + data,
+                        "--socket=" + socket(),
+                        "--pid-file=" + data.resolve("mysqld.pid"),
+                        "--skip-networking",
+                        "--skip-log-bin",
+                        "--read-only=OFF",
+                        "--event-scheduler=OFF",
+                        "--max-allowed-packet=1G",
+                        "--innodb-flush-log-at-trx-commit=0",
+                        "--relay-log=" + Instance.RELAY_LOG));
+        return command;
+    }
+}

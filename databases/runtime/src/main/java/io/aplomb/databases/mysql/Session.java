@@ -1,0 +1,249 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.server.UnixSocketFactory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import javax.net.SocketFactory;
+import org.mariadb.jdbc.Configuration;
+import org.mariadb.jdbc.util.ConfigurableSocketFactory;
+
+/**
+ * A connection to a server. No exception contains the text of a statement, which may have a
+ * password. Not thread-safe.
+ */
+final class Session implements AutoCloseable {
+    /** The time within which a server must answer an ordinary statement. */
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private static final String SOCKET_PROPERTY = "aplombSocket";
+
+    static {
+        // The driver would log each refused connection of a loop that waits for the server.
+        System.setProperty("mariadb.logging.disable", "true");
+    }
+
+    private final Connection connection;
+
+    /** The driver's access to a Unix socket. The driver creates it by reflection. */
+    public static final class LocalSockets extends ConfigurableSocketFactory {
+        private SocketFactory sockets = SocketFactory.getDefault();
+
+        @Override
+        public void setConfiguration(Configuration configuration, String host) {
+            sockets =
+                    new UnixSocketFactory(
+                            configuration.nonMappedOptions().getProperty(SOCKET_PROPERTY));
+        }
+
+        @Override
+        public Socket createSocket() throws IOException {
+            return sockets.createSocket();
+        }
+
+        @Override
+        public Socket createSocket(String host, int port) throws IOException {
+            return sockets.createSocket(host, port);
+        }
+
+        @Override
+        public Socket createSocket(String host, int port, InetAddress local, int localPort)
+                throws IOException {
+            return sockets.createSocket(host, port);
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port) throws IOException {
+            return sockets.createSocket(host, port);
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort)
+                throws IOException {
+            return sockets.createSocket(host, port);
+        }
+    }
+
+    /** One row of a result. A column that is null or absent is empty. */
+    record Row(Map<String, String> columns) {
+        String get(String column) {
+            return columns.getOrDefault(column, "");
+        }
+
+        long number(String column) {
+            return get(column).isEmpty() ? 0 : Long.parseLong(get(column));
+        }
+    }
+
+    private Session(Connection connection) {
+        this.connection = connection;
+    }
+
+    /**
+     * Connects to a local server, which identifies the user by the ID of this process.
+     *
+     * @param limit the time for each answer; zero for no limit
+     */
+    static Session local(Path socket, String user, Duration limit) throws IOException {
+        Properties properties = new Properties();
+        properties.setProperty("socketFactory", LocalSockets.class.getName());
+        properties.setProperty(SOCKET_PROPERTY, socket.toString());
+        return open("127.0.0.1", user, properties, limit);
+    }
+
+    /** Connects to another member with TLS, without verifying its self-signed certificate. */
+    static Session remote(String address, int port, String user, String password)
+            throws IOException {
+        Properties properties = new Properties();
+        properties.setProperty("password", password);
+        properties.setProperty("sslMode", "trust");
+        String host = address.contains(":") ? "[" + address + "]" : address;
+        return open(host + ":" + port, user, properties, TIMEOUT);
+    }
+
+    private static Session open(String host, String user, Properties properties, Duration limit)
+            throws IOException {
+        properties.setProperty("user", user);
+        properties.setProperty(
+                "connectTimeout", Long.toString((limit.isZero() ? TIMEOUT : limit).toMillis()));
+        properties.setProperty("socketTimeout", Long.toString(limit.toMillis()));
+        properties.setProperty("allowLocalInfile", "false");
+        properties.setProperty(
+                "sessionVariables",
+                "sql_mode='NO_BACKSLASH_ESCAPES',wait_timeout=604800,lock_wait_timeout=2,innodb_lock_wait_timeout=2");
+        try {
+            return new Session(
+                    org.mariadb.jdbc.Driver.connect(
+                            Configuration.parse("jdbc:mariadb://" + host + "/", properties)));
+        } catch (SQLException failed) {
+            throw failure(failed);
+        }
+    }
+
+    /** Returns a string as an SQL literal. */
+    static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+
+    /** Returns whether a failure was caused by a server that did not answer in time. */
+    static boolean isTimeout(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof SocketTimeoutException || (cause != null && isTimeout(cause));
+    }
+
+    /** Returns the server's error number for a failure, or a number below 1 if there is none. */
+    static int errorNumber(IOException failure) {
+        return failure.getCause() instanceof SQLException cause ? cause.getErrorCode() : 0;
+    }
+
+    void execute(String... statements) throws IOException {
+        for (String each : statements) {
+            List<Row> _ = rows(each);
+        }
+    }
+
+    /** Executes statements that must not reach the replicas. */
+    void executeUnlogged(String... statements) throws IOException {
+        execute("SET sql_log_bin = 0");
+        try {
+            execute(statements);
+        } finally {
+            execute("SET sql_log_bin = 1");
+        }
+    }
+
+    List<Row> rows(String query) throws IOException {
+        List<Row> rows = new ArrayList<>();
+        try (Statement statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
+            if (statement.execute(query)) {
+                ResultSet result = statement.getResultSet();
+                while (result.next()) {
+                    rows.add(row(result));
+                }
+            }
+            return rows;
+        } catch (SQLException failed) {
+            throw failure(failed);
+        }
+    }
+
+    /** Returns the first row, which has no columns if there is none. */
+    Row row(String query) throws IOException {
+        return rows(query).stream().findFirst().orElse(new Row(Map.of()));
+    }
+
+    /** Returns the values of a query with one column. */
+    List<String> column(String query) throws IOException {
+        return rows(query).stream().flatMap(row -> row.columns().values().stream()).toList();
+    }
+
+    String text(String expression) throws IOException {
+        return row("SELECT (" + expression + ") AS v").get("v");
+    }
+
+    boolean holds(String condition) throws IOException {
+        return text(condition).equals("1");
+    }
+
+    /** Returns the value of a global status variable. */
+    String status(String name) throws IOException {
+        return row("SHOW GLOBAL STATUS LIKE " + literal(name)).get("Value");
+    }
+
+    /** Returns false if the server has closed the connection, or has exited. */
+    boolean answers() {
+        try {
+            return holds("1");
+        } catch (IOException _) {
+            close();
+            return false;
+        }
+    }
+
+    boolean isClosed() {
+        try {
+            return connection.isClosed();
+        } catch (SQLException _) {
+            return true;
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            connection.close();
+        } catch (SQLException _) {
+            // The server has closed it already.
+        }
+    }
+
+    private static Row row(ResultSet result) throws SQLException {
+        Map<String, String> columns = new HashMap<>();
+        for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+            columns.put(
+                    result.getMetaData().getColumnLabel(i),
+                    Objects.requireNonNullElse(result.getString(i), ""));
+        }
+        return new Row(columns);
+    }
+
+    /** Removes the connection's number, which varies, and the excerpt of a syntax error. */
+    private static IOException failure(SQLException cause) {
+        String message = String.valueOf(cause.getMessage());
+        return new IOException(message.replaceAll("(?s)\\(conn=-?\\d+\\) | near '.*", ""), cause);
+    }
+}

@@ -1,0 +1,382 @@
+package io.aplomb.databases.mysql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.model.Voters;
+import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.Health;
+import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.Ports;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The operations of the engine on three real servers, in the order in which a cluster would call
+ * them. Each case begins and ends with a primary and two voters.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.MethodName.class)
+abstract class EngineScenarios {
+    private static final Duration SHORT = Duration.ofMillis(300);
+
+    private final AtomicReference<ReplicaSet> set = new AtomicReference<>();
+
+    /** The primary, and then the replicas. */
+    private final List<TestNode> nodes = new ArrayList<>();
+
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger keys = new AtomicInteger();
+    private long epoch = 1;
+
+    /** Returns the engine and the options that locate it. */
+    abstract Settings settings();
+
+    @BeforeAll
+    void setUp(@TempDir Path directory) throws Exception {
+        Path _ =
+                Files.setPosixFilePermissions(
+                        directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Settings settings =
+                settings()
+                        .with(Option.LISTEN, "cluster")
+                        .with(Option.PORT, Integer.toString(Ports.free()))
+                        .with(Option.DATA_DIRECTORY, directory + "/{node}")
+                        .with(Option.DATABASE, "app")
+                        .with(Option.PASSWORD_SECRET, "app")
+                        .with(Option.MAX_RETAINED_LOG, "1");
+        List<Member> members =
+                Stream.of("n1", "n2", "n3")
+                        .map(
+                                node ->
+                                        new Member(
+                                                node,
+                                                Member.Tags.DEFAULT,
+                                                Member.Status.UNKNOWN,
+                                                Member.Request.NONE))
+                        .toList();
+        ReplicaSet created = ReplicaSet.create(settings, "n1", members);
+        set.set(created);
+        for (Member each : members) {
+            nodes.add(new TestNode(each.node(), set, directory));
+        }
+        assertThat(primary().server().inspect().errors()).isEmpty();
+        set.set(created.withIdentity(primary().server().initialize()));
+        primary().server().promote(epoch, Quorum.NONE, Position.START);
+        try (Session client = primary().client()) {
+            client.execute("CREATE TABLE app.t (id INT PRIMARY KEY)");
+        }
+        write();
+        for (TestNode each : replicas()) {
+            follow(each, false);
+        }
+    }
+
+    @BeforeEach
+    void attachVoters() throws Exception {
+        primary().server().setQuorum(quorum(replicas()));
+        for (TestNode each : replicas()) {
+            follow(each, true);
+        }
+        write();
+    }
+
+    @AfterEach
+    void everyServerHasEveryAcknowledgedWrite() throws Exception {
+        write();
+        List<String> expected = rows(primary());
+        assertThat(expected).containsAll(acknowledged);
+        for (TestNode each : replicas()) {
+            Polling.await(
+                    "the rows on " + each.node(),
+                    () -> rows(each).equals(expected),
+                    () -> each.server().observe().toString());
+        }
+    }
+
+    @AfterAll
+    void tearDown() throws Exception {
+        for (TestNode each : nodes) {
+            each.kill();
+            each.server().close();
+        }
+    }
+
+    @Test
+    void aChangedSettingIsNoticedAndRestored() throws Exception {
+        assertThat(observed().quorum()).isEqualTo(quorum(replicas()));
+        assertThat(observed().attached()).isEqualTo(quorum(replicas()).nodes());
+        try (Session session = primary().administrator()) {
+            session.execute(spell("SET GLOBAL rpl_semi_sync_source_timeout = 10000"));
+        }
+        assertThat(observed().quorum().required()).isFalse();
+        primary().server().setQuorum(quorum(replicas()));
+        assertThat(observed().quorum()).isEqualTo(quorum(replicas()));
+        assertThat(primary().server().awaitReplication(Polling.LIMIT)).isTrue();
+        assertThat(primary().server().probe(Polling.LIMIT, Polling.LIMIT)).isEqualTo(Health.ALIVE);
+    }
+
+    @Test
+    void aVoterThatReceivesNothingWhileWritesMayBlockAsksToBeAttachedAgain() throws Exception {
+        ReplicaSet usual = primary().set();
+        TestNode voter = nodes.get(1);
+        Settings blocking =
+                usual.settings()
+                        .with(Option.ON_LAST_REPLICA_LOST, "block")
+                        .with(Option.REPLICA_TIMEOUT, "1");
+        set.set(usual.with(blocking).with(new Voters(Set.of(voter.node()), true, Position.START)));
+        Polling.await(
+                "the stall is noticed",
+                () -> voter.server().observe() instanceof Observation.Replica it && !it.streaming(),
+                () -> "");
+        set.set(usual);
+        assertThat(((Observation.Replica) voter.server().observe()).streaming()).isTrue();
+    }
+
+    @Test
+    void aReplicaOutsideTheQuorumCannotAcknowledge() throws Exception {
+        TestNode other = nodes.get(2);
+        primary().server().setQuorum(quorum(List.of(nodes.get(1))));
+        Position _ = nodes.get(1).server().freeze();
+        try (Session session = other.administrator()) {
+            session.execute(spell("STOP REPLICA IO_THREAD"), spell("START REPLICA IO_THREAD"));
+        }
+        assertThat(primary().server().awaitReplication(SHORT)).isFalse();
+        assertThat(primary().server().probe(Polling.LIMIT, SHORT)).isEqualTo(Health.UNACKNOWLEDGED);
+
+        // It receives the waiting commits first, and must acknowledge them once it is a voter.
+        follow(other, false);
+        assertThat(primary().server().awaitReplication(SHORT)).isFalse();
+        primary().server().setQuorum(quorum(replicas()));
+        follow(other, true);
+        assertThat(primary().server().awaitReplication(Polling.LIMIT)).isTrue();
+        follow(nodes.get(1), true);
+    }
+
+    @Test
+    void aReplicaThatWasKilledBeforeApplyingKeepsWhatItAcknowledged() throws Exception {
+        TestNode winner = nodes.get(1);
+        Position _ = nodes.get(2).server().freeze();
+        Position before = observed().position();
+        try (Session reader = winner.administrator()) {
+            Polling.await("the last row", () -> rows(winner).containsAll(acknowledged), () -> "");
+            reader.execute("LOCK TABLES app.t READ");
+            for (int i = 0; i < 20; i++) {
+                write();
+            }
+            primary().kill();
+            winner.kill();
+        }
+        Position position = winner.server().freeze();
+        assertThat(position.sequence()).isEqualTo(before.sequence() + 20);
+        assertThat(winner.server().freeze().sequence()).isEqualTo(position.sequence());
+        int clones = primary().clones();
+        promote(winner, position, List.of(nodes.get(2)));
+        follow(nodes.get(1), false);
+        assertThat(nodes.get(1).clones()).isEqualTo(clones);
+    }
+
+    @Test
+    void aReaderDoesNotDelayAPromotionAndAWaitingCommitIsSaved() throws Exception {
+        TestNode former = primary();
+        TestNode winner = nodes.get(1);
+        Position _ = nodes.get(2).server().freeze();
+        try (Session reader = winner.client()) {
+            reader.execute("LOCK TABLES app.t READ");
+            write();
+            Position position = winner.server().freeze();
+            CompletableFuture<Boolean> waiting = waitingInsert(-7);
+            former.server().stop();
+            assertThat(waiting.get()).as("reported as committed").isFalse();
+            promote(winner, position, List.of(nodes.get(2)));
+        }
+        follow(former, false);
+        assertThat(rows(former)).doesNotContain("-7");
+        assertThat(lastSaved(former)).contains("@1=-7");
+    }
+
+    @Test
+    void aRestartedPrimaryGivesItsUnacknowledgedCommitToTheReplicas() throws Exception {
+        for (TestNode each : replicas()) {
+            Position _ = each.server().freeze();
+        }
+        CompletableFuture<Boolean> waiting = waitingInsert(-9);
+        primary().kill();
+        assertThat(waiting.get()).isFalse();
+        assertThat(primary().server().observe()).isInstanceOf(Observation.Stopped.class);
+        promote(primary(), Position.START, replicas());
+        assertThat(rows(primary())).contains("-9");
+    }
+
+    @Test
+    void aSwitchoverWaitsForOpenTransactions() throws Exception {
+        TestNode former = primary();
+        TestNode target = nodes.get(1);
+        Position end;
+        try (Session idle = former.client();
+                Session busy = former.client()) {
+            busy.execute("BEGIN", "INSERT INTO app.t VALUES (-30)");
+            assertThatThrownBy(
+                            () ->
+                                    former.server()
+                                            .handOver(
+                                                    new Phase.SwitchingOver(
+                                                            target.node(), 100, false)))
+                    .hasMessageContaining("still open");
+            assertThatThrownBy(() -> idle.execute("SELECT 1")).isInstanceOf(IOException.class);
+            busy.execute("COMMIT");
+            acknowledged.add("-30");
+            end = former.server().handOver(new Phase.SwitchingOver(target.node(), 60_000, false));
+        }
+        assertThatThrownBy(this::write).hasMessageContaining("read-only");
+        assertThat(former.server().probe(Polling.LIMIT, SHORT)).isEqualTo(Health.ALIVE);
+        assertThat(target.server().freeze().sequence()).isEqualTo(end.sequence());
+        int clones = former.clones();
+        promote(target, end, List.of(former, nodes.get(2)));
+        assertThat(former.clones()).isEqualTo(clones);
+    }
+
+    @Test
+    void anErrantWriteBarsAReplicaFromElectionAndIsSaved() throws Exception {
+        TestNode errant = nodes.get(2);
+        Polling.await("the last row", () -> rows(errant).containsAll(acknowledged), () -> "");
+        try (Session session = errant.administrator()) {
+            session.execute(
+                    "SET GLOBAL read_only = OFF",
+                    "INSERT INTO app.t VALUES (-26)",
+                    "SET GLOBAL read_only = ON");
+        }
+        write();
+        write();
+        assertThat(errant.server().observe().toString()).contains("errant");
+        assertThatThrownBy(errant.server()::freeze).hasMessageContaining("errant");
+        follow(errant, false);
+        assertThat(lastSaved(errant)).contains("@1=-26");
+    }
+
+    @Test
+    void foreignDataIsNeitherStartedNorReplaced() throws Exception {
+        TestNode node = nodes.get(2);
+        node.server().stop();
+        DataDirectory data = new DataDirectory(Account.of("mysql"), node.data());
+        data.write(Marker.IDENTITY, "another set");
+        assertThatThrownBy(node.server()::freeze)
+                .hasMessageContaining("does not hold the data of this set");
+        assertThatThrownBy(() -> follow(node, false)).hasMessageContaining("aplomb db clone");
+        assertThat(node.server().observe()).isInstanceOf(Observation.Stopped.class);
+        data.write(Marker.IDENTITY, node.identity());
+        follow(node, false);
+    }
+
+    TestNode primary() {
+        return nodes.getFirst();
+    }
+
+    List<TestNode> replicas() {
+        return List.copyOf(nodes.subList(1, nodes.size()));
+    }
+
+    private Observation.Primary observed() {
+        return (Observation.Primary) primary().server().observe();
+    }
+
+    private String spell(String text) throws Exception {
+        return new Instance(primary(), Installation.find(primary())).dialect().spell(text);
+    }
+
+    private static Quorum quorum(List<TestNode> voters) {
+        return new Quorum(voters.stream().map(TestNode::node).collect(Collectors.toSet()), true);
+    }
+
+    void follow(TestNode node, boolean voter) throws Exception {
+        node.server().follow(new Step.Follow(primary().node(), epoch, voter, Member.Request.NONE));
+    }
+
+    private void promote(TestNode winner, Position floor, List<TestNode> voters) throws Exception {
+        Collections.swap(nodes, 0, nodes.indexOf(winner));
+        winner.server().promote(++epoch, quorum(voters), floor);
+        for (TestNode each : voters) {
+            follow(each, true);
+        }
+        assertThat(winner.server().awaitReplication(Polling.LIMIT)).isTrue();
+    }
+
+    private void write() throws IOException {
+        String key = Integer.toString(keys.incrementAndGet());
+        try (Session client = primary().client()) {
+            client.execute("INSERT INTO app.t VALUES (" + key + ")");
+        }
+        acknowledged.add(key);
+    }
+
+    /**
+     * Starts an insert, and returns once it waits for a replica. The result is whether it succeeds.
+     */
+    CompletableFuture<Boolean> waitingInsert(int key) throws Exception {
+        Session client = primary().client();
+        CompletableFuture<Boolean> result =
+                CompletableFuture.supplyAsync(
+                        () -> {
+                            try (client) {
+                                client.execute("INSERT INTO app.t VALUES (" + key + ")");
+                                return true;
+                            } catch (IOException _) {
+                                return false;
+                            }
+                        },
+                        Thread.ofVirtual()::start);
+        String variable = spell("Rpl_semi_sync_source_wait_sessions");
+        try (Session session = primary().administrator()) {
+            Polling.await(
+                    "a waiting commit",
+                    () -> session.status(variable).equals("1"),
+                    result::toString);
+        }
+        return result;
+    }
+
+    private static List<String> rows(TestNode node) throws IOException {
+        try (Session client = node.client()) {
+            return client.column("SELECT id FROM app.t ORDER BY id");
+        }
+    }
+
+    private static String lastSaved(TestNode node) throws IOException {
+        String report = node.divergences().getLast();
+        return Files.readString(
+                Path.of(report.substring(report.indexOf('/'))), StandardCharsets.ISO_8859_1);
+    }
+}

@@ -1,0 +1,66 @@
+package io.aplomb.databases.mysql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.server.Health;
+import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+@SystemTest
+final class MariadbServerTest extends EngineScenarios {
+    @Override
+    Settings settings() {
+        Path _ = RequiredTool.path("mariadbd");
+        return new Settings("db", Engine.MARIADB, Map.of());
+    }
+
+    /** This is a documented limit of the guarantee. */
+    @Test
+    void killQueryReportsSuccessForACommitThatNoReplicaHas() throws Exception {
+        for (TestNode each : replicas()) {
+            Position _ = each.server().freeze();
+        }
+        CompletableFuture<Boolean> waiting = waitingInsert(-4);
+        try (Session session = primary().administrator()) {
+            session.execute(
+                    "KILL QUERY "
+                            + session.text(
+                                    "SELECT id FROM information_schema.processlist WHERE info LIKE 'INSERT%'"));
+        }
+        assertThat(waiting.get()).isTrue();
+        for (TestNode each : replicas()) {
+            follow(each, true);
+        }
+    }
+
+    @Test
+    void aReplicaThatNeedsRemovedLogsIsCloned() throws Exception {
+        TestNode absent = replicas().getLast();
+        int clones = absent.clones();
+        absent.server().stop();
+        try (Session session = primary().administrator()) {
+            session.execute("CREATE TABLE app.large (text LONGTEXT)");
+            String needed = session.row("SHOW MASTER STATUS").get("File");
+            for (int i = 0; i < 3; i++) {
+                session.execute("INSERT INTO app.large VALUES (REPEAT('x', 1200000))");
+            }
+            Polling.await(
+                    "the removal of " + needed,
+                    () ->
+                            primary().server().probe(Polling.LIMIT, Polling.LIMIT) == Health.ALIVE
+                                    && session.rows("SHOW BINARY LOGS").stream()
+                                            .noneMatch(row -> row.get("Log_name").equals(needed)),
+                    () -> "");
+        }
+        follow(absent, false);
+        assertThat(absent.clones()).isEqualTo(clones + 1);
+    }
+}

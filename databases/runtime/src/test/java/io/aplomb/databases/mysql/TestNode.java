@@ -1,0 +1,116 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.ServerProcesses;
+import io.aplomb.testkit.Polling;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * A real server on a loopback address, with the {@link Environment} that a cluster would give it.
+ */
+final class TestNode implements Environment {
+    static final String PASSWORD = "it's a \\ secret";
+
+    private final String name;
+    private final AtomicReference<ReplicaSet> set;
+    private final Path state;
+    private final ServerProcesses processes;
+    private final List<String> diverged = new CopyOnWriteArrayList<>();
+    private final AtomicInteger clones = new AtomicInteger();
+    private final DatabaseServer server;
+    private final Installation installation;
+
+    TestNode(String name, AtomicReference<ReplicaSet> set, Path directory) throws Exception {
+        this.name = name;
+        this.set = set;
+        this.state = directory.resolve(name + "-state");
+        Path _ = Files.createDirectories(state.resolve("run"));
+        this.processes = new ServerProcesses("db", AgentPaths.of(name, state), () -> {});
+        this.installation = Installation.find(this);
+        this.server = MysqlServer.open(this);
+    }
+
+    DatabaseServer server() {
+        return server;
+    }
+
+    /** Kills the server, and waits for its exit however busy the machine is. */
+    void kill() throws IOException, InterruptedException {
+        new Instance(this, installation).kill();
+    }
+
+    Path data() {
+        return installation.data();
+    }
+
+    List<String> divergences() {
+        return diverged;
+    }
+
+    int clones() {
+        return clones.get();
+    }
+
+    /** Connects as the application. */
+    Session client() throws IOException {
+        return Session.remote(address(name), settings().port(), "app", PASSWORD);
+    }
+
+    Session administrator() throws IOException {
+        return Session.local(installation.socket(), installation.administrator(), Polling.LIMIT);
+    }
+
+    @Override
+    public String node() {
+        return name;
+    }
+
+    @Override
+    public ReplicaSet set() {
+        return Objects.requireNonNull(set.get());
+    }
+
+    @Override
+    public String address(String node) {
+        return "127.0.0.1" + node.substring(1);
+    }
+
+    @Override
+    public String secret(String secret) {
+        return PASSWORD;
+    }
+
+    @Override
+    public ServerProcesses processes() {
+        return processes;
+    }
+
+    @Override
+    public HostIdentity certificate() throws IOException {
+        return HostIdentity.of(state);
+    }
+
+    @Override
+    public void progress(String description) {}
+
+    @Override
+    public void rebuilding() {
+        int _ = clones.incrementAndGet();
+    }
+
+    @Override
+    public void diverged(String description) {
+        diverged.add(description);
+    }
+}
