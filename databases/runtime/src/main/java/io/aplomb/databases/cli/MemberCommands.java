@@ -43,18 +43,20 @@ final class MemberCommands {
         String node = arguments.operands().get(1);
         ReplicaSet set = store.set();
         if (!set.primary().equals(node) && set.find(node).isPresent()) {
-            confirmOverwrite(it, arguments, node, it.peers().inspect(node, set));
+            Inspection found = it.peers().inspect(node, set);
+            if (found.userData() || !found.identity().isEmpty()) {
+                confirmOverwrite(it, arguments, node, found);
+            }
         }
         request(it, store, node, Member.Request.CLONE);
         return it.finish(store);
     }
 
-    /** Fails unless the node has no data, or the administrator has named its directory. */
+    /** Fails unless the administrator has named the node's data directory. */
     static void confirmOverwrite(Invocation it, Arguments arguments, String node, Inspection found)
             throws CommandFailure, IOException {
         String name = node + ':' + found.dataDirectory();
-        if (!found.userData()
-                || List.of(arguments.value(OVERWRITE).orElse("").split(",", -1)).contains(name)) {
+        if (List.of(arguments.value(OVERWRITE).orElse("").split(",", -1)).contains(name)) {
             return;
         }
         String prompt =

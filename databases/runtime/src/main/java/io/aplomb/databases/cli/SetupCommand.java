@@ -139,7 +139,7 @@ final class SetupCommand {
                         primary + " is a replica",
                         "  to keep the existing replication: aplomb db adopt");
             }
-            if (!each.getKey().equals(primary)) {
+            if (!each.getKey().equals(primary) && each.getValue().userData()) {
                 MemberCommands.confirmOverwrite(it, arguments, each.getKey(), each.getValue());
             }
         }

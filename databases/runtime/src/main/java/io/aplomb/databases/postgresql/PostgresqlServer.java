@@ -34,6 +34,12 @@ public final class PostgresqlServer implements DatabaseServer {
             """
                     .formatted(Session.REPLICATION);
 
+    private static final String EARLIER_PROBE =
+            """
+            EXISTS (SELECT FROM pg_stat_activity WHERE usename = current_user AND state = 'active'
+                    AND query LIKE 'UPDATE aplomb.heartbeat%' AND wait_event_type IS DISTINCT FROM 'Lock')
+            """;
+
     private final Environment environment;
     private final Instance instance;
     private final Standby standby;
@@ -106,6 +112,10 @@ public final class PostgresqlServer implements DatabaseServer {
         try (Session session = instance.connect(Session.MONITOR, hangLimit)) {
             if (session.holds("pg_is_in_recovery()")) {
                 return Health.ALIVE;
+            }
+            if (session.holds(EARLIER_PROBE)) {
+                // Its write has not finished, and holds the row. Other locks mean nothing.
+                session.execute("SET lock_timeout = 0");
             }
             session.execute("UPDATE aplomb.heartbeat SET at_ms = " + System.currentTimeMillis());
             if (!session.text("SHOW " + SynchronousStandbys.PARAMETER).isEmpty()

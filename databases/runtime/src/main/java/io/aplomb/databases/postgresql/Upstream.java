@@ -30,11 +30,14 @@ record Upstream(String node, String address, int port, String password) {
                 .formatted(address, port, Session.REPLICATION);
     }
 
-    /** Returns the parameters that attach a standby. */
+    /**
+     * Returns the parameters that attach a standby. Without the TCP timeout, a sender that blocks
+     * on a dead standby keeps its slot, and the checkpoint that must invalidate the slot waits.
+     */
     Map<String, String> parameters() {
         return Map.of(
                 "primary_conninfo",
-                "%s passfile=%s application_name=%s"
+                "%s passfile=%s application_name=%s options=--tcp_user_timeout=10000"
                         .formatted(connection(), ConfigurationFiles.PASSWORD_FILE, node),
                 "primary_slot_name",
                 slot(node));
