@@ -22,6 +22,8 @@ class PostgresqlFailoverTest {
                 DatabaseLab.boot(directory, Launcher.built(), Engine.POSTGRESQL, 2)) {
             assertThat(lab.tryDb("setup main --engine postgres --nodes db1,db2").errors())
                     .contains("did you mean 'postgresql'?");
+            // A clone does not bring Debian's configuration along, and must start nevertheless.
+            lab.servers().getFirst().runChecked("pg_conftool", "set", "max_connections", "120");
             lab.create("setup", "");
             CommonScenarios scenarios = new CommonScenarios(lab);
 

@@ -252,6 +252,18 @@ class PostgresqlSoak {
     }
 
     @Test
+    void replicaInMaintenance_doesNotDelayAFailover() throws Exception {
+        LabMachine old = lab.primary();
+        LabMachine replica = lab.replicas().getFirst();
+        lab.cluster().pcs(old, "node maintenance " + replica.name());
+        lab.await("it is no voter", now -> !member(now, replica).voter());
+        old.powerOff();
+        assertThat(lab.awaitWrite()).isNotIn(old.name(), replica.name());
+        lab.cluster().pcs(replica, "node unmaintenance " + replica.name());
+        boot(old);
+    }
+
+    @Test
     void rollingRestart_endsWithOneSwitchover() throws Exception {
         SetStatus before = lab.status();
         lab.db("restart main");

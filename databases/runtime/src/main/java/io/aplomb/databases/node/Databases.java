@@ -167,8 +167,11 @@ public final class Databases implements AutoCloseable {
             }
         }
         if (member != null) {
-            member.stop();
-            members.remove(name);
+            try {
+                member.stop();
+            } finally {
+                members.remove(name);
+            }
         }
     }
 

@@ -117,6 +117,7 @@ final class LocalMember {
 
     private void probe() {
         int timeouts = 0;
+        long answeredNs = System.nanoTime();
         try {
             while (!closed) {
                 Thread.sleep(PROBE_INTERVAL);
@@ -130,7 +131,10 @@ final class LocalMember {
                 worker.probed(stepCount, health == Health.UNACKNOWLEDGED);
                 boolean managed = !store.isPaused() && !store.isPausedOn(node.self());
                 timeouts = health == Health.UNRESPONSIVE && managed ? timeouts + 1 : 0;
-                if (timeouts >= TIMEOUTS_OF_A_HANG) {
+                answeredNs = timeouts == 0 ? System.nanoTime() : answeredNs;
+                // A probe fails at once while the server's listen queue is full.
+                if (timeouts >= TIMEOUTS_OF_A_HANG
+                        && System.nanoTime() - answeredNs >= hangLimit.toNanos()) {
                     timeouts = 0;
                     killHungServer(
                             "its server has not responded for %d s"

@@ -97,12 +97,17 @@ final class Worker {
         Observation before = observation;
         observation = observed;
         try {
+            if (!store.isPaused() && store.isPausedOn(node.self())) {
+                // A replica in maintenance would not report in an election, so it must not vote.
+                uncertain = true;
+                return store.commit(new Change.Left(node.self()));
+            }
             if (uncertain) {
                 store.commitAlways(new Change.Started(node.self(), session));
                 uncertain = false;
                 return true;
             }
-            if (store.isPaused() || store.isPausedOn(node.self())) {
+            if (store.isPaused()) {
                 return false;
             }
             if (observed instanceof Observation.Stopped && !before.equals(observed)) {

@@ -66,11 +66,14 @@ final class ConfigurationFiles {
         }
         set(parameters);
         String users = bootstrap ? Session.MONITOR + ",postgres" : Session.MONITOR;
-        replaceBlock(Path.of(installation.configured("hba_file")), accessRules(users));
+        Path rules = Path.of(installation.configured("hba_file"));
+        replaceBlock(rules, accessRules(users));
+        admitApplication(rules);
         String daemon = System.getProperty("user.name");
         replaceBlock(
                 Path.of(installation.configured("ident_file")),
-                "aplomb %s %s\naplomb %s postgres\n".formatted(daemon, Session.MONITOR, daemon));
+                "aplomb %s %s\naplomb %s postgres\naplomb postgres postgres\n"
+                        .formatted(daemon, Session.MONITOR, daemon));
         Path startMode = installation.configuration().resolveSibling("start.conf");
         if (Files.exists(startMode)) {
             account.write(startMode, "# Aplomb starts and stops this server.\nmanual\n");
@@ -129,13 +132,20 @@ final class ConfigurationFiles {
                                     address,
                                     address.contains(":") ? 128 : 32));
         }
-        Settings settings = environment.settings();
-        if (!settings.text(Option.DATABASE).isEmpty()) {
-            rules.append(
-                    "host \"%s\" \"%s\" all scram-sha-256\n"
-                            .formatted(settings.text(Option.DATABASE), settings.user()));
-        }
         return rules.toString();
+    }
+
+    /** This rule comes last, so that the administrator's own rules for the user take precedence. */
+    private void admitApplication(Path file) throws IOException, InterruptedException {
+        Settings settings = environment.settings();
+        String database = settings.text(Option.DATABASE);
+        String rule =
+                "host \"%s\" \"%s\" all scram-sha-256 # added by Aplomb"
+                        .formatted(database, settings.user());
+        String known = account.read(file);
+        if (!database.isEmpty() && !known.contains(rule)) {
+            account.write(file, known.stripTrailing() + '\n' + rule + '\n');
+        }
     }
 
     /** The block comes first, because the server uses the first line that matches. */

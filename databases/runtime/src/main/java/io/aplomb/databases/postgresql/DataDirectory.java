@@ -85,6 +85,17 @@ record DataDirectory(Installation installation) {
         }
     }
 
+    /** Returns the number of replication slots that Aplomb does not manage. */
+    long foreignSlots() throws IOException {
+        try (Stream<Path> slots = Files.list(resolve("pg_replslot"))) {
+            return slots.filter(
+                            each ->
+                                    !String.valueOf(each.getFileName())
+                                            .startsWith(Upstream.SLOT_PREFIX))
+                    .count();
+        }
+    }
+
     /** Returns the newest timeline of which there is a WAL segment. */
     int timeline() throws IOException {
         return segments().stream()

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.postgresql.util.PasswordUtil;
 
 /** The inspection of a node, and the preparation of the first primary. Not thread-safe. */
 final class Initializer {
@@ -47,7 +48,11 @@ final class Initializer {
                     "%s is a mount point, so a clone cannot replace it; use a directory below it"
                             .formatted(installation.data()));
         }
-        if (!identity.isEmpty()) {
+        if (Files.exists(instance.incompleteMarker())) {
+            errors.add(
+                    "an earlier clone was interrupted; remove %s and the data directory"
+                            .formatted(instance.incompleteMarker()));
+        } else if (!identity.isEmpty()) {
             diagnose(errors, warnings);
         }
         Inspection.Role running =
@@ -67,8 +72,12 @@ final class Initializer {
         if (installation.configured("wal_level").equals("minimal")) {
             errors.add("wal_level = minimal allows no replication; set it to replica");
         }
-        if (installation.configured("max_replication_slots").equals("0")) {
-            errors.add("max_replication_slots is 0; set it to 10");
+        int members = environment.set().members().size();
+        requireAtLeast("max_replication_slots", members + data.foreignSlots(), errors);
+        requireAtLeast("max_wal_senders", members + 1, errors);
+        String socket = ".s.PGSQL." + environment.settings().port();
+        if (data.postmaster().filter(running -> !running.socket().endsWith(socket)).isPresent()) {
+            errors.add("the server is running on another port; specify that with --port");
         }
         Path rules = Path.of(installation.configured("hba_file"));
         if (installation
@@ -87,6 +96,13 @@ final class Initializer {
         }
     }
 
+    private void requireAtLeast(String parameter, long minimum, List<String> errors)
+            throws IOException, InterruptedException {
+        if (Long.parseLong(installation.configured(parameter)) < minimum) {
+            errors.add("%s must be at least %d".formatted(parameter, minimum));
+        }
+    }
+
     String initialize() throws IOException, InterruptedException {
         if (data.isEmpty()) {
             createCluster();
@@ -102,10 +118,6 @@ final class Initializer {
         }
         boolean restarts;
         try (Session session = instance.connect(SUPERUSER, Session.TIMEOUT.multipliedBy(12))) {
-            // The statements contain passwords.
-            session.execute("SET log_statement = none; SET log_min_error_statement = panic");
-            session.execute("SET log_min_duration_statement = -1");
-            session.execute("SET password_encryption = 'scram-sha-256'");
             createRoles(session);
             createApplication(session);
             restarts = needsRestart(session);
@@ -147,9 +159,7 @@ final class Initializer {
         String password = environment.secret(environment.settings().replicationSecret());
         createRole(session, Session.MONITOR, "SUPERUSER LOGIN PASSWORD NULL");
         createRole(
-                session,
-                Session.REPLICATION,
-                "REPLICATION LOGIN PASSWORD " + Session.literal(password));
+                session, Session.REPLICATION, "REPLICATION LOGIN PASSWORD " + verifier(password));
         session.execute(
                 """
                 CREATE SCHEMA IF NOT EXISTS aplomb;
@@ -173,6 +183,11 @@ final class Initializer {
                 "GRANT EXECUTE ON FUNCTION %s TO %s".formatted(functions, Session.REPLICATION));
     }
 
+    /** The server may log a statement, so it gets only the SCRAM verifier of a password. */
+    private static String verifier(String password) {
+        return Session.literal(PasswordUtil.encodeScramSha256(password.toCharArray()));
+    }
+
     private static void createRole(Session session, String name, String options)
             throws IOException {
         String verb = hasRole(session, name) ? "ALTER" : "CREATE";
@@ -192,7 +207,7 @@ final class Initializer {
         }
         if (!hasRole(session, settings.user())) {
             String password = environment.secret(settings.text(Option.PASSWORD_SECRET));
-            createRole(session, settings.user(), "LOGIN PASSWORD " + Session.literal(password));
+            createRole(session, settings.user(), "LOGIN PASSWORD " + verifier(password));
         }
         if (!session.holds(
                 "EXISTS (SELECT FROM pg_database WHERE datname = '%s')".formatted(database))) {

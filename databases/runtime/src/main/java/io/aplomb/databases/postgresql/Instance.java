@@ -106,7 +106,7 @@ final class Instance implements AutoCloseable {
 
     /** Returns the file that exists from the start of a rewind or clone until the result works. */
     Path incompleteMarker() {
-        return installation.sibling("incomplete");
+        return installation.sibling("aplomb-incomplete");
     }
 
     /** Writes the files that do not depend on the role, and has a running server read them. */
@@ -116,6 +116,17 @@ final class Instance implements AutoCloseable {
         if (isRunning()) {
             processes.signal(SIGHUP);
         }
+    }
+
+    /** Raises parameters that the configuration files set lower. */
+    void raise(Map<String, Integer> minimums) throws IOException, InterruptedException {
+        Map<String, String> raised = new HashMap<>();
+        for (Map.Entry<String, Integer> each : minimums.entrySet()) {
+            if (Integer.parseInt(installation.configured(each.getKey())) < each.getValue()) {
+                raised.put(each.getKey(), each.getValue().toString());
+            }
+        }
+        files.set(raised);
     }
 
     /** Calls {@link #install} unless this object has done so. */
@@ -208,7 +219,11 @@ final class Instance implements AutoCloseable {
         for (Map.Entry<String, String> each : parameters.entrySet()) {
             String value = Session.literal(each.getValue());
             String condition = "current_setting('%s') = %s".formatted(each.getKey(), value);
-            if (!session().holds(condition)) {
+            // An interrupted call may have changed the file, and not yet the server.
+            String inFile =
+                    "(SELECT setting FROM pg_file_settings WHERE name = '%s' ORDER BY seqno DESC LIMIT 1) = %s"
+                            .formatted(each.getKey(), value);
+            if (!session().holds(condition + " AND " + inFile)) {
                 session().execute("ALTER SYSTEM SET %s = %s".formatted(each.getKey(), value));
                 conditions.add(condition);
             }

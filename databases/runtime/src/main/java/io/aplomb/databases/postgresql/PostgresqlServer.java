@@ -175,14 +175,13 @@ public final class PostgresqlServer implements DatabaseServer {
 
     @Override
     public boolean awaitReplication(Duration limit) throws IOException, InterruptedException {
-        return Primary.awaitReplication(instance.session(), limit);
+        return (environment.set().voters().synchronous() || primary.awaitQuorumInEffect(limit))
+                && Primary.awaitReplication(instance.session(), limit);
     }
 
     @Override
     public void prepareHandOver() throws IOException {
-        try (Session session = instance.connect(Session.MONITOR, Duration.ofMinutes(1))) {
-            session.execute("CHECKPOINT");
-        }
+        primary.runCheckpoint();
     }
 
     @Override

@@ -8,11 +8,19 @@ import io.aplomb.databases.server.Poll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The operations on the local server while it accepts writes. Not thread-safe. */
 final class Primary {
+    private static final Logger LOG = LoggerFactory.getLogger(Primary.class);
+
     private static final String CLIENTS =
             ("FROM pg_stat_activity WHERE backend_type = 'client backend'"
                             + " AND usename NOT IN ('%s', '%s')")
@@ -24,6 +32,9 @@ final class Primary {
     private final Environment environment;
     private final Instance instance;
 
+    /** The checkpoint that was requested after the last change of the quorum. */
+    private @Nullable FutureTask<Boolean> checkpoint;
+
     Primary(Environment environment, Instance instance) {
         this.environment = environment;
         this.instance = instance;
@@ -33,18 +44,29 @@ final class Primary {
     void beginEpoch(long epoch) throws IOException, InterruptedException {
         int timeline = instance.data().timeline();
         labelTimeline(timeline, epoch);
+        checkpoint = null;
+        reserveSlots();
+        instance.session()
+                .execute(
+                        "UPDATE aplomb.heartbeat SET epoch = %d, timeline = %d, at_ms = %d"
+                                .formatted(epoch, timeline, System.currentTimeMillis()));
+    }
+
+    /** A failure must not end the promotion. Each replica tries again, and reports it. */
+    private void reserveSlots() {
         String slots =
                 environment.set().replicas().stream()
                         .map(each -> "('" + Upstream.slot(each.node()) + "')")
                         .collect(Collectors.joining(", "));
-        Session session = instance.session();
-        session.execute(
-                ("SELECT pg_create_physical_replication_slot(name, true) FROM (VALUES %s) AS wanted"
-                                + " (name) WHERE name NOT IN (SELECT slot_name FROM pg_replication_slots)")
-                        .formatted(slots));
-        session.execute(
-                "UPDATE aplomb.heartbeat SET epoch = %d, timeline = %d, at_ms = %d"
-                        .formatted(epoch, timeline, System.currentTimeMillis()));
+        try {
+            instance.session()
+                    .execute(
+                            ("SELECT pg_create_physical_replication_slot(name, true) FROM (VALUES %s) AS wanted (name)"
+                                            + " WHERE name NOT IN (SELECT slot_name FROM pg_replication_slots)")
+                                    .formatted(slots));
+        } catch (IOException failed) {
+            LOG.warn("cannot create the replication slots: {}", failed.getMessage());
+        }
     }
 
     /**
@@ -72,14 +94,9 @@ final class Primary {
 
     void setQuorum(Quorum quorum) throws IOException, InterruptedException {
         Session session = instance.session();
-        boolean waited = !session.text("SHOW " + SynchronousStandbys.PARAMETER).isEmpty();
+        checkpoint = null;
         instance.configure(
                 Map.of(SynchronousStandbys.PARAMETER, SynchronousStandbys.format(quorum)));
-        if (quorum.required() && !waited) {
-            // Commits begin to wait when the checkpointer has read the parameter. It does so before
-            // it starts a checkpoint, and there is no other way to know.
-            checkpoint();
-        }
         String excluded =
                 "FROM pg_stat_replication WHERE sync_priority > 0 AND application_name NOT IN ('%s')"
                         .formatted(String.join("', '", quorum.nodes()));
@@ -90,8 +107,38 @@ final class Primary {
         }
     }
 
-    void checkpoint() throws IOException {
-        var _ = instance.session().rowsWithin(Duration.ofHours(1), "CHECKPOINT");
+    /**
+     * Waits until commits are known to wait for the quorum, and returns false on timeout. They do
+     * so once the checkpointer has read the parameter, which it does before it starts a checkpoint.
+     * The server shows this in no other way.
+     */
+    boolean awaitQuorumInEffect(Duration limit) throws IOException, InterruptedException {
+        FutureTask<Boolean> task = checkpoint;
+        if (task == null) {
+            task =
+                    new FutureTask<>(
+                            () -> {
+                                runCheckpoint();
+                                return true;
+                            });
+            checkpoint = task;
+            Thread _ = Thread.ofVirtual().start(task);
+        }
+        try {
+            return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException _) {
+            return false;
+        } catch (ExecutionException failed) {
+            checkpoint = null;
+            throw new IOException("the checkpoint has failed", failed);
+        }
+    }
+
+    /** Runs a checkpoint on a connection of its own. Thread-safe. */
+    void runCheckpoint() throws IOException {
+        try (Session session = instance.connect(Session.MONITOR, Duration.ofHours(1))) {
+            session.execute("CHECKPOINT");
+        }
     }
 
     /**

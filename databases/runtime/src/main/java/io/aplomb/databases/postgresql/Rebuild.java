@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +47,13 @@ final class Rebuild {
             throws IOException, InterruptedException {
         environment.rebuilding();
         instance.stop();
-        saveDivergedLog(timeline, fork, end, segmentBytes);
+        Path saved = installation.sibling("diverged-" + STAMP.format(Instant.now()));
+        try {
+            saveDivergedLog(saved, timeline, fork, end, segmentBytes);
+        } catch (IOException failed) {
+            run("rm", "-rf", "--", saved.toString()); // the next attempt needs the space
+            throw failed;
+        }
         if (installation.hasProgram("pg_rewind")) {
             account.write(instance.incompleteMarker(), "");
             try {
@@ -64,9 +71,8 @@ final class Rebuild {
         cloneData(false);
     }
 
-    private void saveDivergedLog(int timeline, Lsn fork, Lsn end, long segmentBytes)
+    private void saveDivergedLog(Path saved, int timeline, Lsn fork, Lsn end, long segmentBytes)
             throws IOException, InterruptedException {
-        Path saved = installation.sibling("diverged-" + STAMP.format(Instant.now()));
         String first = "%08X".formatted(timeline) + fork.segment(segmentBytes);
         String last = "%08X".formatted(timeline) + end.segment(segmentBytes);
         List<String> copy = new ArrayList<>(List.of("cp", "-t", saved.toString(), "--"));
@@ -126,7 +132,7 @@ final class Rebuild {
         environment.rebuilding();
         instance.stop();
         account.createDirectory(Objects.requireNonNull(installation.data().getParent()));
-        Path copy = installation.sibling("clone");
+        Path copy = installation.sibling("aplomb-clone");
         run("rm", "-rf", "--", copy.toString());
         try (CopyProgress _ = CopyProgress.watch(copy, environment::progress)) {
             if (installation.hasProgram("pg_basebackup")) {
@@ -138,7 +144,7 @@ final class Rebuild {
                         "--checkpoint=fast",
                         "--no-manifest");
             } else {
-                new SqlBaseBackup(upstream, account, copy).copy();
+                SqlBaseBackup.copy(upstream, account, copy);
             }
         }
         moveOldData(diverged);
@@ -151,7 +157,7 @@ final class Rebuild {
      */
     private void moveOldData(boolean diverged) throws IOException, InterruptedException {
         String data = installation.data().toString();
-        Path old = installation.sibling("old");
+        Path old = installation.sibling("aplomb-old");
         if (diverged) {
             Path saved = installation.sibling("diverged-" + STAMP.format(Instant.now()));
             environment.diverged(
@@ -167,7 +173,21 @@ final class Rebuild {
 
     private void startAttached() throws IOException, InterruptedException {
         instance.install(false);
+        instance.raise(primaryLimits());
         instance.startStandby(upstream.parameters());
+    }
+
+    /** A standby does not start with lower limits, and Debian's configuration is not cloned. */
+    private Map<String, Integer> primaryLimits() throws IOException {
+        String query =
+                """
+                SELECT name, setting FROM pg_settings WHERE name IN ('max_connections', 'max_wal_senders',
+                    'max_prepared_transactions', 'max_locks_per_transaction', 'max_worker_processes')
+                """;
+        try (Session primary = Session.remote(upstream)) {
+            return primary.rows(query).stream()
+                    .collect(Collectors.toMap(List::getFirst, row -> Integer.valueOf(row.get(1))));
+        }
     }
 
     /** Removes the old data, once the server is streaming. */
@@ -175,7 +195,7 @@ final class Rebuild {
         if (Files.exists(instance.incompleteMarker())) {
             run("rm", "--", instance.incompleteMarker().toString());
             run("sync", "--", String.valueOf(installation.data().getParent()));
-            run("rm", "-rf", "--", installation.sibling("old").toString());
+            run("rm", "-rf", "--", installation.sibling("aplomb-old").toString());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.aplomb.databases.postgresql;
 
 import io.aplomb.databases.server.Account;
+import io.aplomb.host.process.ProcessRunner;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -9,7 +10,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
@@ -35,7 +39,40 @@ record SqlBaseBackup(Upstream upstream, Account account, Path target) {
     private static final Pattern OMITTED =
             Pattern.compile("postmaster\\.(pid|opts)|pg_internal\\.init.*|pgsql_tmp.*");
 
-    void copy() throws IOException, InterruptedException {
+    /**
+     * Copies the primary's data to a new directory. The account controls its parent and could plant
+     * links there, so the daemon writes to a private directory, which it gives to the account last.
+     */
+    static void copy(Upstream upstream, Account account, Path destination)
+            throws IOException, InterruptedException {
+        Path parent =
+                account.switched()
+                        ? Path.of("/var/tmp")
+                        : Objects.requireNonNull(destination.getParent());
+        Path staging = Files.createTempDirectory(parent, "aplomb-clone");
+        boolean complete = false;
+        try {
+            new SqlBaseBackup(upstream, account, staging).copyAll();
+            complete = true;
+        } finally {
+            if (!complete) {
+                var _ =
+                        new ProcessRunner(List.of("rm", "-rf", "--", staging.toString()))
+                                .run(1, TimeUnit.HOURS);
+            }
+        }
+        account.own(staging);
+        List<String> move =
+                List.of(
+                        "sh",
+                        "-c",
+                        "mv -T \"$0\" \"$1\" && sync -f \"$1\"",
+                        staging.toString(),
+                        destination.toString());
+        String _ = account.run(move, Map.of(), "", Instance.LONG_LIMIT);
+    }
+
+    private void copyAll() throws IOException, InterruptedException {
         try (Session primary = Session.remote(upstream)) {
             if (primary.holds("EXISTS (SELECT FROM pg_tablespace WHERE oid >= 16384)")) {
                 throw new IOException("cloning tablespaces needs pg_basebackup; install it");
@@ -43,18 +80,10 @@ record SqlBaseBackup(Upstream upstream, Account account, Path target) {
             var _ =
                     primary.rowsWithin(
                             Duration.ofHours(1), "SELECT pg_backup_start('aplomb', true)");
-            // The account gets the directory last, so that it cannot plant links where root writes.
-            Path _ =
-                    Files.createDirectory(
-                            target,
-                            PosixFilePermissions.asFileAttribute(
-                                    PosixFilePermissions.fromString("rwx------")));
             copyDirectory(primary, ".");
             String label = primary.text("SELECT labelfile FROM pg_backup_stop(false)");
             account.own(Files.writeString(target.resolve("backup_label"), label));
-            account.own(target);
         }
-        String _ = account.run("sync", "-f", target.toString());
     }
 
     private void copyDirectory(Session primary, String directory)

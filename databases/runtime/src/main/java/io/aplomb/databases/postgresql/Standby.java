@@ -16,8 +16,11 @@ final class Standby {
     /** Time for which a query may hold up the replay before it is ended. */
     private static final Duration CONFLICT_LIMIT = Duration.ofMillis(200);
 
-    private static final String RECEIVERS =
-            "FROM pg_stat_activity WHERE backend_type = 'walreceiver'";
+    /**
+     * Time without progress after which the rest of the received WAL is an incomplete record. The
+     * server may sleep for wal_retrieve_retry_interval before it reads what it has received.
+     */
+    private static final Duration INCOMPLETE_RECORD_LIMIT = Duration.ofMillis(1_500);
 
     /** The received position is null after a restart, and may be in the middle of a record. */
     private static final String REPLAY_STATE =
@@ -64,6 +67,7 @@ final class Standby {
         session.execute("SELECT pg_wal_replay_resume()");
         Poll poll = new Poll(Instance.LONG_LIMIT);
         String previous = "";
+        Duration changedAt = Duration.ZERO;
         while (true) {
             List<List<String>> rows = session.rows(REPLAY_STATE);
             if (rows.isEmpty()) {
@@ -73,10 +77,15 @@ final class Standby {
             boolean receiving = !state.get(4).isEmpty();
             boolean finished = !receiving && state.get(2).equals("t");
             // The columns are not read at one instant, so the result must occur twice.
-            if (finished && state.getFirst().equals(previous)) {
+            if (!state.getFirst().equals(previous)) {
+                changedAt = poll.elapsed();
+            } else if (finished
+                    && (!hasMore(state)
+                            || poll.elapsed().minus(changedAt).compareTo(INCOMPLETE_RECORD_LIMIT)
+                                    > 0)) {
                 return Lsn.parse(previous);
             }
-            previous = finished ? state.getFirst() : "";
+            previous = receiving ? "" : state.getFirst();
             if (receiving) {
                 // The server stops the receiver itself only when the replay has caught up.
                 boolean _ = Processes.signal(receiverPid(state.get(4)), ChildProcess.SIGTERM);
@@ -85,12 +94,17 @@ final class Standby {
                         "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type ="
                                 + " 'client backend' AND xact_start IS NOT NULL AND pid <> pg_backend_pid()");
             }
-            if (!finished) {
+            if (!finished || hasMore(state)) {
                 environment.progress(
                         "replaying WAL: at %s of %s".formatted(state.get(0), state.get(1)));
                 poll.pauseOrFail("the replay has not finished");
             }
         }
+    }
+
+    private static boolean hasMore(List<String> state) {
+        return !state.get(1).isEmpty()
+                && Lsn.parse(state.get(1)).isAfter(Lsn.parse(state.getFirst()));
     }
 
     /** The server's answer is checked, because root sends the signal. */
