@@ -139,7 +139,7 @@ final class LocalMember {
                     killHungServer(
                             "its server has not responded for %d s"
                                     .formatted(hangLimit.toSeconds()));
-                } else if (health == Health.DISK_FULL && hasReplicaWithoutProblem(set)) {
+                } else if (health == Health.DISK_FULL && hasBetterReplica(set)) {
                     tryCommit(new Change.Switchover("", AUTOMATIC_DRAIN_MS, true));
                 }
             }
@@ -148,8 +148,10 @@ final class LocalMember {
         }
     }
 
-    private boolean hasReplicaWithoutProblem(ReplicaSet set) {
+    /** Returns whether this primary has reported its problem, and a replica has none. */
+    private boolean hasBetterReplica(ReplicaSet set) {
         return set.primary().equals(node.self())
+                && !set.member(node.self()).status().problem().isEmpty()
                 && set.replicas().stream()
                         .filter(
                                 each ->
