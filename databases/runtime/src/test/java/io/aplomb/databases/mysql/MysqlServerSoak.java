@@ -8,9 +8,9 @@ import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Runs on MySQL 8.4, or with {@code -Daplomb.mysql=9} on MySQL 9. Both come from .ci/setup. */
+/** Runs on MySQL 8.4, or with {@code -Daplomb.mysql=9} on 9. See tests/soak/README.md. */
 @SystemTest
-final class MysqlServerTest extends EngineScenarios {
+final class MysqlServerSoak extends EngineScenarios {
     @Override
     Settings settings() {
         Path programs =
