@@ -351,6 +351,6 @@ final class Instance {
     }
 
     ScratchServer scratch() {
-        return new ScratchServer(installation, installation.sibling("clone").resolve("data"));
+        return new ScratchServer(installation, installation.sibling("aplomb-clone").resolve("data"));
     }
 }

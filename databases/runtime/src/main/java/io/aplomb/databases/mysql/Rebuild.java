@@ -70,7 +70,7 @@ final class Rebuild {
         environment.rebuilding();
         instance.shutDown();
         instance.kill();
-        Path work = installation.sibling("clone");
+        Path work = installation.sibling("aplomb-clone");
         remove(work);
         account.createDirectory(work);
         Path copy;
@@ -91,7 +91,7 @@ final class Rebuild {
 
     /** An overlay file system cannot rename a directory of its lower layer, so mv copies it. */
     private void setAside() throws IOException, InterruptedException {
-        Path replaced = installation.sibling("replaced");
+        Path replaced = installation.sibling("aplomb-replaced");
         try {
             Path _ = Files.move(installation.data(), replaced, StandardCopyOption.ATOMIC_MOVE);
         } catch (AtomicMoveNotSupportedException failed) {
@@ -128,7 +128,7 @@ final class Rebuild {
     }
 
     void removeReplacedData() throws IOException, InterruptedException {
-        remove(installation.sibling("replaced"));
+        remove(installation.sibling("aplomb-replaced"));
     }
 
     /** The account removes the contents, because it could replace them by links meanwhile. */
