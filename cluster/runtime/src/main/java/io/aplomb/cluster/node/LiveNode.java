@@ -118,9 +118,7 @@ final class LiveNode implements ClusterNode {
         this.files = new NodeFiles(state);
         this.controller =
                 new Controller(self, UUID.randomUUID().toString(), Map.of(), System.nanoTime());
-        this.loop =
-                new ControlLoop(
-                        self, controller, this::poll, this::applyEffect, LiveNode::haltOnError);
+        this.loop = createLoop();
         this.stateMachine =
                 new ReplicatedClusterState(membership, settings.versions(), this::changed);
         this.versions = new VersionAnnouncer(this, settings.versions());
@@ -178,6 +176,11 @@ final class LiveNode implements ClusterNode {
         loop.start();
         store.start();
         Thread _ = Thread.ofPlatform().name("warmup").daemon().start(LiveNode::warmUp);
+    }
+
+    private ControlLoop createLoop() {
+        return new ControlLoop(
+                self, controller, this::poll, this::applyEffect, LiveNode::haltOnError);
     }
 
     private static NodeCertificateRenewal renewedIfDue(
