@@ -65,6 +65,7 @@
         <bouncycastle.version>1.84</bouncycastle.version>
         <byte-buddy.version>1.18.3</byte-buddy.version>
         <caffeine.version>3.2.2</caffeine.version>
+        <checker-qual.version>3.49.3</checker-qual.version>
         <commons-codec.version>1.22.0</commons-codec.version>
         <errorprone.version>2.50.0</errorprone.version>
         <google-java-format.version>1.36.1</google-java-format.version>
@@ -256,6 +257,11 @@
                 <groupId>org.mariadb.jdbc</groupId>
                 <artifactId>mariadb-java-client</artifactId>
                 <version>${mariadb.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.checkerframework</groupId>
+                <artifactId>checker-qual</artifactId>
+                <version>${checker-qual.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.postgresql</groupId>

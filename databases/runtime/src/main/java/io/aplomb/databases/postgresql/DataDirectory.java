@@ -73,9 +73,10 @@ record DataDirectory(Installation installation) {
         if (identity().isEmpty()) {
             return !isEmpty();
         }
-        try (Stream<Path> files =
-                Stream.concat(Files.walk(resolve("base"), 2), Files.list(resolve("pg_tblspc")))) {
-            return files.map(each -> String.valueOf(each.getFileName()))
+        try (Stream<Path> relations = Files.walk(resolve("base"), 2);
+                Stream<Path> tablespaces = Files.list(resolve("pg_tblspc"))) {
+            return Stream.concat(relations, tablespaces)
+                    .map(each -> String.valueOf(each.getFileName()))
                     .anyMatch(
                             name ->
                                     name.matches("\\d{1,10}")
