@@ -2,8 +2,10 @@ package io.aplomb.daemon;
 
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.LinkStatus;
+import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MachineStatus;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,12 +14,19 @@ import org.jspecify.annotations.Nullable;
  * @param links its node's links to the other nodes
  * @param cluster the cluster as its node sees it, or null if no node is running or it was not
  *     requested
+ * @param databases the replica sets as its node sees them, with the live state of its own servers
+ *     only
  */
 record MachineReport(
-        MachineStatus machine, List<LinkStatus> links, @Nullable ClusterOverview cluster) {
-    /** Makes an immutable copy of the links. */
+        MachineStatus machine,
+        List<LinkStatus> links,
+        @Nullable ClusterOverview cluster,
+        List<DatabaseStatus> databases) {
+    /** Makes an immutable copy of the lists. */
     MachineReport {
         links = List.copyOf(links);
+        // A machine with an earlier version sends no databases.
+        databases = List.copyOf(Objects.requireNonNullElse(databases, List.of()));
     }
 
     /** Returns the status of a machine that has never responded. */
@@ -26,11 +35,12 @@ record MachineReport(
                 new MachineStatus(
                         name, false, "", 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of()),
                 List.of(),
-                null);
+                null,
+                List.of());
     }
 
     /** Returns this status marked as unreachable. */
     MachineReport asUnreachable() {
-        return new MachineReport(machine.asUnreachable(), List.of(), null);
+        return new MachineReport(machine.asUnreachable(), List.of(), null, List.of());
     }
 }

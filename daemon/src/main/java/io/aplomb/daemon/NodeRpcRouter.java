@@ -4,6 +4,7 @@ import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.LinkStatus;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.status.ClusterStatusMapper;
@@ -15,6 +16,8 @@ import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.daemon.cache.Peers;
+import io.aplomb.databases.cli.SetStatus;
+import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.control.BufferingCaller;
 import io.aplomb.host.control.LocalStatusCache;
 import io.aplomb.host.control.MachineServices;
@@ -207,11 +210,13 @@ final class NodeRpcRouter implements Peers, AutoCloseable {
                 .isPresent();
     }
 
-    /** Runs a pcs command in this daemon, on behalf of a user. */
+    /** Runs a pcs command, or {@code aplomb db}, in this daemon, on behalf of a user. */
     BufferingCaller.CommandResult runPcsLocally(List<String> arguments, String author)
             throws IOException {
-        List<String> command = new ArrayList<>(List.of("pcs"));
-        command.addAll(arguments);
+        List<String> command = new ArrayList<>(arguments);
+        if (arguments.indexOf("db") != 0) {
+            command.addFirst("pcs");
+        }
         return BufferingCaller.run(commands, command, Map.of("USER", author));
     }
 
@@ -220,7 +225,14 @@ final class NodeRpcRouter implements Peers, AutoCloseable {
         List<LinkStatus> links =
                 node.map(ClusterNode::view).map(ClusterStatusMapper::links).orElse(List.of());
         return new MachineReport(
-                machine.status(), links, withCluster ? node.map(this::cluster).orElse(null) : null);
+                machine.status(),
+                links,
+                withCluster ? node.map(this::cluster).orElse(null) : null,
+                node.map(this::databases).orElse(List.of()));
+    }
+
+    private List<DatabaseStatus> databases(ClusterNode node) {
+        return SetStatus.ofNode(node, new MemberClient((_, request) -> services.handle(request)));
     }
 
     private ClusterOverview cluster(ClusterNode node) {

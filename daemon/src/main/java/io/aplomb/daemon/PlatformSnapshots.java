@@ -3,6 +3,8 @@ package io.aplomb.daemon;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.LinkStatus;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.cli.status.ClusterStatusMapper;
 import io.aplomb.cluster.controller.Member;
@@ -32,7 +34,10 @@ final class PlatformSnapshots {
                 atMs,
                 membership == null ? self : membership.cluster(),
                 self,
-                membership == null ? null : withLinks(cluster(self, membership, reports), reports),
+                membership == null
+                        ? null
+                        : withLinks(cluster(self, membership, reports), reports)
+                                .withDatabases(databases(reports)),
                 reports.stream().map(MachineReport::machine).toList());
     }
 
@@ -83,5 +88,47 @@ final class PlatformSnapshots {
                                                 links.getOrDefault(node.name(), node.links())))
                         .toList(),
                 cluster.resources());
+    }
+
+    /**
+     * Returns the first machine's view of the databases, with each server as its own machine
+     * reports it.
+     */
+    private static List<DatabaseStatus> databases(List<MachineReport> reports) {
+        return reports.stream()
+                .map(MachineReport::databases)
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElse(List.of())
+                .stream()
+                .map(
+                        set ->
+                                set.withMembers(
+                                        set.members().stream()
+                                                .map(each -> live(set.name(), each, reports))
+                                                .toList()))
+                .toList();
+    }
+
+    private static DatabaseMember live(
+            String set, DatabaseMember known, List<MachineReport> reports) {
+        return reports.stream()
+                .filter(report -> report.machine().name().equals(known.node()))
+                .flatMap(report -> report.databases().stream())
+                .filter(each -> each.name().equals(set))
+                .flatMap(each -> each.members().stream())
+                .filter(each -> each.node().equals(known.node()))
+                .map(
+                        own ->
+                                new DatabaseMember(
+                                        known.node(),
+                                        known.state(),
+                                        known.voter(),
+                                        own.position(),
+                                        own.lagMs(),
+                                        own.progress(),
+                                        known.problem()))
+                .findFirst()
+                .orElse(known);
     }
 }

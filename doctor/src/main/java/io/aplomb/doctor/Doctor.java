@@ -2,8 +2,10 @@ package io.aplomb.doctor;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
+import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.doctor.check.CheckRunner;
+import io.aplomb.doctor.check.DatabaseChecks;
 import io.aplomb.doctor.check.DetectedProblem;
 import io.aplomb.doctor.check.HeartbeatChecks;
 import io.aplomb.doctor.check.PlatformChecks;
@@ -66,16 +68,23 @@ public final class Doctor {
     }
 
     /** Returns this machine's report as one line of JSON. */
-    public String report(Optional<Element> cib, List<HeartbeatStatus> heartbeats) {
-        return GSON.toJson(examine(cib, heartbeats));
+    public String report(
+            Optional<Element> cib,
+            List<HeartbeatStatus> heartbeats,
+            List<DatabaseStatus> databases) {
+        return GSON.toJson(examine(cib, heartbeats, databases));
     }
 
-    private Report examine(Optional<Element> cib, List<HeartbeatStatus> heartbeats) {
+    private Report examine(
+            Optional<Element> cib,
+            List<HeartbeatStatus> heartbeats,
+            List<DatabaseStatus> databases) {
         MachineFacts facts = gatherer.gather(cib);
         List<DetectedProblem> found =
                 new ArrayList<>(
                         CheckRunner.of(facts, OffsetDateTime.now(ZoneId.systemDefault()), french));
         found.addAll(HeartbeatChecks.of(heartbeats));
+        found.addAll(DatabaseChecks.of(databases));
         found.sort(Comparator.comparing(DetectedProblem::severity));
         return new Report(facts.card(), findings(facts.card().machine(), found));
     }
@@ -86,8 +95,11 @@ public final class Doctor {
      * @param cib the CIB of the local cluster; empty if there is none
      */
     List<Finding> platform(
-            Optional<Element> cib, List<HeartbeatStatus> heartbeats, List<MachineResponse> others) {
-        Report local = examine(cib, heartbeats);
+            Optional<Element> cib,
+            List<HeartbeatStatus> heartbeats,
+            List<DatabaseStatus> databases,
+            List<MachineResponse> others) {
+        Report local = examine(cib, heartbeats, databases);
         List<Finding> all = new ArrayList<>(orHealthy(local.card().machine(), local.findings()));
         for (MachineResponse response : others) {
             all.addAll(findings(Optional.of(local.card()), response));

@@ -49,7 +49,10 @@ public final class LocalDiagnostics {
     /** Handles that request, given without the service name. */
     public String handle(List<String> arguments) {
         return new Doctor(gatherer, arguments.contains(FRENCH))
-                .report(RunningCluster.cib(environment), RunningCluster.heartbeats(environment));
+                .report(
+                        RunningCluster.cib(environment),
+                        RunningCluster.heartbeats(environment),
+                        RunningCluster.databases(environment));
     }
 
     /**
@@ -73,6 +76,7 @@ public final class LocalDiagnostics {
                 .platform(
                         RunningCluster.cib(environment),
                         RunningCluster.heartbeats(environment),
+                        RunningCluster.databases(environment),
                         RemoteDiagnostics.collect(others, french));
     }
 

@@ -1,11 +1,13 @@
 package io.aplomb.doctor;
 
+import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.doctor.EachProblemTest.Case;
 import io.aplomb.doctor.check.AdvertChecks;
 import io.aplomb.doctor.check.CertificateChecks;
 import io.aplomb.doctor.check.ClusterChecks;
 import io.aplomb.doctor.check.ConfigurationChecks;
+import io.aplomb.doctor.check.DatabaseChecks;
 import io.aplomb.doctor.check.DetectedProblem;
 import io.aplomb.doctor.check.HeartbeatChecks;
 import io.aplomb.doctor.check.MachineChecks;
@@ -397,12 +399,24 @@ final class ProblemCases {
         return ClusterChecks.of(read(script).clusters().getFirst(), NOW);
     }
 
+    private static List<DetectedProblem> database(String phase, boolean safe, String problem) {
+        var member = new DatabaseStatus.DatabaseMember("a", phase, false, "", 0, "", problem);
+        return DatabaseChecks.of(
+                List.of(
+                        new DatabaseStatus(
+                                "app", "mariadb", 1, phase, "a", false, safe, List.of(member))));
+    }
+
     private static List<DetectedProblem> heartbeats(boolean connected, boolean heard, long gapMs) {
         return HeartbeatChecks.of(
                 List.of(new HeartbeatStatus("b", 5405, connected, heard, gapMs, 1_000)));
     }
 
     private void clusters() {
+        List<DetectedProblem> serving = database("serving", true, "");
+        add(Problem.DATABASE_NO_PRIMARY, database("electing", true, ""), serving);
+        add(Problem.DATABASE_NO_FAILOVER, database("serving", false, ""), serving);
+        add(Problem.DATABASE_SERVER, database("serving", true, "the disk is full"), serving);
         add(Problem.HEARTBEATS_BLOCKED, heartbeats(true, false, 0), heartbeats(false, false, 0));
         add(Problem.HEARTBEAT_GAP, heartbeats(true, true, 801), heartbeats(true, true, 800));
         add(Problem.HEARTBEATS_TIMELY, heartbeats(true, true, 800), heartbeats(true, true, 801));

@@ -65,7 +65,7 @@ final class ActionOperations {
                     "/resources/{id}/" + pathSegment(verb),
                     Role.OPERATOR,
                     summary(verb),
-                    verb == ResourceVerb.MOVE ? Optional.of(ToNode.class) : Optional.empty(),
+                    hasDestination(verb) ? Optional.of(ToNode.class) : Optional.empty(),
                     call -> onResource(call, verb));
         }
         for (ServerVerb verb : ServerVerb.values()) {
@@ -182,11 +182,15 @@ final class ActionOperations {
         NameValidator names = names();
         names.resource(call.name("id"));
         Optional<String> toNode =
-                verb == ResourceVerb.MOVE ? call.body(ToNode.class).toNode() : Optional.empty();
+                hasDestination(verb) ? call.body(ToNode.class).toNode() : Optional.empty();
         if (toNode.isPresent()) {
             names.node(toNode.get());
         }
         return act(call, new Action.OfResource(call.name("id"), verb, toNode));
+    }
+
+    private static boolean hasDestination(ResourceVerb verb) {
+        return verb == ResourceVerb.MOVE || verb == ResourceVerb.SWITCHOVER;
     }
 
     private Reply onServer(ApiCall call, ServerVerb verb) throws IOException, HttpStatusException {
@@ -312,6 +316,8 @@ final class ActionOperations {
             case ENABLE -> "Allows the resource to run.";
             case DISABLE -> "Stops the resource.";
             case RESTART -> "Restarts the resource on the same node.";
+            case SWITCHOVER ->
+                    "Makes the named replica of a database, or the best one, its primary.";
         };
     }
 

@@ -68,6 +68,20 @@ export function resourceActions(resource, overview) {
   }));
 }
 
+/** Renders the button for a replicated database. */
+export function databaseActions(database) {
+  const replicas = database.members.filter(member => member.state === 'streaming');
+  if (!may('operator') || database.phase !== 'serving' || replicas.length === 0) return nothing;
+  return buttons(['switchover'], 'database', () => confirm({
+    title: t('database.switchover.ask', database.name),
+    consequences: [t('database.switchover.what', database.primary), lastCost([database.name])],
+    verb: t('database.switchover'),
+    fields: () => html`<label class="field">${t('resource.to')}
+      <select name="toNode" data-first><option value="">${t('resource.anywhere')}</option>${replicas.map(one => html`<option>${one.node}</option>`)}</select></label>`,
+    run: values => callApi('POST', path('resources', database.name, 'switchover'), values.get('toNode') ? {toNode: values.get('toNode')} : {}),
+  }));
+}
+
 /** Renders the buttons for a server of the load balancers. */
 export function serverActions(server, pool) {
   if (!may('operator')) return nothing;

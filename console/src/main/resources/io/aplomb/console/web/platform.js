@@ -2,6 +2,7 @@
 // Short lists are shown in full; in long ones, healthy items are collapsed.
 
 import {html, nothing} from './lib/lit-html.js';
+import {databases} from './databases.js';
 import {bytes, count, duration, number} from './format.js';
 import {mark, statusLabel, tag, when} from './parts.js';
 import {open, opener} from './sheets.js';
@@ -29,6 +30,7 @@ export function platformPage() {
       ${lane('servers', pools(overview.pools))}
       ${lane('resources', resources(overview.resources))}
     </section>
+    ${databases(state.snapshot.cluster?.databases ?? [])}
     ${monitoredServices(overview.monitors)}
     ${machines(overview.hosts)}`;
 }

@@ -192,6 +192,7 @@ function problems(overview) {
     if (resource.trouble) add(runs ? 2 : 3, runs ? 'resource.failed' : 'resource.down', [resource.id, resource.trouble], sheet);
     else if (!resource.managed) add(1, 'resource.unmanaged', [resource.id], sheet);
   }
+  cluster?.databases?.forEach(database => checkDatabase(database, add));
   for (const monitor of overview.monitors.filter(one => ['down', 'failing'].includes(one.state))) {
     const sheet = ['monitor', monitor.key];
     if (monitor.acknowledged) add(1, 'monitor.acknowledged', [monitor.key, monitor.summary, monitor.acknowledged], sheet);
@@ -207,6 +208,15 @@ function checkAddress(address, add) {
   else if (address.holders.length > 1) add(3, 'address.several', [address.name, address.holders.join(', ')], sheet);
   for (const other of address.others.filter(one => one.state === 'FAULT')) {
     add(2, 'address.fault', [address.name, other.machine], sheet);
+  }
+}
+
+function checkDatabase(database, add) {
+  if (!['serving', 'switching-over'].includes(database.phase)) add(3, 'database.down', [database.name], null);
+  else if (database.paused) add(1, 'database.paused', [database.name], null);
+  else if (!database.protectedByReplica) add(2, 'database.alone', [database.name], null);
+  for (const member of database.members.filter(one => one.problem)) {
+    add(2, 'database.member', [database.name, member.node, member.problem], null);
   }
 }
 

@@ -8,6 +8,8 @@ import io.aplomb.api.platform.ClusterOverview.LinkStatus;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +60,7 @@ final class FakeCluster {
 
     ActionOutcome apply(String resource, ResourceVerb verb, Optional<String> toNode) {
         switch (verb) {
-            case MOVE -> {
+            case MOVE, SWITCHOVER -> {
                 String current = locations.getOrDefault(resource, "");
                 String target = toNode.orElseGet(() -> other(current));
                 if (!mayRun(target)) {
@@ -104,7 +106,28 @@ final class FakeCluster {
         for (int i = 0; i < IDS.size(); i++) {
             resources.add(resource(IDS.get(i), AGENTS.get(i)));
         }
-        return new ClusterOverview(true, "", names.getFirst(), true, statuses, resources);
+        return new ClusterOverview(
+                true, "", names.getFirst(), true, statuses, resources, List.of(database()));
+    }
+
+    private DatabaseStatus database() {
+        String primary = locations.getOrDefault("database", "");
+        List<DatabaseMember> members =
+                names.stream()
+                        .limit(2)
+                        .map(
+                                name ->
+                                        new DatabaseMember(
+                                                name,
+                                                name.equals(primary) ? "serving" : "streaming",
+                                                !name.equals(primary),
+                                                "0/3000060",
+                                                400,
+                                                "",
+                                                ""))
+                        .toList();
+        return new DatabaseStatus(
+                "database", "postgresql", 1, "serving", primary, false, true, members);
     }
 
     private ResourceStatus resource(String id, String agent) {

@@ -129,6 +129,20 @@ class BrowserTest {
     }
 
     @Test
+    void switchoverButton_movesThePrimary() throws IOException {
+        logIn(Role.OPERATOR);
+        assertThat(browser.texts(".database tbody tr").getFirst()).contains("primary", "0/3000060");
+
+        browser.press("Switch over");
+        browser.await("Move the primary of database?");
+        browser.pressIn("dialog footer", "Switch over");
+
+        browser.until(
+                "another primary",
+                () -> browser.texts(".database tbody tr").getLast().contains("accepts writes"));
+    }
+
+    @Test
     void cachePage_showsTheHitRatio_overallAndRecently() throws IOException {
         logIn(Role.VIEWER);
         browser.go(address() + "#/cache");

@@ -48,9 +48,11 @@ final class ClusterActions {
                     case ENABLE -> List.of("resource", "enable");
                     case DISABLE -> List.of("resource", "disable");
                     case RESTART -> List.of("resource", "restart");
+                    case SWITCHOVER -> List.of("db", "switchover");
                 };
         List<String> all = with(arguments, action.resource());
-        return verb == ResourceVerb.MOVE && action.toNode().isPresent()
+        return (verb == ResourceVerb.MOVE || verb == ResourceVerb.SWITCHOVER)
+                        && action.toNode().isPresent()
                 ? with(all, action.toNode().get())
                 : all;
     }

@@ -1,9 +1,12 @@
 package io.aplomb.daemon.status;
 
 import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.daemon.service.ComponentStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -49,6 +52,7 @@ final class StatusText {
         table("FRONTEND MACHINE STATE SESSIONS REQUESTS/S", ofMachines(StatusText::frontends));
         table("BACKEND SERVER MACHINE ADDRESS STATE CHECK", ofMachines(StatusText::servers));
         table("RESOURCE AGENT ROLE NODES", resources().map(StatusText::resource));
+        table("DATABASE NODE ROLE STATE POSITION LAG", databases().flatMap(StatusText::members));
         table("PROBE MACHINE STATE SUMMARY", ofMachines(StatusText::probes));
         List<String> problems = problems();
         if (!problems.isEmpty()) {
@@ -164,6 +168,42 @@ final class StatusText {
         return List.of(resource.id(), resource.agent(), role, String.join(",", resource.nodes()));
     }
 
+    private Stream<DatabaseStatus> databases() {
+        return cluster == null ? Stream.empty() : cluster.databases().stream();
+    }
+
+    private static Stream<List<String>> members(DatabaseStatus database) {
+        return database.members().stream().map(each -> member(database, each));
+    }
+
+    private static List<String> member(DatabaseStatus database, DatabaseMember member) {
+        boolean primary = member.node().equals(database.primary());
+        return List.of(
+                database.name(),
+                member.node(),
+                primary ? "primary" : "replica",
+                member.state(),
+                member.position(),
+                primary || member.lagMs() < 0
+                        ? NONE
+                        : Duration.ofMillis(member.lagMs()).toSeconds() + " s");
+    }
+
+    private static Stream<String> problems(DatabaseStatus database) {
+        List<String> problems = new ArrayList<>();
+        if (!database.hasPrimary()) {
+            problems.add("no primary; see: aplomb db explain " + database.name());
+        } else if (database.paused()) {
+            problems.add("paused, so there is no automatic failover");
+        } else if (!database.protectedByReplica()) {
+            problems.add("no replica has every write, so there is no automatic failover");
+        }
+        database.members().stream()
+                .filter(each -> !each.problem().isEmpty())
+                .forEach(each -> problems.add(each.node() + ": " + each.problem()));
+        return problems.stream().map(each -> database.name() + ": " + each);
+    }
+
     private static Stream<List<String>> probes(MachineStatus machine) {
         return machine.monitors().stream()
                 .map(
@@ -202,6 +242,7 @@ final class StatusText {
                 .map(each -> each.id() + ": " + each.trouble())
                 .distinct()
                 .forEach(problems::add);
+        databases().flatMap(StatusText::problems).forEach(problems::add);
         return problems;
     }
 

@@ -5,6 +5,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cli.client.ClusterRun;
@@ -31,7 +32,7 @@ public final class RunningCluster {
      * @param environment locates the daemon
      */
     public static Optional<Element> cib(Map<String, String> environment) {
-        return pcs(environment, "cluster", "cib")
+        return run(environment, "pcs", "cluster", "cib")
                 .flatMap(text -> CibReader.read(text, "cluster", new Diagnostics()));
     }
 
@@ -41,8 +42,19 @@ public final class RunningCluster {
      * @param environment locates the daemon
      */
     public static List<HeartbeatStatus> heartbeats(Map<String, String> environment) {
-        return pcs(environment, "quorum", "status", "--output-format=json")
+        return run(environment, "pcs", "quorum", "status", "--output-format=json")
                 .map(RunningCluster::parseHeartbeats)
+                .orElse(List.of());
+    }
+
+    /**
+     * Returns the replicated databases; empty if no node runs here.
+     *
+     * @param environment locates the daemon
+     */
+    public static List<DatabaseStatus> databases(Map<String, String> environment) {
+        return run(environment, "db", "status", "--json")
+                .map(json -> List.of(new Gson().fromJson(json, DatabaseStatus[].class)))
                 .orElse(List.of());
     }
 
@@ -56,7 +68,8 @@ public final class RunningCluster {
         return peers == null ? List.of() : List.of(gson.fromJson(peers, HeartbeatStatus[].class));
     }
 
-    private static Optional<String> pcs(Map<String, String> environment, String... arguments) {
+    private static Optional<String> run(
+            Map<String, String> environment, String program, String... arguments) {
         if (!Files.exists(StateDirectory.of(environment).socket())) {
             return Optional.empty();
         }
@@ -71,7 +84,7 @@ public final class RunningCluster {
                                 out,
                                 discard,
                                 AgentCatalog.none())
-                        .run("pcs", List.of(arguments));
+                        .run(program, List.of(arguments));
         return code == 0 ? Optional.of(text.toString(StandardCharsets.UTF_8)) : Optional.empty();
     }
 }

@@ -57,6 +57,7 @@ public final class AlertCorrelator {
             case OperationFinished operated -> operated(before, operated, at, context);
             case AttributeChanged attribute ->
                     before.with(attribute, at, incidentId(before, attribute.name()));
+            case AlertEvent.ResourceNotice notice -> before.with(notice, at, NONE);
             case AlertEvent.QuorumChanged _ -> before;
             case IncidentTransition transition -> before.with(transition, at, NONE);
         };

@@ -123,6 +123,15 @@ public sealed interface AlertEvent {
             implements AlertEvent {}
 
     /**
+     * An event that the agent of a resource has committed with its state, such as a failover of a
+     * database.
+     *
+     * @param kind a keyword for scripts, such as {@code primary-lost}
+     */
+    record ResourceNotice(String resource, String node, String kind, String text)
+            implements AlertEvent {}
+
+    /**
      * A node lost or regained the quorum. Without a quorum nothing can be committed, so this event
      * is never in the alert log: the node sends it itself.
      *

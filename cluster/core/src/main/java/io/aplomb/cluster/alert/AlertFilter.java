@@ -60,6 +60,7 @@ record AlertFilter(Set<Category> categories, Set<String> attributes) {
         return switch (event) {
             case AlertEvent.NodeChanged _, AlertEvent.QuorumChanged _ ->
                     categories.contains(Category.NODE);
+            case AlertEvent.ResourceNotice _ -> categories.contains(Category.RESOURCE);
             case AlertEvent.Fenced _ -> categories.contains(Category.FENCING);
             case AlertEvent.OperationFinished operated ->
                     categories.contains(Category.RESOURCE) && !operated.isRoutineProbe();

@@ -111,6 +111,7 @@ public final class AlertFormatter {
             case NodeChanged node -> node(node);
             case Fenced fenced -> fencing(fenced);
             case OperationFinished operated -> operation(operated);
+            case AlertEvent.ResourceNotice notice -> notice(notice);
             case AlertEvent.QuorumChanged quorum ->
                     quorum.present()
                             ? messages.format("quorum.regained", quorum.node())
@@ -126,6 +127,12 @@ public final class AlertFormatter {
                                     attribute.value());
             case IncidentTransition transition -> transition(transition, alert.atMs());
         };
+    }
+
+    private String notice(AlertEvent.ResourceNotice notice) {
+        String what = messages.find("notice." + notice.kind()).orElse(notice.kind());
+        String line = messages.format("notice", notice.resource(), notice.node(), what);
+        return notice.text().isEmpty() ? line : line + " (" + notice.text() + ')';
     }
 
     private String node(NodeChanged node) {

@@ -53,6 +53,14 @@ public final class EventFields {
                 fields.put("target_rc", Integer.toString(operated.targetRc()));
                 fields.put("exec_time", Long.toString(operated.executedMs()));
             }
+            case AlertEvent.ResourceNotice notice -> {
+                fields.put("kind", "resource");
+                fields.put("node", notice.node());
+                fields.put("rsc", notice.resource());
+                fields.put("task", notice.kind());
+                fields.put("interval", "0");
+                fields.put("desc", notice.text());
+            }
             case AlertEvent.QuorumChanged quorum -> {
                 fields.put("kind", "node");
                 fields.put("node", quorum.node());

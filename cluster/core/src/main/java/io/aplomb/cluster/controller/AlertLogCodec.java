@@ -55,6 +55,8 @@ final class AlertLogCodec {
             case AlertEvent.OperationFinished it -> out.setOperationFinished(write(it));
             case AlertEvent.QuorumChanged it ->
                     throw new IllegalArgumentException("not replicated: " + it);
+            case AlertEvent.ResourceNotice it ->
+                    out.setResourceNotice(ResourceStateCodec.write(it));
             case AlertEvent.AttributeChanged it -> out.setAttributeChanged(write(it));
             case AlertEvent.IncidentTransition it -> out.setIncidentTransition(write(it));
         }
@@ -66,6 +68,7 @@ final class AlertLogCodec {
             case NODE_CHANGED -> read(it.getNodeChanged());
             case FENCED -> read(it.getFenced());
             case OPERATION_FINISHED -> read(it.getOperationFinished());
+            case RESOURCE_NOTICE -> ResourceStateCodec.read(it.getResourceNotice());
             case ATTRIBUTE_CHANGED -> read(it.getAttributeChanged());
             case INCIDENT_TRANSITION -> read(it.getIncidentTransition());
             case EVENT_NOT_SET -> throw new IllegalArgumentException("unknown alert event");

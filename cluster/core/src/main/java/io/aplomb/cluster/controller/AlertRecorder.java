@@ -81,6 +81,7 @@ final class AlertRecorder {
                                     down.node(),
                                     isRequestedShutdown(before, down),
                                     down.cause()));
+            case Command.SetResourceState set -> found.addAll(set.notices());
             case Command.RecordFencing record -> fenced(before, record.fencing(), found);
             case Command.RecordResults results -> results(before, results, found);
             case Command.ExpireOperation expire ->

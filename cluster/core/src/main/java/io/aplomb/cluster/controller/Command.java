@@ -1,5 +1,6 @@
 package io.aplomb.cluster.controller;
 
+import io.aplomb.cluster.alert.AlertEvent.ResourceNotice;
 import io.aplomb.cluster.document.DocumentCommand;
 import io.aplomb.cluster.model.Element;
 import java.util.Collections;
@@ -226,8 +227,21 @@ public sealed interface Command {
     /**
      * Replaces the state that the agent of a resource keeps. Refused unless its version is the
      * successor of the current one, or 1 if there is none.
+     *
+     * @param notices the events of this change that are alerted
      */
-    record SetResourceState(String resource, ResourceState state) implements Command {
+    record SetResourceState(String resource, ResourceState state, List<ResourceNotice> notices)
+            implements Command {
+        /** Copies the list. */
+        public SetResourceState {
+            notices = List.copyOf(notices);
+        }
+
+        /** Creates a command that alerts nothing. */
+        public SetResourceState(String resource, ResourceState state) {
+            this(resource, state, List.of());
+        }
+
         @Override
         public int requiredVersion() {
             return ClusterVersion.SHARED_STATE;

@@ -113,7 +113,7 @@ public final class CommandCodec {
             case Command.SetSecret it -> out.setSetSecret(write(it));
             case Command.RemoveSecret it -> out.setRemoveSecret(it.name());
             case Command.SetResourceState it ->
-                    out.setSetResourceState(ResourceStateCodec.write(it.resource(), it.state()));
+                    out.setSetResourceState(ResourceStateCodec.write(it));
             case Command.AlertsDelivered it -> out.setAlertsDelivered(write(it));
         };
     }
@@ -144,10 +144,7 @@ public final class CommandCodec {
             case CHANGE_DOCUMENT -> read(entry.getChangeDocument());
             case SET_SECRET -> read(entry.getSetSecret());
             case REMOVE_SECRET -> new Command.RemoveSecret(entry.getRemoveSecret());
-            case SET_RESOURCE_STATE ->
-                    new Command.SetResourceState(
-                            entry.getSetResourceState().getResource(),
-                            ResourceStateCodec.read(entry.getSetResourceState()));
+            case SET_RESOURCE_STATE -> ResourceStateCodec.readCommand(entry.getSetResourceState());
             case ALERTS_DELIVERED -> read(entry.getAlertsDelivered());
             case COMMAND_NOT_SET -> throw new IllegalArgumentException("unknown command");
         };

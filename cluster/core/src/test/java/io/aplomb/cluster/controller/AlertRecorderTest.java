@@ -3,10 +3,13 @@ package io.aplomb.cluster.controller;
 import static io.aplomb.cluster.controller.Cibs.element;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.aplomb.cluster.alert.AlertEvent;
+import io.aplomb.cluster.alert.AlertFormatter;
 import io.aplomb.cluster.alert.AlertRecord;
 import io.aplomb.cluster.alert.EventFields;
 import io.aplomb.cluster.model.Element;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -68,6 +71,26 @@ class AlertRecorderTest {
         apply(
                 new Command.RecordResults(
                         node, session.number(), session.lastResult() + 1, List.of(results), 3000));
+    }
+
+    @Test
+    void resourceNotice_isAlertedOnce_althoughItsCommandIsRepeated() {
+        configure(alerts());
+        Command command =
+                new Command.SetResourceState(
+                        "app",
+                        new ResourceState(1, ByteString.EMPTY, "n1", true, List.of()),
+                        List.of(
+                                new AlertEvent.ResourceNotice(
+                                        "app", "n1", "alone", "n2 is offline")));
+
+        apply(command);
+        state = StateMachine.apply(state, command, 800).state();
+
+        assertThat(events()).filteredOn(each -> "alone".equals(each.get("task"))).hasSize(1);
+        assertThat(new AlertFormatter(AlertFormatter.language("en"), ZoneOffset.UTC).line(newest()))
+                .isEqualTo(
+                        "app on n1: the primary has the only copy of new writes (n2 is offline)");
     }
 
     private List<Map<String, String>> events() {

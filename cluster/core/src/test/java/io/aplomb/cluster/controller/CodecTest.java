@@ -3,6 +3,7 @@ package io.aplomb.cluster.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.aplomb.cluster.alert.AlertCorrelator;
 import io.aplomb.cluster.alert.AlertEvent;
 import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
@@ -115,6 +116,11 @@ class CodecTest {
                 new Command.SetSecret("a", new StoredSecret("cipher", "me", 3), null),
                 new Command.SetSecret("a", new StoredSecret("other", "me", 4), "cipher"),
                 new Command.RemoveSecret("b"),
+                new Command.SetResourceState(
+                        "db",
+                        new ResourceState(
+                                1, ByteString.copyFromUtf8("value"), "n1", true, List.of("n2")),
+                        List.of(new AlertEvent.ResourceNotice("db", "n1", "alone", "text"))),
                 new Command.AlertsDelivered(Map.of("alert/recipient", 3L)));
     }
 
@@ -192,6 +198,7 @@ class CodecTest {
                         new AlertEvent.OperationFinished(
                                 "n1", "vip", "monitor", 5, 7, 0, 0, 9, "gone"),
                         new AlertEvent.OperationFinished("w", "vip", "start", 0, 1, 0, 0, 9, ""),
+                        new AlertEvent.ResourceNotice("db", "w", "alone", "text"),
                         new AlertEvent.AttributeChanged("w", 2, "colour", "\u00e9t\u00e9"),
                         new AlertEvent.OperationFinished("w", "vip", "start", 0, 0, 0, 0, 9, ""),
                         new AlertEvent.NodeChanged("w", 2, true, false, "", Set.of()))) {

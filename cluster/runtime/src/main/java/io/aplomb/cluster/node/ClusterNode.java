@@ -1,5 +1,6 @@
 package io.aplomb.cluster.node;
 
+import io.aplomb.api.event.EventSink;
 import io.aplomb.api.route.Route;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
@@ -44,6 +45,11 @@ public interface ClusterNode {
      * the membership no longer equals {@code known}.
      */
     CompletableFuture<Reply> changeMembership(Membership known, Membership wanted);
+
+    /** Returns the receiver of this machine's timeline events. */
+    default EventSink eventSink() {
+        return EventSink.NONE;
+    }
 
     /** Returns the current status of this node and of its links. */
     NodeView view();

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.node;
 
+import io.aplomb.api.event.EventSink;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.AgentSpool;
 import io.aplomb.cluster.agent.Agents;
@@ -272,6 +273,11 @@ final class LiveNode implements ClusterNode {
         failureReason = "the other nodes continued without this node; it is rejoining them";
         LOG.warn("{} (generation {})", failureReason, generation);
         Thread.ofVirtual().start(() -> superseded.accept(generation));
+    }
+
+    @Override
+    public EventSink eventSink() {
+        return settings.eventSink();
     }
 
     @Override

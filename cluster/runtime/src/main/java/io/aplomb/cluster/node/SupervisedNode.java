@@ -1,5 +1,6 @@
 package io.aplomb.cluster.node;
 
+import io.aplomb.api.event.EventSink;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.FencingRecord;
@@ -125,6 +126,11 @@ final class SupervisedNode implements ClusterNode {
                             : member);
         }
         return new Membership(old.cluster(), old.id(), generation, members);
+    }
+
+    @Override
+    public EventSink eventSink() {
+        return settings.eventSink();
     }
 
     @Override

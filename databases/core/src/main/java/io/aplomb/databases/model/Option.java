@@ -9,6 +9,10 @@ import java.util.regex.Pattern;
 public enum Option {
     PORT("", Syntax.PORT, "the servers' TCP port; by default the engine's usual one"),
     LISTEN("all", Syntax.LISTEN, "listen on all addresses, or on the node's cluster address only"),
+    ROLE_PORT(
+            "",
+            Syntax.PORT_OR_OFF,
+            "the port of the HTTP checks, or off; by default 8008 for PostgreSQL, else 9200"),
     DATA_DIRECTORY("", Syntax.PATH, "the data directory; by default that of the installed package"),
     PROGRAM_DIRECTORY("", Syntax.PATH, "the directory of the server's programs"),
     CONFIGURATION_FILE("", Syntax.PATH, "the server's own configuration file"),
@@ -27,6 +31,7 @@ public enum Option {
         PORT(
                 "[1-9]\\d{0,3}|[1-5]\\d{4}|6[0-4]\\d{3}|65[0-4]\\d\\d|655[0-2]\\d|6553[0-5]",
                 "a port from 1 to 65535"),
+        PORT_OR_OFF(PORT.pattern.pattern() + "|off", "a port from 1 to 65535, or off"),
         LISTEN("all|cluster", "all or cluster"),
         PATH("(/[\\w.+@{}-]+)+", "an absolute path without spaces or quotes"),
         NAME("[a-z_][a-z0-9_]{0,31}", "up to 32 lower-case letters, digits and '_'"),

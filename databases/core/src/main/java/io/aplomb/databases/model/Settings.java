@@ -3,6 +3,7 @@ package io.aplomb.databases.model;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
@@ -12,6 +13,9 @@ import java.util.TreeMap;
  * @param options the valid values that were set, by {@link Option#label}
  */
 public record Settings(String name, Engine engine, Map<String, String> options) {
+    private static final int PATRONI_PORT = 8008;
+    private static final int CLUSTERCHECK_PORT = 9200;
+
     /** Copies the map. */
     public Settings {
         options = Collections.unmodifiableMap(new TreeMap<>(options));
@@ -35,6 +39,16 @@ public record Settings(String name, Engine engine, Map<String, String> options) 
     /** Returns the servers' TCP port. */
     public int port() {
         return text(Option.PORT).isEmpty() ? engine.defaultPort() : number(Option.PORT);
+    }
+
+    /** Returns the port of the HTTP checks, or empty if they are switched off. */
+    public OptionalInt rolePort() {
+        return switch (text(Option.ROLE_PORT)) {
+            case "off" -> OptionalInt.empty();
+            case "" ->
+                    OptionalInt.of(engine == Engine.POSTGRESQL ? PATRONI_PORT : CLUSTERCHECK_PORT);
+            default -> OptionalInt.of(number(Option.ROLE_PORT));
+        };
     }
 
     /** Returns the application's user, which is empty if no database is to be created. */

@@ -1,6 +1,9 @@
 package io.aplomb.databases.cli;
 
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.base.TextTable;
+import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
@@ -136,6 +139,40 @@ public record SetStatus(
             case Phase.SwitchingOver _ -> "switching-over";
             case Phase.Electing _ -> "electing";
         };
+    }
+
+    /** Returns the sets that a node knows, with the live state of its own servers only. */
+    public static List<DatabaseStatus> ofNode(ClusterNode node, MemberClient local) {
+        List<DatabaseStatus> all = new ArrayList<>();
+        for (String name : SetStore.names(node.state())) {
+            SetStore store = new SetStore(node, name);
+            ReplicaSet set = store.set();
+            Map<String, ServerStatus> live =
+                    set.find(node.self())
+                            .flatMap(member -> ask(local, set, member))
+                            .map(own -> Map.of(node.self(), own))
+                            .orElse(Map.of());
+            all.add(of(set, store.isPaused(), live).forPlatform());
+        }
+        return all;
+    }
+
+    private DatabaseStatus forPlatform() {
+        List<DatabaseMember> all =
+                members.stream()
+                        .map(
+                                it ->
+                                        new DatabaseMember(
+                                                it.node(),
+                                                it.state(),
+                                                it.voter(),
+                                                it.position(),
+                                                it.lagMs(),
+                                                it.progress(),
+                                                it.problem()))
+                        .toList();
+        return new DatabaseStatus(
+                name, engine, epoch, phase, primary, paused, protectedByReplica, all);
     }
 
     /** Returns the status as a heading and a table. */

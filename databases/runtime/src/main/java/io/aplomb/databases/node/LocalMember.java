@@ -2,19 +2,26 @@ package io.aplomb.databases.node;
 
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.databases.endpoint.NodeRole;
+import io.aplomb.databases.endpoint.RoleEndpoint;
+import io.aplomb.databases.endpoint.RoleMetrics;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Health;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +56,8 @@ final class LocalMember {
     private final Semaphore workerWakeUps = new Semaphore(0);
     private final Semaphore observerWakeUps = new Semaphore(0);
     private final List<Thread> threads;
+    private final NodeEnvironment environment;
+    private volatile @Nullable RoleEndpoint endpoint;
     private volatile boolean closed;
 
     /**
@@ -61,7 +70,7 @@ final class LocalMember {
         this.node = node;
         this.store = new SetStore(node, name);
         this.session = session;
-        NodeEnvironment environment =
+        this.environment =
                 new NodeEnvironment(
                         node, paths, store::set, workerWakeUps::release, this::tryCommit);
         this.server = Engines.open(environment);
@@ -76,6 +85,35 @@ final class LocalMember {
 
     void start() {
         threads.forEach(Thread::start);
+        store.set().settings().rolePort().ifPresent(this::openEndpoint);
+    }
+
+    /** The cluster's own routes do not need the endpoint, so a failure is only logged. */
+    private void openEndpoint(int port) {
+        Settings settings = store.set().settings();
+        InetSocketAddress address =
+                settings.text(Option.LISTEN).equals("all")
+                        ? new InetSocketAddress(port)
+                        : new InetSocketAddress(environment.address(node.self()), port);
+        try {
+            endpoint = RoleEndpoint.open(address, settings.engine(), this::role, this::metrics);
+        } catch (IOException failed) {
+            LOG.warn(
+                    "{}: cannot answer HTTP checks on port {}: {}",
+                    settings.name(),
+                    port,
+                    failed.getMessage());
+        }
+    }
+
+    private NodeRole role() {
+        boolean leased = node.view().leaseLeftMs() > 0;
+        return NodeRole.of(
+                store.set(), node.self(), leased, worker.observation(), server.lagBytes());
+    }
+
+    private String metrics() {
+        return RoleMetrics.page(store.set(), role(), worker.observation());
     }
 
     long session() {
@@ -224,6 +262,7 @@ final class LocalMember {
     /** Ends the threads, and leaves the server running. */
     void close() throws InterruptedException {
         closed = true;
+        Optional.ofNullable(endpoint).ifPresent(RoleEndpoint::close);
         worker.close();
         threads.forEach(Thread::interrupt);
         if (threads.getFirst().isAlive() && !threads.getFirst().join(JOIN_LIMIT)) {

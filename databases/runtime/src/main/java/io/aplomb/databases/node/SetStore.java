@@ -1,6 +1,7 @@
 package io.aplomb.databases.node;
 
 import io.aplomb.api.route.Route;
+import io.aplomb.cluster.alert.AlertEvent.ResourceNotice;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Reply;
@@ -107,7 +108,8 @@ public final class SetStore {
     /** Commits a new set. It replaces the state of a set whose resource was deleted. */
     public void create(ReplicaSet set) throws IOException, InterruptedException {
         ResourceState known = node.state().resourceStates().get(name);
-        if (submit(known == null ? 0 : known.version(), set) instanceof Reply.Refused refused) {
+        if (submit(known == null ? 0 : known.version(), set, List.of())
+                instanceof Reply.Refused refused) {
             throw new IOException(refused.reason());
         }
     }
@@ -141,7 +143,10 @@ public final class SetStore {
             if (!always && next.equals(known.set())) {
                 return false;
             }
-            if (submit(known.stored().version(), next) instanceof Reply.Accepted) {
+            Announcements announcements = Announcements.between(known.set(), next);
+            if (submit(known.stored().version(), next, announcements.notices())
+                    instanceof Reply.Accepted) {
+                announcements.emit(node.eventSink());
                 return true;
             }
         }
@@ -159,7 +164,8 @@ public final class SetStore {
         return new Facts(sessions, isPausedOn(set.primary()), System.currentTimeMillis(), ageMs);
     }
 
-    private Reply submit(long version, ReplicaSet set) throws IOException, InterruptedException {
+    private Reply submit(long version, ReplicaSet set, List<ResourceNotice> notices)
+            throws IOException, InterruptedException {
         Map<String, Route.Role> roles = set.roles();
         ResourceState state =
                 new ResourceState(
@@ -171,7 +177,7 @@ public final class SetStore {
                                 .filter(each -> !each.equals(set.primary()))
                                 .toList());
         try {
-            return node.submit(new Command.SetResourceState(name, state))
+            return node.submit(new Command.SetResourceState(name, state, notices))
                     .get(COMMIT_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failed) {
             throw new IOException(

@@ -226,6 +226,10 @@ final class Worker {
         stalledAtStep = stalled ? stepCount : -1;
     }
 
+    Observation observation() {
+        return observation;
+    }
+
     ServerStatus status() {
         return ServerStatus.of(observation, environment.progress());
     }

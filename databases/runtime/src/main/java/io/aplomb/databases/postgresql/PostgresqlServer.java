@@ -30,7 +30,10 @@ public final class PostgresqlServer implements DatabaseServer {
                    (SELECT string_agg(application_name, ',') FROM pg_stat_replication
                     WHERE state IN ('streaming', 'catchup') AND usename = '%s'),
                    (SELECT string_agg(slot_name, ', ' ORDER BY slot_name) FROM pg_replication_slots
-                    WHERE slot_type = 'logical')
+                    WHERE slot_type = 'logical'),
+                   coalesce(greatest((SELECT latest_end_lsn FROM pg_stat_wal_receiver),
+                                     pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
+                            - pg_last_wal_replay_lsn(), 0)
             """
                     .formatted(Session.REPLICATION);
 
@@ -44,6 +47,7 @@ public final class PostgresqlServer implements DatabaseServer {
     private final Instance instance;
     private final Standby standby;
     private final Primary primary;
+    private volatile long lagBytes = -1;
 
     private PostgresqlServer(Environment environment, Instance instance) {
         this.environment = environment;
@@ -88,7 +92,13 @@ public final class PostgresqlServer implements DatabaseServer {
         }
     }
 
+    @Override
+    public long lagBytes() {
+        return lagBytes;
+    }
+
     private Observation observation(List<String> row) {
+        lagBytes = Long.parseLong(row.getLast());
         long lastWriteMs = Long.parseLong(row.get(2));
         Position position = Lsn.parse(row.get(1)).toPosition(lastWriteMs);
         String problem = DiskSpace.of(instance.installation().data()).problem();

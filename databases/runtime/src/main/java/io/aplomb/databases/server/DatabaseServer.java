@@ -38,6 +38,15 @@ public interface DatabaseServer extends AutoCloseable {
     Observation observe();
 
     /**
+     * Returns the bytes of log that a replica knew of and had not applied at the last {@link
+     * #observe}, or -1 if the engine does not measure that. Any thread may call it; it does not
+     * block.
+     */
+    default long lagBytes() {
+        return -1;
+    }
+
+    /**
      * Checks the server through a new connection. On a primary, it also writes the heartbeat row to
      * disk, and waits for its acknowledgement. It is called once a second.
      *

@@ -95,6 +95,14 @@ public enum EventKind {
     OPERATION_DONE(Phase.TAKEOVER, Significance.ORDINARY),
     /** A resource is in the wrong state, or an operation on it failed. */
     RESOURCE_FAILED(Phase.DETECTION, Significance.TROUBLE),
+    /** A database has lost its primary. The subject is the replica set. */
+    PRIMARY_LOST(Phase.DETECTION, Significance.TROUBLE),
+    /** The primary of a database has begun to hand over its role. */
+    SWITCHOVER_STARTED(Phase.CAUSE, Significance.MOVE),
+    /** The next primary of a database was chosen. */
+    PRIMARY_ELECTED(Phase.DECISION, Significance.ORDINARY),
+    /** A database accepts writes again. */
+    PRIMARY_SERVING(Phase.TAKEOVER, Significance.ORDINARY),
     /** The configuration or the membership was changed. */
     CONFIGURATION(Phase.CAUSE, Significance.SIGN),
 
@@ -155,7 +163,12 @@ public enum EventKind {
     /** Returns whether the event results from an intentional change. */
     public boolean isIntentional() {
         return switch (this) {
-            case PROCESS_STOPPED, SERVER_SET_ASIDE, MASTER_OUTRANKED, NODE_LEFT, CONFIGURATION ->
+            case PROCESS_STOPPED,
+                    SERVER_SET_ASIDE,
+                    MASTER_OUTRANKED,
+                    NODE_LEFT,
+                    SWITCHOVER_STARTED,
+                    CONFIGURATION ->
                     true;
             default -> false;
         };

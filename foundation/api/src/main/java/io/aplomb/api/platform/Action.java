@@ -77,7 +77,9 @@ public sealed interface Action {
         /** Stops the resource. */
         DISABLE,
         /** Stops the resource, then starts it on the same node. */
-        RESTART
+        RESTART,
+        /** Makes the named replica of a database, or the best one, its primary. */
+        SWITCHOVER
     }
 
     /** Operations on a server. */

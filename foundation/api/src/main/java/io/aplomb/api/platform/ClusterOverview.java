@@ -1,6 +1,7 @@
 package io.aplomb.api.platform;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Immutable status of the cluster's nodes and resources.
@@ -16,11 +17,30 @@ public record ClusterOverview(
         String leader,
         boolean fencing,
         List<NodeStatus> nodes,
-        List<ResourceStatus> resources) {
+        List<ResourceStatus> resources,
+        List<DatabaseStatus> databases) {
 
     public ClusterOverview {
         nodes = List.copyOf(nodes);
         resources = List.copyOf(resources);
+        // A machine with an earlier version sends no databases.
+        databases = List.copyOf(Objects.requireNonNullElse(databases, List.of()));
+    }
+
+    /** Creates the status of a cluster without databases. */
+    public ClusterOverview(
+            boolean quorum,
+            String trouble,
+            String leader,
+            boolean fencing,
+            List<NodeStatus> nodes,
+            List<ResourceStatus> resources) {
+        this(quorum, trouble, leader, fencing, nodes, resources, List.of());
+    }
+
+    /** Returns a copy with other databases. */
+    public ClusterOverview withDatabases(List<DatabaseStatus> changed) {
+        return new ClusterOverview(quorum, trouble, leader, fencing, nodes, resources, changed);
     }
 
     /**

@@ -194,6 +194,8 @@ final class TimelineBuilder {
                 case MASTER_LOST, MASTER_RESIGNED ->
                         outages.add(inferredOutage(each, EventKind.ADDRESS_HELD));
                 case RESOURCE_FAILED -> outages.add(resourceOutage(each));
+                case PRIMARY_LOST -> outages.add(writeOutage(each, startNs));
+                case SWITCHOVER_STARTED -> outages.add(writeOutage(each, each.ns()));
                 case NODE_LOST -> takeoverOutage(event).ifPresent(outages::add);
                 default -> {
                     // Not evidence of an outage.
@@ -235,6 +237,17 @@ final class TimelineBuilder {
                         .mapToLong(each -> (each.ns() - failed.ns()) / NS_PER_MS)
                         .max();
         return new Outage(failed.event().kind(), failed.event().subject(), ms);
+    }
+
+    /** Returns the outage of a database, whose end is usually reported by another node. */
+    private Outage writeOutage(AlignedEvent start, long sinceNs) {
+        OptionalLong ms =
+                events.subList(events.indexOf(start), events.size()).stream()
+                        .filter(each -> each.event().kind() == EventKind.PRIMARY_SERVING)
+                        .filter(each -> each.event().subject().equals(start.event().subject()))
+                        .mapToLong(each -> (each.ns() - sinceNs) / NS_PER_MS)
+                        .findFirst();
+        return new Outage(start.event().kind(), start.event().subject(), ms);
     }
 
     private Outage inferredOutage(AlignedEvent start, EventKind end) {

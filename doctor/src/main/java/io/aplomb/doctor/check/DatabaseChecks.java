@@ -1,0 +1,39 @@
+package io.aplomb.doctor.check;
+
+import io.aplomb.api.platform.DatabaseStatus;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks that each replicated database accepts writes, and would survive the loss of its primary.
+ */
+public final class DatabaseChecks {
+    private DatabaseChecks() {}
+
+    /** Reports the problems of the replica sets, and those of their servers. */
+    public static List<DetectedProblem> of(List<DatabaseStatus> databases) {
+        List<DetectedProblem> found = new ArrayList<>();
+        for (DatabaseStatus database : databases) {
+            String name = database.name();
+            if (!database.hasPrimary()) {
+                found.add(DetectedProblem.of(Problem.DATABASE_NO_PRIMARY, "name", name));
+            } else if (database.paused() || !database.protectedByReplica()) {
+                found.add(DetectedProblem.of(Problem.DATABASE_NO_FAILOVER, "name", name));
+            }
+            database.members().stream()
+                    .filter(each -> !each.problem().isEmpty())
+                    .map(
+                            each ->
+                                    DetectedProblem.of(
+                                            Problem.DATABASE_SERVER,
+                                            "name",
+                                            name,
+                                            "node",
+                                            each.node(),
+                                            "problem",
+                                            each.problem()))
+                    .forEach(found::add);
+        }
+        return found;
+    }
+}

@@ -1,0 +1,56 @@
+package io.aplomb.api.platform;
+
+import java.util.List;
+
+/**
+ * Immutable status of a replicated database.
+ *
+ * @param phase initializing, promoting, serving, switching-over or electing
+ * @param primary the primary, which during an election is the former one
+ * @param protectedByReplica whether the loss of the primary would lose no acknowledged write
+ */
+public record DatabaseStatus(
+        String name,
+        String engine,
+        long epoch,
+        String phase,
+        String primary,
+        boolean paused,
+        boolean protectedByReplica,
+        List<DatabaseMember> members) {
+
+    public DatabaseStatus {
+        members = List.copyOf(members);
+    }
+
+    /**
+     * Status of one node's server.
+     *
+     * @param state the phase for the primary; offline, stopped, joining, lagging or streaming for a
+     *     replica
+     * @param voter whether it may have acknowledged a write
+     * @param position the end of its log in the engine's notation; empty if unknown
+     * @param lagMs the age of its last heartbeat row, which is written once a second; -1 if unknown
+     * @param progress the long work that is in progress, or empty
+     * @param problem what needs attention, or empty
+     */
+    public record DatabaseMember(
+            String node,
+            String state,
+            boolean voter,
+            String position,
+            long lagMs,
+            String progress,
+            String problem) {}
+
+    /** Returns whether the primary accepts writes, or is handing over on request. */
+    public boolean hasPrimary() {
+        return phase.equals("serving") || phase.equals("switching-over");
+    }
+
+    /** Returns a copy with other members. */
+    public DatabaseStatus withMembers(List<DatabaseMember> changed) {
+        return new DatabaseStatus(
+                name, engine, epoch, phase, primary, paused, protectedByReplica, changed);
+    }
+}
