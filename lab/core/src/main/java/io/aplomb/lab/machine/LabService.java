@@ -18,7 +18,7 @@ public final class LabService {
     /** Time between SIGTERM and SIGKILL. */
     private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
-    private static final Duration READY_LIMIT = Duration.ofMinutes(2);
+    private static final Duration READY_LIMIT = Duration.ofMinutes(5);
     private static final int CONNECT_LIMIT_MS = 500;
     private static final int PAUSE_MS = 30;
     private static final int LOG_TAIL_LINES = 15;
@@ -82,7 +82,7 @@ public final class LabService {
     /**
      * Waits until the service accepts connections on its readiness endpoint.
      *
-     * @throws IOException with the end of its log, if it exits or takes longer than two minutes
+     * @throws IOException with the end of its log, if it exits or takes longer than five minutes
      */
     public void awaitReady() throws IOException {
         if (plan.once()) {

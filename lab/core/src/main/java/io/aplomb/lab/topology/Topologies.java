@@ -17,7 +17,8 @@ import java.util.function.Function;
 /** Loads topologies: bundled ones by name, others from files. */
 public final class Topologies {
     /** The names of the bundled topologies. */
-    public static final List<String> SHIPPED = List.of("tp5", "module16", "progres");
+    public static final List<String> SHIPPED =
+            List.of("tp5", "module16", "progres", "db-postgresql");
 
     private static final String FILE = "topology.yaml";
 
@@ -81,8 +82,9 @@ public final class Topologies {
                     name,
                     new String(in.readAllBytes(), StandardCharsets.UTF_8),
                     file ->
-                            Optional.ofNullable(Topologies.class.getResource(directory + file))
-                                    .map(_ -> new FileSource.Resource(directory + file)));
+                            Optional.of(Path.of(directory, file).normalize().toString())
+                                    .filter(path -> Topologies.class.getResource(path) != null)
+                                    .map(FileSource.Resource::new));
         }
     }
 

@@ -1,0 +1,47 @@
+# Forms a cluster and a replica set at the first boot, from the member that boots last; later boots skip this.
+#   database.sh ENGINE NODE,NODE...            this machine joins as well, and gets the routes for its balancer
+#   database.sh ENGINE NODE,NODE WITNESS IP    with a witness, and an address that follows the primary
+# The second form is for labs that are also useful without a database, and does not fail if there can be none.
+set -eu
+engine=$1 nodes=$2 witness=${3:-} address=${4:-}
+formed=/var/lib/database-formed
+[ ! -e "$formed" ] || exit 0
+
+impossible() {
+  echo "no database: $1" >&2
+  [ -n "$witness" ] && exit 0 || exit 1
+}
+case $engine in
+  postgresql) package=postgresql account=postgres ;;
+  mariadb) package=mariadb-server account=mysql ;;
+esac
+id "$account" >/dev/null 2>&1 || impossible "install the package $package on this computer"
+setpriv --reuid="$account" true 2>/dev/null || impossible "start the lab as root, so that the servers can run as $account"
+
+# The daemons have only just started, so retry.
+again() {
+  tries=0
+  until "$@"; do
+    tries=$((tries + 1))
+    [ "$tries" -lt 100 ] || { echo "gave up after $tries tries: $*" >&2; exit 1; }
+    sleep 0.2
+  done
+}
+with_addresses() {
+  for name; do getent ahostsv4 "$name" | { read -r found _ && echo "$name addr=$found"; }; done
+}
+members=$(echo "$nodes" | tr , ' ')
+[ -n "$witness" ] || members="$members $(hostname)"
+
+again test -S /var/lib/aplomb/cluster/admin.sock
+again aplomb cluster setup databases $(with_addresses $members) --start --enable
+[ -z "$witness" ] || again aplomb quorum witness add $(with_addresses "$witness")
+again aplomb property set stonith-enabled=false
+printf app | aplomb secret set app
+aplomb db setup app --engine "$engine" --nodes "$nodes" --data-directory /srv/database/data --database app --password-secret app
+if [ -n "$address" ]; then
+  aplomb resource create app-address aplomb:IPaddr2 "ip=$address" cidr_netmask=24 --disabled
+  aplomb constraint colocation add app-address with promoted app-clone
+  aplomb resource enable app-address --wait
+fi
+touch "$formed"
