@@ -96,17 +96,22 @@ final class InvalidationLog {
         }
     }
 
-    /** Adds the invalidations that were requested on this machine. */
+    /**
+     * Adds the invalidations that were requested on this machine. They come from an unprivileged
+     * process, so a batch that exceeds the size of the log is replaced by emptying the caches.
+     */
     synchronized void append(String self, List<CacheInvalidation> invalidations)
             throws IOException {
         long previous = positions.of(self);
+        boolean fits =
+                invalidations.stream().mapToLong(CacheInvalidation::sizeBytes).sum() <= MAX_BYTES;
         receive(
                 List.of(
                         new Entry(
                                 self,
                                 Math.max(previous + 1, clock.millis()),
                                 previous,
-                                invalidations)));
+                                fits ? invalidations : List.of(CacheInvalidation.EVERYTHING))));
     }
 
     /**

@@ -1,10 +1,12 @@
 package io.aplomb.daemon.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.aplomb.api.cache.CacheInvalidation;
 import io.aplomb.api.cache.HotObject;
 import io.aplomb.api.cache.SoftPurge;
+import io.aplomb.host.control.PlatformJson;
 import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,6 +92,34 @@ class CacheReplicationTest {
                 .flatMap(InvalidationLog.Entry::invalidations)
                 .containsExactly(purge("1"), purge("2"));
         assertThat(entries.getLast().previous()).isEqualTo(entries.getFirst().number());
+    }
+
+    @Test
+    void log_batchLargerThanItsLimit_isReplacedByEmptyingTheCaches() throws IOException {
+        InvalidationLog log = new InvalidationLog(directory.resolve("log"), InstantSource.system());
+
+        log.append("a", List.of(purge("x".repeat((int) InvalidationLog.MAX_BYTES))));
+
+        assertThat(log.after(Positions.NONE))
+                .flatMap(InvalidationLog.Entry::invalidations)
+                .extracting(CacheInvalidation::target)
+                .containsExactly(CacheInvalidation.Target.ALL);
+    }
+
+    @Test
+    void log_invalidationWithoutACacheName_staysUsable() {
+        InvalidationLog log = new InvalidationLog(directory.resolve("log"), InstantSource.system());
+        String json = PlatformJson.write(CacheInvalidation.EVERYTHING).replace("\"\"", "null");
+
+        Throwable refusal =
+                catchThrowable(
+                        () ->
+                                log.append(
+                                        "a",
+                                        List.of(PlatformJson.read(json, CacheInvalidation.class))));
+
+        assertThat(log.after(Positions.NONE)).isEmpty();
+        assertThat(refusal).isInstanceOf(IOException.class);
     }
 
     @Test

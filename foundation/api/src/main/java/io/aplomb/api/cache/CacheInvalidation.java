@@ -31,6 +31,7 @@ public record CacheInvalidation(
     }
 
     public CacheInvalidation {
+        Objects.requireNonNull(cache);
         Objects.requireNonNull(target);
         Objects.requireNonNull(soft);
         values = List.copyOf(values);
