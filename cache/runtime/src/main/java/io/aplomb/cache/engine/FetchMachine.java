@@ -87,6 +87,9 @@ final class FetchMachine implements Fetch.Listener {
     /** Whether the requester reads the body from the server. */
     private boolean handedOver;
 
+    /** Whether the fetch holds one of the store's permits for those whose client has left. */
+    private boolean detached;
+
     private boolean ended;
 
     /**
@@ -150,7 +153,15 @@ final class FetchMachine implements Fetch.Listener {
     /** Called when the requester ends. The fetch continues if other requests may want it. */
     void detach() {
         requester = null;
-        if (!ended && !storing && (fill == null || !fill.isExclusive() || handedOver)) {
+        if (ended || storing) {
+            return;
+        }
+        detached =
+                fill != null
+                        && fill.isExclusive()
+                        && !handedOver
+                        && cache.store().detachedFetches().tryAcquire();
+        if (!detached) {
             if (fill != null) {
                 fill.cancel();
             }
@@ -473,6 +484,9 @@ final class FetchMachine implements Fetch.Listener {
     private void end() {
         if (!ended) {
             ended = true;
+            if (detached) {
+                cache.store().detachedFetches().release();
+            }
             if (prefetching != null) {
                 prefetching.close();
             }

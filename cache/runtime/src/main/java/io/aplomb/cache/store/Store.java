@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
@@ -43,6 +44,9 @@ import org.jspecify.annotations.Nullable;
 public final class Store implements Invalidator, AutoCloseable {
     /** Bounds the requests that one hanging fetch can hold. */
     static final int MAX_WAITERS = 10_000;
+
+    /** Bounds the fetches whose client has left, which no connection limit of a frontend counts. */
+    private static final int MAX_DETACHED_FETCHES = 500;
 
     /** The pause before a sweep, which lets a burst of bans be tested in one pass. */
     private static final long SWEEP_DELAY_MS = 1000;
@@ -72,6 +76,7 @@ public final class Store implements Invalidator, AutoCloseable {
     private final List<LongAdder> statistics =
             Arrays.stream(Statistic.values()).map(_ -> new LongAdder()).toList();
     private final AtomicBoolean sweepPending = new AtomicBoolean();
+    private final Semaphore detachedFetches = new Semaphore(MAX_DETACHED_FETCHES);
     private final Object sweepLock = new Object();
     private volatile Sharing sharing = new Sharing("", new InvalidationOutbox());
     private boolean closed;
@@ -140,6 +145,13 @@ public final class Store implements Invalidator, AutoCloseable {
     /** Returns whether the objects are kept in a file. */
     public boolean isPersistent() {
         return persistence != null;
+    }
+
+    /**
+     * Returns the permits for fetches that keep waiting for a server after their client has left.
+     */
+    public Semaphore detachedFetches() {
+        return detachedFetches;
     }
 
     public RequestLog log() {

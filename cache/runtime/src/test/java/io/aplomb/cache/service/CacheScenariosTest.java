@@ -146,6 +146,27 @@ class CacheScenariosTest {
     }
 
     @Test
+    void clientsLeave_onlyALimitedNumberOfFetchesContinue() throws Exception {
+        proxy.reload(config.stripTrailing() + " maxconn 1\ntimeout queue 10m\n");
+        List<Wire> clients =
+                IntStream.range(0, 550).mapToObj(i -> connect().send(get("/" + i))).toList();
+        awaitFetches(550);
+
+        clients.forEach(Wire::reset);
+        clients.forEach(_ -> proxy.nextLog());
+
+        awaitFetches(500);
+        server.close();
+    }
+
+    private void awaitFetches(int count) throws Exception {
+        Polling.await(
+                count + " fetches",
+                () -> store.fetchedKeys().size() == count,
+                () -> "" + store.fetchedKeys().size());
+    }
+
+    @Test
     void serverCutsTheBody_everyReaderSeesIt_andNothingIsStored() throws Exception {
         Wire origin = miss(client, GET);
         Wire other = waiters(1).getFirst();
