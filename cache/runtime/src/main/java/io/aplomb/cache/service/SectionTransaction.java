@@ -40,6 +40,11 @@ final class SectionTransaction implements CacheTransaction {
     private final boolean onlyIfCached;
     private final Lookup lookup;
 
+    /**
+     * Whether the request had credentials at any {@code cache-use}; a later rule may remove them.
+     */
+    private final boolean authenticated;
+
     /** The transaction of an earlier {@code cache-use} for the same request. */
     private final @Nullable SectionTransaction earlier;
 
@@ -60,6 +65,9 @@ final class SectionTransaction implements CacheTransaction {
         this.key = keyOf(request.pathAndQuery());
         this.limits = RequestLimits.of(control);
         this.onlyIfCached = control.has("only-if-cached");
+        this.authenticated =
+                request.contains(FieldName.AUTHORIZATION)
+                        || (earlier != null && earlier.authenticated);
         if (!mayUseCache(request) || limits.maxAgeMs() == 0) {
             lookup = Lookup.BYPASSED;
             return;
@@ -84,9 +92,10 @@ final class SectionTransaction implements CacheTransaction {
         return SectionKeys.of(request(), target, client != null && client.tls() != null);
     }
 
-    private static boolean mayUseCache(HttpHead request) {
+    private boolean mayUseCache(HttpHead request) {
         return (request.methodToken() == HttpMethod.GET || request.methodToken() == HttpMethod.HEAD)
                 && request.minorVersion() > 0
+                && !authenticated
                 && !request.contains(FieldName.AUTHORIZATION)
                 && !request.isUpgrade()
                 && !Validators.hasServerCondition(request);

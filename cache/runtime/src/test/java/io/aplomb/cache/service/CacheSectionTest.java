@@ -147,6 +147,25 @@ class CacheSectionTest {
         fetch(SMALL);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "http-request cache-use c\n"})
+    void authorization_removedByALaterRule_stillKeepsTheResponseOut(String lastRule)
+            throws Exception {
+        proxy.reload(config + "http-request del-header authorization\n" + lastRule);
+        fetch("GET / HTTP/1.1\r\nHost: h\r\nAuthorization: Basic YTpi\r\n\r\n", SMALL);
+
+        assertThat(proxy.store("c").objects()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"capture.req.uri -m beg /account", "capture.req.method -m str GET"})
+    void cacheStore_withAConditionOnTheRequestLine_isObeyed(String condition) throws Exception {
+        proxy.reload(config.replace("cache-store c", "cache-store c unless { " + condition + " }"));
+        fetch("GET /account HTTP/1.1\r\nHost: h\r\n\r\n", SMALL);
+
+        assertThat(proxy.store("c").total(Statistic.STORED)).isZero();
+    }
+
     @Test
     void cacheStore_namingAnEarlierCache_storesThere() throws Exception {
         proxy.reload(config + "http-request cache-use other\ncache other\ntotal-max-size 1\n");

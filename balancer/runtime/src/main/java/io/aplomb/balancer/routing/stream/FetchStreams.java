@@ -19,6 +19,7 @@ public final class FetchStreams {
         copy.variables().copyAll(original.variables());
         copy.ruleState().copyForwarding(original.ruleState());
         copy.persistence().copyPreference(original.persistence());
+        copy.captures().copyRequest(original.captures());
         for (int slot = 0; slot < original.captures().requestSlots(); slot++) {
             String text = original.captures().request(slot);
             if (text != null) {

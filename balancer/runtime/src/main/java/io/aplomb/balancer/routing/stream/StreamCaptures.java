@@ -51,6 +51,12 @@ public final class StreamCaptures implements Captures {
         responseCookie = null;
     }
 
+    /** Copies the request line and the request cookie of another stream. */
+    void copyRequest(StreamCaptures other) {
+        requestLine = other.requestLine();
+        requestCookie = other.requestCookie;
+    }
+
     /**
      * Records the location of the request line in a head. Edits never overwrite these bytes, so the
      * string is built lazily.
