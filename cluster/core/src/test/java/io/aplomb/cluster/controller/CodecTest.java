@@ -198,7 +198,6 @@ class CodecTest {
                         new AlertEvent.OperationFinished(
                                 "n1", "vip", "monitor", 5, 7, 0, 0, 9, "gone"),
                         new AlertEvent.OperationFinished("w", "vip", "start", 0, 1, 0, 0, 9, ""),
-                        new AlertEvent.ResourceNotice("db", "w", "alone", "text"),
                         new AlertEvent.AttributeChanged("w", 2, "colour", "\u00e9t\u00e9"),
                         new AlertEvent.OperationFinished("w", "vip", "start", 0, 0, 0, 0, 9, ""),
                         new AlertEvent.NodeChanged("w", 2, true, false, "", Set.of()))) {

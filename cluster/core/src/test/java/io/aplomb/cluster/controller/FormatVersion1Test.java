@@ -24,7 +24,8 @@ class FormatVersion1Test {
             ProjectDirectory.root()
                     .resolve(
                             "cluster/core/src/test/resources/io/aplomb/cluster/controller/version-1");
-    private static final List<String> ADDED_LATER = List.of("documents", "routes", "secrets");
+    private static final List<String> ADDED_LATER =
+            List.of("documents", "routes", "secrets", "resourceStates");
     private static final long SUBMITTED_MS = 1_800_000_000_000L;
 
     @Test

@@ -6,6 +6,7 @@ import io.aplomb.cluster.document.DocumentCommand;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** Pins the bytes that cluster version 2 adds, like {@link FormatVersion1Test}. */
@@ -41,7 +42,10 @@ class FormatVersion2Test {
                         .with(new ClusterVersion(2, Map.of()))
                         .with(cluster.state.routes())
                         .with(cluster.state.documents())
-                        .withSecrets(cluster.state.secrets());
+                        .withSecrets(cluster.state.secrets())
+                        .withResourceState(
+                                "db",
+                                Objects.requireNonNull(cluster.state.resourceStates().get("db")));
         assertThat(state.routes().routes()).hasSize(6);
         assertThat(state.documents().byName()).hasSize(1);
         assertThat(state.secrets()).hasSize(1);
