@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.SiteClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

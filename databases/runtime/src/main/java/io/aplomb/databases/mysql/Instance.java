@@ -351,6 +351,7 @@ final class Instance {
     }
 
     ScratchServer scratch() {
-        return new ScratchServer(installation, installation.sibling("aplomb-clone").resolve("data"));
+        return new ScratchServer(
+                installation, installation.sibling("aplomb-clone").resolve("data"));
     }
 }

@@ -1,15 +1,19 @@
-package io.aplomb.balancer.engine;
+package io.aplomb.cache.varnishd;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The real nginx, serving the contents of an {@code http} block. */
 record RunningNginx(Process process) implements AutoCloseable {
     /** Starts it in a new subdirectory, and waits until it listens on the port. */
-    static RunningNginx start(Path directory, String http, int port)
-            throws IOException, InterruptedException {
+    static RunningNginx start(Path directory, String http, int port) throws Exception {
         Path home = Files.createTempDirectory(directory, "nginx");
         Files.writeString(home.resolve("site.conf"), http);
         Path main =
@@ -48,12 +52,24 @@ record RunningNginx(Process process) implements AutoCloseable {
                                 .redirectOutput(log.toFile())
                                 .start());
         try {
-            EchoServers.awaitPort(port, nginx.process, log);
+            Polling.await(
+                    "nginx listens",
+                    () -> !nginx.process.isAlive() || isListening(port),
+                    log::toString);
+            assertThat(nginx.process.isAlive()).as(Files.readString(log)).isTrue();
         } catch (AssertionError failed) {
             nginx.close();
             throw failed;
         }
         return nginx;
+    }
+
+    private static boolean isListening(int port) {
+        try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     @Override

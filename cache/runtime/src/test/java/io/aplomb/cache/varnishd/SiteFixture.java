@@ -1,10 +1,11 @@
-package io.aplomb.balancer.engine;
+package io.aplomb.cache.varnishd;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -76,8 +78,13 @@ final class SiteFixture implements AutoCloseable {
         names.put("APP", serve("App"));
         names.put("OTHER", serve("Other"));
         names.put("DEAD", "127.0.0.1:" + Ports.free());
-        names.put("CERTIFICATE", ServerUnderTest.certificate("site-pkcs1.pem"));
-        names.put("KEY", ServerUnderTest.certificate("site-pkcs1.pem"));
+        Path certificate = directory.resolve("site.pem");
+        try (InputStream pem =
+                Objects.requireNonNull(getClass().getResourceAsStream("/nginx-site.pem"))) {
+            Files.copy(pem, certificate);
+        }
+        names.put("CERTIFICATE", certificate.toString());
+        names.put("KEY", certificate.toString());
         names.put(
                 "USERS",
                 Files.writeString(directory.resolve("users"), "ann:{PLAIN}pw\n").toString());

@@ -1,8 +1,10 @@
-package io.aplomb.balancer.engine;
+package io.aplomb.cache.varnishd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.SiteClient;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,12 +88,11 @@ class NginxSitesTest {
         SiteClient client = new SiteClient(Ports.free(), Ports.free());
         String refused = REFUSED.get(file.getFileName().toString());
         if (refused != null) {
-            org.assertj.core.api.Assertions.assertThatThrownBy(
-                            () -> ServerUnderTest.ofNginx(client.withAddresses(site)).close())
+            assertThatThrownBy(() -> balancer(client, site).close())
                     .hasMessageContaining("'" + refused + "'");
             return;
         }
-        try (ServerUnderTest _ = ServerUnderTest.ofNginx(client.withAddresses(site))) {
+        try (RunningBalancer _ = balancer(client, site)) {
             List<String> actual = responses(client, site);
             SoftAssertions all = new SoftAssertions();
             for (int i = 0; i < expected.size(); i++) {
@@ -99,6 +100,10 @@ class NginxSitesTest {
             }
             all.assertAll();
         }
+    }
+
+    private static RunningBalancer balancer(SiteClient client, String site) throws Exception {
+        return new RunningBalancer("events {}\nhttp {\n" + client.withAddresses(site) + "\n}\n");
     }
 
     private static List<String> servedByNginx(String site) throws Exception {

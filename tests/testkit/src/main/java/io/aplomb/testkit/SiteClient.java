@@ -1,4 +1,4 @@
-package io.aplomb.balancer.engine;
+package io.aplomb.testkit;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
 
 /** Client that sends the requests of a site's {@code #>} lines, and describes the responses. */
-record SiteClient(int port, int tlsPort) {
+public record SiteClient(int port, int tlsPort) {
     private static final int TIMEOUT_MS = 30_000;
 
     /** Fields that name the program or the time, and those of the connection and its framing. */
@@ -29,19 +29,19 @@ record SiteClient(int port, int tlsPort) {
                     "transfer-encoding");
 
     /** Fills in the addresses on which a site listens. */
-    String withAddresses(String site) {
+    public String withAddresses(String site) {
         return site.replace("@HTTP@", "127.0.0.1:" + port)
                 .replace("@HTTPS@", "127.0.0.1:" + tlsPort);
     }
 
     /** Replaces the two ports in a text with names. */
-    String withoutPorts(String text) {
+    public String withoutPorts(String text) {
         return text.replaceAll("(?<=[:=\\[])" + port + "\\b", "HTTP")
                 .replaceAll("(?<=[:=\\[])" + tlsPort + "\\b", "HTTPS");
     }
 
     /** Sends {@code [TLS] METHOD TARGET | FIELD: VALUE | ...}. */
-    String send(String request) throws IOException, GeneralSecurityException {
+    public String send(String request) throws IOException, GeneralSecurityException {
         boolean tls = request.startsWith("TLS ");
         List<String> parts = List.of(request.substring(tls ? 4 : 0).split(" \\| "));
         StringBuilder message = new StringBuilder(parts.getFirst()).append(" HTTP/1.1\r\n");
