@@ -13,9 +13,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /** Client that sends the requests of a site's {@code #>} lines, and describes the responses. */
-public record SiteClient(int port, int tlsPort) {
+public record SiteClient(int port, int tlsPort, TrustManager trust) {
     private static final int TIMEOUT_MS = 30_000;
 
     /** Fields that name the program or the time, and those of the connection and its framing. */
@@ -74,10 +75,7 @@ public record SiteClient(int port, int tlsPort) {
             return new Socket(InetAddress.getLoopbackAddress(), port);
         }
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(
-                null,
-                io.netty.handler.ssl.util.InsecureTrustManagerFactory.INSTANCE.getTrustManagers(),
-                null);
+        context.init(null, new TrustManager[] {trust}, null);
         return context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), tlsPort);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.SiteClient;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -54,7 +55,9 @@ class StaticFilesTest {
     @Test
     void request_forFileOutsideTheRoot_neverGetsIt() throws Exception {
         try (ServerUnderTest _ = start()) {
-            SiteClient client = new SiteClient(port, 0);
+            SiteClient client =
+                    new SiteClient(
+                            port, 0, InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0]);
             // With these locations, nginx serves the secret too.
             for (String start : List.of("/img", "/capture", "/arg?f=")) {
                 assertThat(client.send("GET " + start + "a")).endsWith("public");

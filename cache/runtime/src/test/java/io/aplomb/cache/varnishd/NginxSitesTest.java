@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.SiteClient;
 import io.aplomb.testkit.SystemTest;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ class NginxSitesTest {
     private static void compare(Path file) throws Exception {
         String site = fixture.prepare(HTTP + Files.readString(file));
         List<String> expected = servedByNginx(site);
-        SiteClient client = new SiteClient(Ports.free(), Ports.free());
+        SiteClient client = newClient();
         String refused = REFUSED.get(file.getFileName().toString());
         if (refused != null) {
             assertThatThrownBy(() -> balancer(client, site).close())
@@ -102,12 +103,19 @@ class NginxSitesTest {
         }
     }
 
+    private static SiteClient newClient() throws Exception {
+        return new SiteClient(
+                Ports.free(),
+                Ports.free(),
+                InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0]);
+    }
+
     private static RunningBalancer balancer(SiteClient client, String site) throws Exception {
         return new RunningBalancer("events {}\nhttp {\n" + client.withAddresses(site) + "\n}\n");
     }
 
     private static List<String> servedByNginx(String site) throws Exception {
-        SiteClient client = new SiteClient(Ports.free(), Ports.free());
+        SiteClient client = newClient();
         try (RunningNginx _ =
                 RunningNginx.start(
                         directory,
