@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -24,8 +25,11 @@ final class WriteChecker implements AutoCloseable {
     private static final int WRITE_PAUSE_MS = 10;
     private static final int RETRY_PAUSE_MS = 50;
 
-    /** An acknowledged write, with the time at which it was sent. */
-    record Write(long id, String node, long sentNs) {}
+    /** A slower write may have been sent before a promotion, and executed after it. */
+    private static final long ORDERED_LATENCY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** An acknowledged write, with the time at which it was sent and the time that it took. */
+    record Write(long id, String node, long sentNs, long latencyNs) {}
 
     private final DatabaseLab lab;
     private final AtomicLong ids = new AtomicLong();
@@ -64,7 +68,7 @@ final class WriteChecker implements AutoCloseable {
         long sentNs = System.nanoTime();
         try (Statement statement = connection.createStatement()) {
             statement.execute("INSERT INTO writes VALUES (" + id + ")");
-            acknowledged.add(new Write(id, node, sentNs));
+            acknowledged.add(new Write(id, node, sentNs, System.nanoTime() - sentNs));
             return true;
         } catch (SQLException failed) {
             if (!String.valueOf(failed.getMessage()).contains("read-only")) {
@@ -99,7 +103,10 @@ final class WriteChecker implements AutoCloseable {
     /** Returns how often the acknowledging node has changed. Two at once would alternate. */
     int writerChanges() {
         List<Write> ordered =
-                acknowledged().stream().sorted(Comparator.comparingLong(Write::sentNs)).toList();
+                acknowledged().stream()
+                        .filter(each -> each.latencyNs() < ORDERED_LATENCY_NS)
+                        .sorted(Comparator.comparingLong(Write::sentNs))
+                        .toList();
         return (int)
                 IntStream.range(1, ordered.size())
                         .filter(i -> !ordered.get(i).node().equals(ordered.get(i - 1).node()))
