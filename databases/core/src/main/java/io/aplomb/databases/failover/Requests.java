@@ -78,7 +78,7 @@ final class Requests {
             throw new RefusedException(
                     "there is no primary now; see why: aplomb db explain %s".formatted(set.name()));
         }
-        // The problem is cleared, so that the caller can tell whether the work fails.
+        // The problem is cleared, so that the caller can see whether the work fails.
         Member.Status known = set.member(it.node()).status();
         Member.Status status = new Member.Status(known.state(), known.session(), known.epoch(), "");
         // A clone that is still pending is not given up by a mere retry.

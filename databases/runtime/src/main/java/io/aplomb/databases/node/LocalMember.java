@@ -224,7 +224,7 @@ final class LocalMember {
     }
 
     /**
-     * Stops the server. A primary first hands over, and a replica first tells the primary not to
+     * Stops the server. A primary first hands over, and a replica first asks the primary not to
      * wait for it. Without a lease, the server is killed at once.
      */
     void stop() throws IOException, InterruptedException {
