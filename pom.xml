@@ -35,6 +35,8 @@
         <module>cluster/runtime</module>
         <module>databases/core</module>
         <module>databases/runtime</module>
+        <module>storage/core</module>
+        <module>storage/runtime</module>
         <module>monitoring/core</module>
         <module>monitoring/runtime</module>
         <module>doctor</module>
@@ -191,6 +193,16 @@
             <dependency>
                 <groupId>io.aplomb</groupId>
                 <artifactId>aplomb-databases-runtime</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-storage-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-storage-runtime</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

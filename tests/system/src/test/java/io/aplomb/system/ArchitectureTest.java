@@ -54,6 +54,8 @@ class ArchitectureTest {
                     entry("cluster/runtime", List.of("cluster/core", HOST)),
                     entry("databases/core", FOR_CORE),
                     entry("databases/runtime", List.of("databases/core", "cluster/runtime")),
+                    entry("storage/core", FOR_CORE),
+                    entry("storage/runtime", List.of("storage/core", "cluster/runtime")),
                     entry("monitoring/core", FOR_CORE),
                     entry("monitoring/runtime", List.of("monitoring/core", HOST)),
                     entry("console", List.of(API)),
@@ -63,6 +65,7 @@ class ArchitectureTest {
                                     "balancer/runtime",
                                     "virtual-ip/runtime",
                                     "databases/runtime",
+                                    "storage/runtime",
                                     "monitoring/runtime")),
                     entry("daemon", List.of("doctor", "console")),
                     entry("lab/core", List.of(HOST)),
@@ -79,6 +82,7 @@ class ArchitectureTest {
                     "virtual-ip/core",
                     "cluster/core",
                     "databases/core",
+                    "storage/core",
                     "monitoring/core");
 
     /** Libraries that only compute. The build checks the use of the JDK with forbidden-apis. */
