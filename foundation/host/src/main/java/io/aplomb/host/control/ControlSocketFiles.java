@@ -1,5 +1,6 @@
 package io.aplomb.host.control;
 
+import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnixDomainSocketAddress;
@@ -21,7 +22,7 @@ final class ControlSocketFiles {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.control");
 
-    private static final Pattern NAME = Pattern.compile("[a-z]+-([0-9]{1,18})(\\.[0-9]+)?\\.sock");
+    private static final Pattern NAME = Pattern.compile("[a-z]+-([0-9]{1,9})(\\.[0-9]+)?\\.sock");
 
     /** Further sockets are ignored. */
     private static final int MAX_SOCKETS = 256;
@@ -62,10 +63,10 @@ final class ControlSocketFiles {
         }
     }
 
-    /** Returns whether the socket's process no longer exists. */
+    /** Returns whether the socket's process has exited, even if it has not been reaped yet. */
     static boolean isStale(Path socket) {
         // Check the PID too: a live socket refuses connections briefly while it is being opened.
-        return ProcessHandle.of(pid(socket)).isEmpty() && refuses(socket);
+        return ProcessTable.running((int) pid(socket)).isEmpty() && refuses(socket);
     }
 
     /** Returns the component name of one of the {@link #sockets}. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -132,6 +134,34 @@ class ControlSocketTest {
             assertThat(new ControlSocketDirectory(environment).dead()).isEmpty();
             assertThat(left).doesNotExist();
             assertThat(new ControlSocketDirectory(environment).statuses()).hasSize(1);
+        }
+    }
+
+    @Test
+    void socket_ofAZombie_isStale() throws Exception {
+        Process parent =
+                new ProcessBuilder("sh", "-c", "sleep 600 & echo $!; exec sleep 600").start();
+        try {
+            int pid = Integer.parseInt(parent.inputReader().readLine());
+            Polling.await(
+                    "a parent that does not reap",
+                    () -> parent.info().command().orElse("").endsWith("sleep"),
+                    parent::toString);
+            ProcessHandle.of(pid).orElseThrow().destroyForcibly();
+            Polling.await(
+                    "the zombie", () -> ProcessTable.running(pid).isEmpty(), parent::toString);
+            RuntimeDirectory.create(folder);
+            try (ServerSocketChannel socket =
+                    ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+                socket.bind(UnixDomainSocketAddress.of(folder.resolve("cache-" + pid + ".sock")));
+            }
+
+            ControlSocketDirectory directory = new ControlSocketDirectory(environment);
+            assertThat(directory.dead()).containsExactly("cache");
+            assertThat(directory.cache(List.of("stat"))).isEmpty();
+            assertThat(ProcessTable.status(pid)).isPresent();
+        } finally {
+            parent.destroyForcibly();
         }
     }
 

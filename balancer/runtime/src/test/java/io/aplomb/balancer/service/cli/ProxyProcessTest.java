@@ -3,6 +3,8 @@ package io.aplomb.balancer.service.cli;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -92,7 +94,10 @@ class ProxyProcessTest {
         } finally {
             kill("TERM", pid);
         }
-        daemon.onExit().get(5, SECONDS);
+        Polling.await(
+                "the exit",
+                () -> ProcessTable.running((int) daemon.pid()).isEmpty(),
+                daemon::toString);
     }
 
     @Test
