@@ -55,8 +55,8 @@ def run_peer(name, ways, out):
             if pool:
                 pool.close()
             lan.remove()
-            for log in Path(folder).glob("*/*.log"):
-                shutil.copy(log, out / f"{name}-{log.parent.name}-{log.name}")
+            for log in [*Path(folder).glob("*/*.log"), *Path(folder).glob("*/state/agent-logs/*.log")]:
+                shutil.copy(log, out / f"{name}-{log.relative_to(folder).parts[0]}-{log.name}")
 
 
 def print_table(results):

@@ -1,5 +1,6 @@
 package io.aplomb.databases.failover;
 
+import io.aplomb.databases.model.HistoryEntry;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Member.State;
 import io.aplomb.databases.model.Option;
@@ -28,6 +29,12 @@ public final class NodePlanner {
     /** A shorter time without an answer is not reported, because a server that exits has one. */
     private static final long UNAVAILABLE_LIMIT_MS = 2_000;
 
+    /**
+     * Time for which a node puts off a step that the next primary does not need, so that its
+     * commits and its load do not prolong the outage.
+     */
+    private static final long DEFERRAL_MS = 1_000;
+
     private static final Step WAIT = new Step.Wait();
 
     private final String self;
@@ -35,6 +42,7 @@ public final class NodePlanner {
 
     private long epoch;
     private boolean electing;
+    private long begunAtMs;
     private boolean promoted;
     private Step.@Nullable Follow following;
     private long attachedAtMs;
@@ -61,7 +69,7 @@ public final class NodePlanner {
      */
     public Step next(ReplicaSet set, Observation server, boolean stalled, long nowMs) {
         if (set.epoch() != epoch || electing != set.phase() instanceof Phase.Electing) {
-            begin(set);
+            begin(set, nowMs);
         }
         Change change = pending;
         if (change != null) {
@@ -82,7 +90,8 @@ public final class NodePlanner {
         return switch (set.phase()) {
             case Phase.Initializing _ ->
                     primary ? attempt(set, new Step.Initialize(), nowMs) : WAIT;
-            case Phase.Electing it -> primary ? formerPrimary(it, server) : freeze(set, it, nowMs);
+            case Phase.Electing it ->
+                    primary ? formerPrimary(set, it, server, nowMs) : freeze(set, it, nowMs);
             case Phase.Promoting _, Phase.Serving _, Phase.SwitchingOver _ ->
                     primary ? primary(set, server, stalled, nowMs) : replica(set, server, nowMs);
         };
@@ -120,7 +129,8 @@ public final class NodePlanner {
         }
     }
 
-    private void begin(ReplicaSet set) {
+    private void begin(ReplicaSet set, long nowMs) {
+        begunAtMs = nowMs;
         epoch = set.epoch();
         electing = set.phase() instanceof Phase.Electing;
         promoted = false;
@@ -134,22 +144,35 @@ public final class NodePlanner {
         failures = 0;
     }
 
-    private Step formerPrimary(Phase.Electing election, Observation server) {
+    private Step formerPrimary(
+            ReplicaSet set, Phase.Electing election, Observation server, long nowMs) {
         if (election.frozen().containsKey(self)) {
             return WAIT;
         }
         if (!(server instanceof Observation.Stopped)) {
             return new Step.Kill();
         }
-        return election.restartable() ? WAIT : new Step.Commit(new Change.Restartable(epoch));
+        boolean deferred = set.voters().allowFailover() && isEarly(nowMs);
+        return election.restartable() || deferred
+                ? WAIT
+                : new Step.Commit(new Change.Restartable(epoch));
     }
 
     private Step freeze(ReplicaSet set, Phase.Electing election, long nowMs) {
         boolean counts =
                 set.member(self).tags().promotable() || set.voters().nodes().contains(self);
-        return election.frozen().containsKey(self) || !counts
+        // After a handover, the position of the target alone decides.
+        boolean deferred =
+                election.frozen().containsKey(set.primary())
+                        && !election.preferred().equals(self)
+                        && isEarly(nowMs);
+        return election.frozen().containsKey(self) || !counts || deferred
                 ? WAIT
                 : attempt(set, new Step.Freeze(epoch), nowMs);
+    }
+
+    private boolean isEarly(long nowMs) {
+        return nowMs - begunAtMs < DEFERRAL_MS;
     }
 
     private Step primary(ReplicaSet set, Observation server, boolean stalled, long nowMs) {
@@ -183,11 +206,23 @@ public final class NodePlanner {
         }
         if (set.phase() instanceof Phase.Promoting) {
             Change opened = new Change.Opened(epoch);
-            return server.quorum().required()
+            return server.quorum().required() && !beganWithHandOver(set)
                     ? attempt(set, new Step.CommitWhenReplicated(opened), nowMs)
                     : new Step.Commit(opened);
         }
         return report(set, State.JOINING, server.problem()).orElse(WAIT);
+    }
+
+    /**
+     * After a handover, the primary shows no write that another node lacks. Clients can therefore
+     * connect while the voters attach; their commits wait for one.
+     */
+    private static boolean beganWithHandOver(ReplicaSet set) {
+        return set.history().stream()
+                .anyMatch(
+                        each ->
+                                each.epoch() == set.epoch()
+                                        && each.kind() == HistoryEntry.Kind.SWITCHOVER);
     }
 
     private Step replica(ReplicaSet set, Observation server, long nowMs) {
@@ -200,6 +235,12 @@ public final class NodePlanner {
         if (server instanceof Observation.Stopped && isAttached(member)) {
             following = null;
             return report(set, State.STOPPED, "the server has exited").orElse(WAIT);
+        }
+        // A promotion needs the voters to attach, but neither their reports nor the other replicas.
+        if (set.phase() instanceof Phase.Promoting
+                && isEarly(nowMs)
+                && (!voter || wanted.equals(following))) {
+            return WAIT;
         }
         if (wanted.equals(following) || awaitsRemoval(set, member)) {
             Optional<Step> step = attached(set, server, nowMs);

@@ -50,7 +50,7 @@ final class RoleCommands {
         }
         boolean _ = store.commit(request);
         Duration limit = PROMOTION_LIMIT.plusMillis(request.drainMs());
-        it.await(store, limit, set -> set.phase() instanceof Phase.Serving);
+        it.await(store, limit, RoleCommands::completesCommits);
         ReplicaSet after = store.set();
         if (after.primary().equals(before.primary())) {
             String reason =
@@ -69,6 +69,16 @@ final class RoleCommands {
                     "%s is the primary now, because %s could not take over"
                             .formatted(after.primary(), request.target()));
         }
+    }
+
+    /** After a switchover, the route appears before a voter has attached. */
+    private static boolean completesCommits(ReplicaSet set) {
+        Set<String> voters = set.voters().nodes();
+        return set.phase() instanceof Phase.Serving
+                && (voters.isEmpty()
+                        || voters.stream()
+                                .anyMatch(
+                                        node -> set.member(node).status().epoch() == set.epoch()));
     }
 
     static int failover(Invocation it)

@@ -108,7 +108,7 @@ public final class SetStore {
     /** Commits a new set. It replaces the state of a set whose resource was deleted. */
     public void create(ReplicaSet set) throws IOException, InterruptedException {
         ResourceState known = node.state().resourceStates().get(name);
-        if (submit(known == null ? 0 : known.version(), set, List.of())
+        if (submit(known == null ? 0 : known.version(), set.primary(), set, List.of())
                 instanceof Reply.Refused refused) {
             throw new IOException(refused.reason());
         }
@@ -144,7 +144,8 @@ public final class SetStore {
                 return false;
             }
             Announcements announcements = Announcements.between(known.set(), next);
-            if (submit(known.stored().version(), next, announcements.notices())
+            ResourceState stored = known.stored();
+            if (submit(stored.version(), stored.primary(), next, announcements.notices())
                     instanceof Reply.Accepted) {
                 announcements.emit(node.eventSink());
                 return true;
@@ -164,15 +165,23 @@ public final class SetStore {
         return new Facts(sessions, isPausedOn(set.primary()), System.currentTimeMillis(), ageMs);
     }
 
-    private Reply submit(long version, ReplicaSet set, List<ResourceNotice> notices)
+    /**
+     * The scheduler's promoted role moves only when the new primary serves. Its actions take about
+     * ten commits, which would delay those of the promotion.
+     *
+     * @param promoted the node that has had the role so far
+     */
+    private Reply submit(
+            long version, String promoted, ReplicaSet set, List<ResourceNotice> notices)
             throws IOException, InterruptedException {
         Map<String, Route.Role> roles = set.roles();
+        boolean serves = roles.containsKey(set.primary());
         ResourceState state =
                 new ResourceState(
                         version + 1,
                         ReplicaSetCodec.encode(set),
-                        set.primary(),
-                        roles.containsKey(set.primary()),
+                        serves ? set.primary() : promoted,
+                        serves,
                         roles.keySet().stream()
                                 .filter(each -> !each.equals(set.primary()))
                                 .toList());

@@ -34,6 +34,12 @@ final class Worker {
     /** The planner looks at the voters again after this time. */
     private static final Duration REPLICATION_WAIT = Duration.ofSeconds(1);
 
+    /**
+     * Time in which the balancers learn of a switchover, and the connections that they have already
+     * forwarded log in. Open sessions go on writing meanwhile.
+     */
+    private static final Duration ROUTE_WITHDRAWAL = Duration.ofMillis(300);
+
     private final ClusterNode node;
     private final SetStore store;
     private final NodeEnvironment environment;
@@ -171,8 +177,10 @@ final class Worker {
             case Step.Promote(long epoch, Quorum quorum) ->
                     server.promote(epoch, quorum, set.voters().floor());
             case Step.SetQuorum(Quorum quorum) -> server.setQuorum(quorum);
-            case Step.HandOver it ->
-                    result = new Change.HandedOver(it.epoch(), server.handOver(it.switchover()));
+            case Step.HandOver it -> {
+                Thread.sleep(ROUTE_WITHDRAWAL);
+                result = new Change.HandedOver(it.epoch(), server.handOver(it.switchover()));
+            }
             case Step.Follow follow -> {
                 if (follow.request() == Member.Request.RESTART) {
                     server.stop();

@@ -62,7 +62,11 @@ final class Follower {
     void follow() throws IOException, InterruptedException {
         boolean usable = hasUsableData();
         if (usable && step.request() != Member.Request.ADOPT) {
-            standby.ensureRunning(); // while the primary is being promoted
+            // This work overlaps with the promotion.
+            standby.ensureRunning();
+            if (!isStreaming()) {
+                Lsn _ = standby.detach();
+            }
         }
         try (Session primary = awaitPrimary()) {
             if (usable) {

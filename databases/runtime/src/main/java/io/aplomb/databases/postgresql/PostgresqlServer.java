@@ -191,7 +191,7 @@ public final class PostgresqlServer implements DatabaseServer {
 
     @Override
     public void prepareHandOver() throws IOException {
-        primary.runCheckpoint();
+        primary.prepareHandOver();
     }
 
     @Override

@@ -134,8 +134,19 @@ final class Primary {
         }
     }
 
+    /**
+     * Shortens the shutdown checkpoint, and begins a WAL segment, because a standby that attaches
+     * to the next primary fetches the current one from its start. Thread-safe.
+     */
+    void prepareHandOver() throws IOException {
+        runCheckpoint();
+        try (Session session = instance.connect(Session.MONITOR, Session.TIMEOUT)) {
+            session.execute("SELECT pg_switch_wal()");
+        }
+    }
+
     /** Runs a checkpoint on a connection of its own. Thread-safe. */
-    void runCheckpoint() throws IOException {
+    private void runCheckpoint() throws IOException {
         try (Session session = instance.connect(Session.MONITOR, Duration.ofHours(1))) {
             session.execute("CHECKPOINT");
         }

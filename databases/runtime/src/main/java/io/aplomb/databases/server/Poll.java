@@ -8,7 +8,7 @@ import java.time.Duration;
  * because most waits are part of a failover. Not thread-safe.
  */
 public final class Poll {
-    private static final long MIN_PAUSE_MS = 2;
+    private static final long MIN_PAUSE_MS = 4;
     private static final long MAX_PAUSE_MS = 200;
 
     /** A pause is the elapsed time divided by this number. */

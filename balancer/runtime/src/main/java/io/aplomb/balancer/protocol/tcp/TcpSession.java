@@ -565,7 +565,8 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         if (server.inputEnded() && server.bufferedBytes() == 0) {
             client.finishSending();
         }
-        if (client.outputEnded() && server.outputEnded()) {
+        // A write that fails ends the session before it returns.
+        if (state == State.ENDED || (client.outputEnded() && server.outputEnded())) {
             finish();
             return;
         }
