@@ -81,10 +81,12 @@ final class RoutedServers {
                 .forEach(backend -> changes.putAll(assign(backend, RoutedServers::addressOf)));
         changes.entrySet().removeIf(each -> each.getValue().equals(addressOf(each.getKey())));
         for (ServerRuntime server : changes.keySet()) {
-            addressOf(server)
-                    .ifPresent(old -> formerPrimaries.withdrawn(server, old, control.nowMs()));
-            control.change(server, health -> health.nameLost("no route", control.nowMs()));
-            engine.reselect(server);
+            Optional<IpAddress> old = addressOf(server);
+            if (old.isPresent()) {
+                formerPrimaries.withdrawn(server, old.get(), control.nowMs());
+                control.change(server, health -> health.nameLost("no route", control.nowMs()));
+                engine.reselect(server);
+            }
         }
         for (ServerRuntime server : formerPrimaries.takeReplaced(changes, control.nowMs())) {
             engine.shutDownSessions(server, ErrorKind.SERVER_WENT_DOWN);
