@@ -79,7 +79,7 @@ public final class Doctor {
             Optional<Element> cib,
             List<HeartbeatStatus> heartbeats,
             List<DatabaseStatus> databases) {
-        MachineFacts facts = gatherer.gather(cib);
+        MachineFacts facts = gatherer.gather(cib, databases);
         List<DetectedProblem> found =
                 new ArrayList<>(
                         CheckRunner.of(facts, OffsetDateTime.now(ZoneId.systemDefault()), french));

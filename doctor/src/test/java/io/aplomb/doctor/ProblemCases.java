@@ -404,7 +404,15 @@ final class ProblemCases {
         return DatabaseChecks.of(
                 List.of(
                         new DatabaseStatus(
-                                "app", "mariadb", 1, phase, "a", false, safe, List.of(member))));
+                                "app",
+                                "mariadb",
+                                1,
+                                phase,
+                                "a",
+                                false,
+                                safe,
+                                List.of(),
+                                List.of(member))));
     }
 
     private static List<DetectedProblem> heartbeats(boolean connected, boolean heard, long gapMs) {

@@ -127,7 +127,15 @@ final class FakeCluster {
                                                 ""))
                         .toList();
         return new DatabaseStatus(
-                "database", "postgresql", 1, "serving", primary, false, true, members);
+                "database",
+                "postgresql",
+                1,
+                "serving",
+                primary,
+                false,
+                true,
+                List.of(5432),
+                members);
     }
 
     private ResourceStatus resource(String id, String agent) {

@@ -1,5 +1,6 @@
 package io.aplomb.doctor.check;
 
+import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Proxy;
@@ -39,6 +40,12 @@ public final class RequiredPorts {
                 all.add(new RequiredPort("tcp", member.linkPort(), "the cluster's links"));
                 all.add(new RequiredPort("udp", member.linkPort(), "the cluster's heartbeats"));
                 all.add(new RequiredPort("tcp", member.storePort(), "the cluster's store"));
+            }
+        }
+        for (DatabaseStatus database : configurations.databases()) {
+            if (database.members().stream().anyMatch(each -> each.node().equals(machine))) {
+                String users = "clients and replicas of the database " + database.name();
+                database.ports().forEach(port -> all.add(new RequiredPort("tcp", port, users)));
             }
         }
         TreeMap<String, RequiredPort> distinct = new TreeMap<>();

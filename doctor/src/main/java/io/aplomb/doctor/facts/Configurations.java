@@ -1,5 +1,6 @@
 package io.aplomb.doctor.facts;
 
+import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.cluster.controller.Member;
 import java.util.List;
 
@@ -7,21 +8,24 @@ import java.util.List;
  * All configurations of a machine.
  *
  * @param members the members of its cluster; empty if it is not in one
+ * @param databases the replicated databases of its cluster
  */
 public record Configurations(
         List<ProxyFile> proxies,
         List<RouterFile> routers,
         List<ClusterFile> clusters,
-        List<Member> members) {
+        List<Member> members,
+        List<DatabaseStatus> databases) {
 
     /** No configurations. */
     public static final Configurations NONE =
-            new Configurations(List.of(), List.of(), List.of(), List.of());
+            new Configurations(List.of(), List.of(), List.of(), List.of(), List.of());
 
     public Configurations {
         proxies = List.copyOf(proxies);
         routers = List.copyOf(routers);
         clusters = List.copyOf(clusters);
         members = List.copyOf(members);
+        databases = List.copyOf(databases);
     }
 }

@@ -100,7 +100,7 @@ public final class ConfigurationReader {
         for (List<String> names : named(programs, Part.VRRP, KEEPALIVED)) {
             routers.add(routers(names.getFirst()));
         }
-        return new Configurations(proxies, routers, List.of(), List.of());
+        return new Configurations(proxies, routers, List.of(), List.of(), List.of());
     }
 
     /**
@@ -174,7 +174,7 @@ public final class ConfigurationReader {
                                 .formatted(name));
             }
         }
-        return new Configurations(proxies, routers, clusters, List.of());
+        return new Configurations(proxies, routers, clusters, List.of(), List.of());
     }
 
     private static ClusterFile cluster(

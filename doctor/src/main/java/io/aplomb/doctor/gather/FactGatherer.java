@@ -1,5 +1,6 @@
 package io.aplomb.doctor.gather;
 
+import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Proxy;
@@ -82,12 +83,12 @@ public final class FactGatherer {
      *
      * @param cib the CIB of the local cluster; empty if there is none
      */
-    public MachineFacts gather(Optional<Element> cib) {
+    public MachineFacts gather(Optional<Element> cib, List<DatabaseStatus> databases) {
         long startNs = System.nanoTime();
         List<ProcessInfo> programs = orElse(ProgramTable::read, List.of());
         List<LocalAddress> addresses = orElse(LocalFacts::addresses, List.of());
         Configurations configurations =
-                configurations(programs, orElse(this::members, List.of()), cib);
+                configurations(programs, orElse(this::members, List.of()), cib, databases);
         List<ReceivedAdvert> received = receiveAdverts(configurations);
         List<Lookup> lookups = lookups(configurations);
         return new MachineFacts(
@@ -114,7 +115,8 @@ public final class FactGatherer {
      * @throws IOException if anything cannot be read, since an unknown requirement would be
      *     mistaken for an absent one
      */
-    public MachineFacts gatherForChanges(Optional<Element> cib) throws IOException {
+    public MachineFacts gatherForChanges(Optional<Element> cib, List<DatabaseStatus> databases)
+            throws IOException {
         if (Files.isDirectory(state) && !Files.isReadable(state)) {
             throw new IOException("cannot read " + state + " as this user");
         }
@@ -126,7 +128,7 @@ public final class FactGatherer {
                     "this machine belongs to a cluster, but its daemon does not respond:"
                             + " see 'aplomb cluster status'");
         }
-        Configurations configurations = configurations(programs, members, cib);
+        Configurations configurations = configurations(programs, members, cib, databases);
         ConfigurationReader.requireAll(configurations);
         return new MachineFacts(
                 summary(System.nanoTime(), configurations, List.of()),
@@ -146,13 +148,16 @@ public final class FactGatherer {
     }
 
     private Configurations configurations(
-            List<ProcessInfo> programs, List<Member> members, Optional<Element> cib) {
+            List<ProcessInfo> programs,
+            List<Member> members,
+            Optional<Element> cib,
+            List<DatabaseStatus> databases) {
         Configurations read = ConfigurationReader.ofMachine(machine, true).readActive(programs);
         List<String> voters = members.stream().filter(Member::votes).map(Member::name).toList();
         List<ClusterFile> clusters =
                 cib.map(each -> List.of(new ClusterFile("cluster", voters, each, List.of())))
                         .orElse(List.of());
-        return new Configurations(read.proxies(), read.routers(), clusters, members);
+        return new Configurations(read.proxies(), read.routers(), clusters, members, databases);
     }
 
     private List<Member> members() throws IOException {

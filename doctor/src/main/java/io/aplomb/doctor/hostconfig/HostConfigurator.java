@@ -105,7 +105,8 @@ public final class HostConfigurator {
                         StateDirectory.of(environment).path());
         try {
             return DesiredHostState.of(
-                    gatherer.gatherForChanges(RunningCluster.cib(environment)),
+                    gatherer.gatherForChanges(
+                            RunningCluster.cib(environment), RunningCluster.databases(environment)),
                     overrides().withHostName(node),
                     this::currentContent);
         } catch (UncheckedIOException unreadable) {

@@ -44,7 +44,7 @@ final class UnreadableFactsTest {
         assertThatThrownBy(
                         () ->
                                 new FactGatherer("lb1", "1.0", directory)
-                                        .gatherForChanges(Optional.empty()))
+                                        .gatherForChanges(Optional.empty(), List.of()))
                 .hasMessageContaining(file.toString());
     }
 

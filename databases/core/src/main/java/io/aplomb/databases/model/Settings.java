@@ -2,9 +2,11 @@ package io.aplomb.databases.model;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * The administrator's settings of a replica set. Immutable.
@@ -49,6 +51,11 @@ public record Settings(String name, Engine engine, Map<String, String> options) 
                     OptionalInt.of(engine == Engine.POSTGRESQL ? PATRONI_PORT : CLUSTERCHECK_PORT);
             default -> OptionalInt.of(number(Option.ROLE_PORT));
         };
+    }
+
+    /** Returns the TCP ports on which a member must be reachable. */
+    public List<Integer> ports() {
+        return IntStream.concat(IntStream.of(port()), rolePort().stream()).boxed().toList();
     }
 
     /** Returns the application's user, which is empty if no database is to be created. */

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param phase initializing, promoting, serving, switching-over or electing
  * @param primary the primary, which during an election is the former one
  * @param protectedByReplica whether the loss of the primary would lose no acknowledged write
+ * @param ports the TCP ports on which the members must be reachable
  */
 public record SetStatus(
         String name,
@@ -38,6 +39,7 @@ public record SetStatus(
         String primary,
         boolean paused,
         boolean protectedByReplica,
+        List<Integer> ports,
         List<MemberStatus> members) {
 
     /** A slower node is shown without its live state. */
@@ -62,8 +64,9 @@ public record SetStatus(
             String problem,
             Member.Tags tags) {}
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public SetStatus {
+        ports = List.copyOf(ports);
         members = List.copyOf(members);
     }
 
@@ -107,6 +110,7 @@ public record SetStatus(
                 set.primary(),
                 paused,
                 set.voters().allowFailover(),
+                set.settings().ports(),
                 set.members().stream()
                         .map(each -> member(set, each, live.getOrDefault(each.node(), unknown)))
                         .toList());
@@ -172,7 +176,7 @@ public record SetStatus(
                                                 it.problem()))
                         .toList();
         return new DatabaseStatus(
-                name, engine, epoch, phase, primary, paused, protectedByReplica, all);
+                name, engine, epoch, phase, primary, paused, protectedByReplica, ports, all);
     }
 
     /** Returns the status as a heading and a table. */

@@ -8,6 +8,7 @@ import java.util.List;
  * @param phase initializing, promoting, serving, switching-over or electing
  * @param primary the primary, which during an election is the former one
  * @param protectedByReplica whether the loss of the primary would lose no acknowledged write
+ * @param ports the TCP ports on which the members must be reachable
  */
 public record DatabaseStatus(
         String name,
@@ -17,9 +18,11 @@ public record DatabaseStatus(
         String primary,
         boolean paused,
         boolean protectedByReplica,
+        List<Integer> ports,
         List<DatabaseMember> members) {
 
     public DatabaseStatus {
+        ports = List.copyOf(ports);
         members = List.copyOf(members);
     }
 
@@ -51,6 +54,6 @@ public record DatabaseStatus(
     /** Returns a copy with other members. */
     public DatabaseStatus withMembers(List<DatabaseMember> changed) {
         return new DatabaseStatus(
-                name, engine, epoch, phase, primary, paused, protectedByReplica, changed);
+                name, engine, epoch, phase, primary, paused, protectedByReplica, ports, changed);
     }
 }
