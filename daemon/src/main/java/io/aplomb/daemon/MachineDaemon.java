@@ -148,7 +148,8 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     public void close() throws IOException {
         try (socket;
                 cluster;
-                caches) {
+                caches;
+                databases) {
             acme.close();
             components.releaseAddresses();
             try {

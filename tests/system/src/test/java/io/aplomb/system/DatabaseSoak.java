@@ -62,8 +62,8 @@ class DatabaseSoak {
                 fault.getValue().inject(new CommonScenarios(lab));
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
                 System.out.printf(
-                        "fault %d of %d: %s passed in %d s%n",
-                        count, FAULTS, fault.getKey(), seconds);
+                        "fault %d of %d: %s passed in %d s; writes paused for %d ms%n",
+                        count, FAULTS, fault.getKey(), seconds, lab.longestOutageMs(startNs));
             }
             System.out.print(lab.db("history main"));
         }

@@ -36,7 +36,7 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
                 return new HostIdentity(
                         Pem.privateKey(text, Keys.ALGORITHM), Pem.certificate(text));
             }
-            HostIdentity created = create();
+            HostIdentity created = create("Aplomb host");
             AtomicFile.writeSecret(
                     file,
                     (Pem.of(created.key) + Pem.of(created.certificate))
@@ -47,9 +47,10 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
         }
     }
 
-    private static HostIdentity create() throws CertificateException {
+    /** Creates a new identity with a common name, without storing it. */
+    public static HostIdentity create(String commonName) throws CertificateException {
         KeyPair pair = Keys.generate();
-        var name = new X500NameBuilder().addRDN(BCStyle.CN, "Aplomb host").build();
+        var name = new X500NameBuilder().addRDN(BCStyle.CN, commonName).build();
         return new HostIdentity(
                 pair.getPrivate(),
                 new CertificateTemplate(name, pair.getPublic(), NEVER)

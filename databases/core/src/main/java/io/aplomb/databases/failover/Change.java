@@ -1,5 +1,6 @@
 package io.aplomb.databases.failover;
 
+import io.aplomb.databases.model.Component;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Phase;
@@ -38,6 +39,22 @@ public sealed interface Change {
 
     /** A replica is detached, and stays so until the next epoch. */
     record Frozen(String node, long epoch, Position position) implements Change {}
+
+    /** A Galera server is synced in the primary component, and can become the writer. */
+    record Synced(String node, long epoch) implements Change {}
+
+    /**
+     * Galera's writer has seen these members in the primary component, and has committed a write
+     * since.
+     *
+     * @param returns the value of {@link Component#returns} when it saw them
+     */
+    record View(long epoch, Set<String> nodes, long returns) implements Change {
+        /** Copies the set. */
+        public View {
+            nodes = Set.copyOf(nodes);
+        }
+    }
 
     /** The primary changes the {@link Voters}. */
     record SetVoters(long epoch, Set<String> nodes, boolean synchronous) implements Change {

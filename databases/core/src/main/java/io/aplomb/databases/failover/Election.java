@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * when the former primary has handed over. The former primary itself is always safe, and is
  * restarted if no replica is.
  */
-public final class Election {
+final class Election implements Candidates {
     /** Time after which a node that is online but has not reported no longer delays a restart. */
     static final long REPORT_TIMEOUT_MS = 10_000;
 
@@ -49,7 +49,7 @@ public final class Election {
      * @param nowMs the time in milliseconds since the epoch
      * @param ageMs the time since the election began
      */
-    public Election(ReplicaSet set, Phase.Electing phase, long nowMs, long ageMs) {
+    Election(ReplicaSet set, Phase.Electing phase, long nowMs, long ageMs) {
         this.set = set;
         this.phase = phase;
         this.nowMs = nowMs;
@@ -77,7 +77,7 @@ public final class Election {
         return safeReplicas().max(preference()).map(Member::node);
     }
 
-    /** Returns whether a replica, or any for an empty name, has every acknowledged write. */
+    @Override
     public boolean isSafe(String node) {
         return safeReplicas().anyMatch(each -> node.isEmpty() || each.node().equals(node));
     }
@@ -91,7 +91,7 @@ public final class Election {
                                         .filter(each -> position(each).includes(required)));
     }
 
-    /** Returns the replica whose promotion would lose the least. */
+    @Override
     public Optional<String> mostAdvancedReplica() {
         return candidates()
                 .max(
@@ -101,13 +101,14 @@ public final class Election {
     }
 
     /** Returns the reasons why there is no primary yet, as sentences for an administrator. */
-    public List<String> obstacles() {
+    List<String> obstacles() {
         List<String> reasons = new ArrayList<>();
         if (safeReplica().isPresent()) {
             reasons.add(
                     isHeldOff()
                             ? "There were %d failovers in ten minutes, so this one waits %d s."
-                                    .formatted(recent(Kind.FAILOVER), HOLD_OFF_MS / 1000)
+                                    .formatted(
+                                            recent(set, Kind.FAILOVER, nowMs), HOLD_OFF_MS / 1000)
                             : "The positions of the other replicas are awaited.");
         } else if (!set.voters().allowFailover() && !hasHandedOver()) {
             reasons.add(
@@ -195,19 +196,20 @@ public final class Election {
 
     private boolean isHeldOff() {
         return phase.cause() == Phase.Cause.FAILURE
-                && recent(Kind.FAILOVER) >= set.settings().number(Option.MAX_FAILOVERS)
+                && recent(set, Kind.FAILOVER, nowMs) >= set.settings().number(Option.MAX_FAILOVERS)
                 && ageMs < HOLD_OFF_MS;
     }
 
     private boolean mayRestart() {
-        long restarts = Math.min(recent(Kind.RESTART), Short.SIZE);
+        long restarts = Math.min(recent(set, Kind.RESTART, nowMs), Short.SIZE);
         long delayMs = restarts == 0 ? 0 : FIRST_RESTART_DELAY_MS << (restarts - 1);
         return phase.restartable()
                 && isAvailable(set.primary())
                 && ageMs >= Math.min(delayMs, HOLD_OFF_MS);
     }
 
-    private long recent(Kind kind) {
+    /** Returns the number of events of a kind in the last ten minutes. */
+    static long recent(ReplicaSet set, Kind kind, long nowMs) {
         return set.history().stream()
                 .filter(each -> each.kind() == kind && Math.abs(nowMs - each.atMs()) < WINDOW_MS)
                 .count();

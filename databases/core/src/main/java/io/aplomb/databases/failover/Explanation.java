@@ -43,8 +43,10 @@ public final class Explanation {
                     lines.add(
                             "%s is ending its transactions, to hand over to %s."
                                     .formatted(primary, it.target()));
-            case Phase.Serving _ -> lines.addAll(serving(set));
-            case Phase.Electing it -> lines.addAll(electing(set, it, nowMs));
+            case Phase.Serving _ -> lines.addAll(set.isGalera() ? galera(set) : serving(set));
+            case Phase.Electing it ->
+                    lines.addAll(
+                            set.isGalera() ? recovering(set, it, nowMs) : electing(set, it, nowMs));
         }
         set.members().stream()
                 .filter(each -> !each.status().problem().isEmpty())
@@ -73,6 +75,43 @@ public final class Explanation {
                 "If it fails, the set waits for it to be restarted.");
     }
 
+    private static List<String> galera(ReplicaSet set) {
+        Set<String> view = set.component().view();
+        List<String> lines = new ArrayList<>();
+        lines.add("%s is the writer, in epoch %d.".formatted(set.primary(), set.epoch()));
+        lines.add("The primary component consists of %s.".formatted(String.join(", ", view)));
+        set.settings()
+                .arbitrator()
+                .ifPresent(
+                        node ->
+                                lines.add(
+                                        "The arbitrator on %s is %s."
+                                                .formatted(
+                                                        node,
+                                                        view.contains(node)
+                                                                ? "connected"
+                                                                : "missing")));
+        lines.add(
+                set.isProtected()
+                        ? "If %s fails, another synced server becomes the writer."
+                                .formatted(set.primary())
+                        : "If it fails, the cluster stops until every server of the component has reported its position.");
+        return lines;
+    }
+
+    private static List<String> recovering(ReplicaSet set, Phase.Electing phase, long nowMs) {
+        GaleraElection election = new GaleraElection(set, phase, nowMs, 0);
+        List<String> lines = new ArrayList<>();
+        lines.add("There is no writer. It was %s: %s.".formatted(set.primary(), phase.reason()));
+        lines.addAll(election.obstacles());
+        if (!election.isSafe("") && election.mostAdvancedReplica().isPresent()) {
+            lines.add(
+                    "To see what a bootstrap would lose: aplomb db failover %s --force"
+                            .formatted(set.name()));
+        }
+        return lines;
+    }
+
     private static List<String> electing(ReplicaSet set, Phase.Electing phase, long nowMs) {
         Election election = new Election(set, phase, nowMs, 0);
         List<String> lines = new ArrayList<>();
@@ -92,6 +131,9 @@ public final class Explanation {
 
     /** Describes the acknowledged writes that the promotion of a frozen replica could lose. */
     public static List<String> loss(ReplicaSet set, Phase.Electing phase, String node) {
+        if (set.isGalera()) {
+            return new GaleraElection(set, phase, 0, 0).loss(node);
+        }
         Position position = Objects.requireNonNull(phase.frozen().get(node), node);
         List<String> lines = new ArrayList<>();
         lines.add("The log of %s ends at %s.".formatted(node, position.text()));

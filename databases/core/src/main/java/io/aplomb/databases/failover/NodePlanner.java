@@ -19,10 +19,7 @@ import org.jspecify.annotations.Nullable;
  * caller must commit something before it asks again: a delayed commit could otherwise remove a
  * voter that has acknowledged since.
  */
-public final class NodePlanner {
-    private static final long FIRST_RETRY_MS = 250;
-    private static final long MAX_RETRY_MS = 30_000;
-
+final class NodePlanner implements Planner {
     /** Time after which a replica that is not receiving the log is attached again. */
     private static final long DETACHED_LIMIT_MS = 3_000;
 
@@ -52,21 +49,14 @@ public final class NodePlanner {
     /** A change that follows from the outcome of the last step. */
     private @Nullable Change pending;
 
-    private String failure = "";
-    private int failures;
-    private long retryAtMs;
+    private final Retries retries = new Retries();
 
     /** Creates the planner of a node. */
-    public NodePlanner(String self) {
+    NodePlanner(String self) {
         this.self = self;
     }
 
-    /**
-     * Returns the next step.
-     *
-     * @param stalled whether a commit has waited for the replica timeout since the last step
-     * @param nowMs a monotonic time
-     */
+    @Override
     public Step next(ReplicaSet set, Observation server, boolean stalled, long nowMs) {
         if (set.epoch() != epoch || electing != set.phase() instanceof Phase.Electing) {
             begin(set, nowMs);
@@ -78,7 +68,7 @@ public final class NodePlanner {
         }
         if (request != set.member(self).request()) {
             request = set.member(self).request();
-            forgetFailures();
+            retries.reset();
         }
         if (!(server instanceof Observation.Unavailable)) {
             availableAtMs = nowMs;
@@ -97,7 +87,7 @@ public final class NodePlanner {
         };
     }
 
-    /** Records that a step has succeeded. */
+    @Override
     public void succeeded(Step step, long nowMs) {
         if (step instanceof Step.Promote) {
             promoted = true;
@@ -110,11 +100,11 @@ public final class NodePlanner {
             }
         }
         if (!(step instanceof Step.Commit)) {
-            forgetFailures();
+            retries.reset();
         }
     }
 
-    /** Records that a step on the server has failed. */
+    @Override
     public void failed(Step step, String reason, long nowMs) {
         switch (step) {
             case Step.Promote _ ->
@@ -122,9 +112,7 @@ public final class NodePlanner {
             case Step.HandOver _ -> pending = new Change.SwitchoverCancelled(epoch, reason);
             default -> {
                 following = null;
-                failure = reason;
-                long delayMs = FIRST_RETRY_MS << Math.min(failures++, Byte.SIZE);
-                retryAtMs = nowMs + Math.min(delayMs, MAX_RETRY_MS);
+                retries.failed(reason, nowMs);
             }
         }
     }
@@ -136,12 +124,7 @@ public final class NodePlanner {
         promoted = false;
         following = null;
         voters.reset();
-        forgetFailures();
-    }
-
-    private void forgetFailures() {
-        failure = "";
-        failures = 0;
+        retries.reset();
     }
 
     private Step formerPrimary(
@@ -287,10 +270,10 @@ public final class NodePlanner {
 
     /** Returns the step, unless the last one has failed and the retry is not due. */
     private Step attempt(ReplicaSet set, Step step, long nowMs) {
-        if (failures == 0 || nowMs >= retryAtMs) {
+        if (retries.isDue(nowMs)) {
             return step;
         }
-        return report(set, State.JOINING, failure).orElse(WAIT);
+        return report(set, State.JOINING, retries.failure()).orElse(WAIT);
     }
 
     private Optional<Step> report(ReplicaSet set, State state, String problem) {

@@ -55,6 +55,9 @@ final class Requests {
                     "the set has a primary; to move it: aplomb db switchover %s"
                             .formatted(set.name()));
         }
+        if (set.isGalera()) {
+            return GaleraTransitions.failover(set, known, it);
+        }
         if (it.force() || !it.target().isEmpty()) {
             Member member = promotableReplica(set, it.target());
             if (member.state() == Member.State.OFFLINE

@@ -37,6 +37,9 @@ public sealed interface Step {
     record Follow(String primary, long epoch, boolean voter, Member.Request request)
             implements Step {}
 
+    /** Shuts the server down in order. */
+    record Stop() implements Step {}
+
     /** Sends SIGKILL to all processes of the server, so that no waiting commit is answered. */
     record Kill() implements Step {}
 }

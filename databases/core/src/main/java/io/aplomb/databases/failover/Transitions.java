@@ -28,6 +28,9 @@ public final class Transitions {
      */
     public static ReplicaSet apply(ReplicaSet set, Change change, Facts facts)
             throws RefusedException {
+        if (set.isGalera()) {
+            return GaleraTransitions.apply(set, change, facts);
+        }
         ReplicaSet changed = changed(set, change, facts);
         if (facts.paused()) {
             return changed;
@@ -40,11 +43,10 @@ public final class Transitions {
         return new Election(current, electing, facts.nowMs(), ageMs).decided();
     }
 
-    private static ReplicaSet changed(ReplicaSet set, Change change, Facts facts)
-            throws RefusedException {
+    static ReplicaSet changed(ReplicaSet set, Change change, Facts facts) throws RefusedException {
         long nowMs = facts.nowMs();
         return switch (change) {
-            case Change.Advance _ -> set;
+            case Change.Advance _, Change.Synced _, Change.View _ -> set;
             case Change.Started it -> set.withMember(it.node(), each -> started(each, it));
             case Change.Left it -> set.withMember(it.node(), each -> each.with(State.OFFLINE));
             case Change.Initialized it -> initialized(set, it, nowMs);
@@ -165,7 +167,7 @@ public final class Transitions {
                 : set;
     }
 
-    private static ReplicaSet withLostNodes(ReplicaSet set, Facts facts) {
+    static ReplicaSet withLostNodes(ReplicaSet set, Facts facts) {
         ReplicaSet current =
                 set.withMembers(each -> isOnline(each, facts) ? each : each.with(State.OFFLINE));
         Member primary = current.member(set.primary());

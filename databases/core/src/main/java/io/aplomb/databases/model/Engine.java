@@ -11,7 +11,9 @@ public enum Engine {
     /** MariaDB with GTIDs and semi-synchronous replication. */
     MARIADB(3306),
     /** MySQL with GTIDs and semi-synchronous replication. */
-    MYSQL(3306);
+    MYSQL(3306),
+    /** MariaDB with Galera's certification-based replication, and one writer. */
+    GALERA(3306);
 
     private final int defaultPort;
 

@@ -23,6 +23,8 @@ public record HistoryEntry(
         SWITCHOVER,
         /** The former primary was elected again. */
         RESTART,
+        /** A Galera cluster was started again from its highest position. */
+        BOOTSTRAP,
         /** The primary has begun to accept writes. */
         SERVING,
         /** The primary has the only copy of new writes. */

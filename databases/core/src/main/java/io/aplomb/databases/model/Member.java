@@ -64,6 +64,11 @@ public record Member(String node, Tags tags, Status status, Request request) {
         return status.state();
     }
 
+    /** Returns whether the server is known not to be running under this member's control. */
+    public boolean isDown() {
+        return state() == State.OFFLINE || state() == State.STOPPED;
+    }
+
     /** Returns a copy with another status. */
     public Member with(Status changed) {
         return new Member(node, tags, changed, request);

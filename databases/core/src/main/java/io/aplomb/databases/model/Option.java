@@ -19,6 +19,11 @@ public enum Option {
     DATABASE("", Syntax.NAME, "a database to create for the application"),
     USER("", Syntax.NAME, "a user to create as its owner; by default named like the database"),
     PASSWORD_SECRET("", Syntax.SECRET, "the secret that holds this user's password"),
+    GROUP_PORT("4567", Syntax.PORT, "Galera's TCP port; state transfers use the next two"),
+    ARBITRATOR(
+            "",
+            Syntax.NODE,
+            "the node that runs Galera's arbitrator, or none; by default a witness"),
     MAX_RETAINED_LOG("4096", Syntax.COUNT, "the MiB of log that are kept for an absent replica"),
     ON_LAST_REPLICA_LOST(
             "continue", Syntax.POLICY, "continue without a replica and alert, or block writes"),
@@ -36,6 +41,7 @@ public enum Option {
         PATH("(/[\\w.+@{}-]+)+", "an absolute path without spaces or quotes"),
         NAME("[a-z_][a-z0-9_]{0,31}", "up to 32 lower-case letters, digits and '_'"),
         SECRET("[\\w.-]{1,64}", "the name of a secret"),
+        NODE("[\\w.-]{1,253}", "the name of a node, or none"),
         COUNT("[1-9]\\d{0,6}", "a positive whole number"),
         POLICY("continue|block", "continue or block");
 
@@ -76,6 +82,13 @@ public enum Option {
     /** Returns whether the option may be changed after the setup. */
     public boolean isChangeable() {
         return EnumSet.range(ON_LAST_REPLICA_LOST, MAX_FAILOVERS).contains(this);
+    }
+
+    /** Returns whether the option has an effect with an engine. */
+    public boolean appliesTo(Engine engine) {
+        return engine == Engine.GALERA
+                ? this != ON_LAST_REPLICA_LOST
+                : this != GROUP_PORT && this != ARBITRATOR;
     }
 
     /** Returns why a value is invalid, or empty if it is valid. */

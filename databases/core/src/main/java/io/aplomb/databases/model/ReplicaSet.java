@@ -16,6 +16,8 @@ import java.util.function.UnaryOperator;
  *     first primary is initialized
  * @param epoch rises with every election
  * @param primary the primary of this epoch, which during an election is the former one
+ * @param voters the replicas that may have acknowledged a write; none for Galera
+ * @param component the primary component, for Galera only
  * @param history the latest events, oldest first
  */
 public record ReplicaSet(
@@ -25,8 +27,12 @@ public record ReplicaSet(
         String primary,
         Phase phase,
         Voters voters,
+        Component component,
         List<Member> members,
         List<HistoryEntry> history) {
+
+    /** Galera goes on after a failure only if more than half of the component is left. */
+    private static final int MIN_FAULT_TOLERANT_VIEW = 3;
 
     /** Every commit carries the whole state, so it must stay small. */
     private static final int MAX_HISTORY = 100;
@@ -41,12 +47,51 @@ public record ReplicaSet(
     public static ReplicaSet create(Settings settings, String primary, List<Member> members) {
         Voters none = new Voters(Set.of(), false, Position.START);
         return new ReplicaSet(
-                settings, "", 1, primary, new Phase.Initializing(), none, members, List.of());
+                settings,
+                "",
+                1,
+                primary,
+                new Phase.Initializing(),
+                none,
+                Component.NONE,
+                members,
+                List.of());
     }
 
     /** Returns the name of the set. */
     public String name() {
         return settings.name();
+    }
+
+    /** Returns whether the set is a Galera cluster, whose primary is its one writer. */
+    public boolean isGalera() {
+        return settings.engine() == Engine.GALERA;
+    }
+
+    /** Returns whether a replica would take over by itself if the primary were lost. */
+    public boolean isProtected() {
+        if (!isGalera()) {
+            return voters.allowFailover();
+        }
+        return component.view().stream()
+                                .filter(node -> find(node).filter(Member::isDown).isEmpty())
+                                .count()
+                        >= MIN_FAULT_TOLERANT_VIEW
+                && replicas().stream()
+                        .anyMatch(
+                                each ->
+                                        isVoter(each.node())
+                                                && each.tags().promotable()
+                                                && each.state() != Member.State.JOINING);
+    }
+
+    /** Returns whether a node is a replica that commits may wait for. */
+    public boolean isVoter(String node) {
+        return isGalera()
+                ? component.view().contains(node)
+                        && !node.equals(primary)
+                        && find(node).filter(each -> !each.isDown()).isPresent()
+                : voters.nodes().contains(node);
     }
 
     /** Returns the member on a node. */
@@ -80,29 +125,39 @@ public record ReplicaSet(
 
     /** Returns a copy with other settings. */
     public ReplicaSet with(Settings changed) {
-        return new ReplicaSet(changed, identity, epoch, primary, phase, voters, members, history);
+        return new ReplicaSet(
+                changed, identity, epoch, primary, phase, voters, component, members, history);
     }
 
     /** Returns a copy with the identifier of the data. */
     public ReplicaSet withIdentity(String changed) {
-        return new ReplicaSet(settings, changed, epoch, primary, phase, voters, members, history);
+        return new ReplicaSet(
+                settings, changed, epoch, primary, phase, voters, component, members, history);
     }
 
     /** Returns a copy in another phase. */
     public ReplicaSet with(Phase changed) {
         return new ReplicaSet(
-                settings, identity, epoch, primary, changed, voters, members, history);
+                settings, identity, epoch, primary, changed, voters, component, members, history);
     }
 
     /** Returns a copy with other voters. */
     public ReplicaSet with(Voters changed) {
-        return new ReplicaSet(settings, identity, epoch, primary, phase, changed, members, history);
+        return new ReplicaSet(
+                settings, identity, epoch, primary, phase, changed, component, members, history);
+    }
+
+    /** Returns a copy with another primary component. */
+    public ReplicaSet with(Component changed) {
+        return new ReplicaSet(
+                settings, identity, epoch, primary, phase, voters, changed, members, history);
     }
 
     /** Returns a copy in which each member is replaced. */
     public ReplicaSet withMembers(UnaryOperator<Member> change) {
         List<Member> all = members.stream().map(change).toList();
-        return new ReplicaSet(settings, identity, epoch, primary, phase, voters, all, history);
+        return new ReplicaSet(
+                settings, identity, epoch, primary, phase, voters, component, all, history);
     }
 
     /** Returns a copy in which the member on a node is replaced. */
@@ -114,7 +169,7 @@ public record ReplicaSet(
     public ReplicaSet withNextEpoch(String winner) {
         Phase next = new Phase.Promoting();
         return new ReplicaSet(
-                settings, identity, epoch + 1, winner, next, voters, members, history);
+                settings, identity, epoch + 1, winner, next, voters, component, members, history);
     }
 
     /** Returns a copy with one more event. */
@@ -123,6 +178,7 @@ public record ReplicaSet(
         List<HistoryEntry> all = new ArrayList<>(history);
         all.add(new HistoryEntry(number, atMs, epoch, kind, node, text));
         List<HistoryEntry> kept = all.subList(Math.max(0, all.size() - MAX_HISTORY), all.size());
-        return new ReplicaSet(settings, identity, epoch, primary, phase, voters, members, kept);
+        return new ReplicaSet(
+                settings, identity, epoch, primary, phase, voters, component, members, kept);
     }
 }

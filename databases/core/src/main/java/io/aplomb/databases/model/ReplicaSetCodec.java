@@ -24,6 +24,9 @@ public final class ReplicaSetCodec {
                         .addAllVoters(set.voters().nodes())
                         .setSynchronous(set.voters().synchronous())
                         .setFloor(write(set.voters().floor()));
+        if (set.isGalera()) {
+            out.setComponent(write(set.component()));
+        }
         set.members().forEach(each -> out.addMembers(write(each)));
         set.history().forEach(each -> out.addHistory(write(each)));
         return withPhase(out, set.phase()).build().toByteString();
@@ -49,6 +52,7 @@ public final class ReplicaSetCodec {
                 phase(it),
                 new Voters(
                         Set.copyOf(it.getVotersList()), it.getSynchronous(), read(it.getFloor())),
+                read(it.getComponent()),
                 it.getMembersList().stream().map(ReplicaSetCodec::read).toList(),
                 it.getHistoryList().stream().map(ReplicaSetCodec::read).toList());
     }
@@ -103,6 +107,26 @@ public final class ReplicaSetCodec {
                 it.getPreferred(),
                 frozen,
                 it.getRestartable());
+    }
+
+    private static ReplicaSetProto.Component.Builder write(Component it) {
+        return ReplicaSetProto.Component.newBuilder()
+                .setGeneration(it.generation())
+                .addAllNodes(it.nodes())
+                .addAllWriters(it.writers())
+                .addAllView(it.view())
+                .addAllDiverged(it.diverged())
+                .setReturnCount(it.returns());
+    }
+
+    private static Component read(ReplicaSetProto.Component it) {
+        return new Component(
+                it.getGeneration(),
+                Set.copyOf(it.getNodesList()),
+                Set.copyOf(it.getWritersList()),
+                Set.copyOf(it.getViewList()),
+                Set.copyOf(it.getDivergedList()),
+                it.getReturnCount());
     }
 
     private static ReplicaSetProto.Position write(Position it) {

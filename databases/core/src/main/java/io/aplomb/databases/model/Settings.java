@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -55,7 +56,12 @@ public record Settings(String name, Engine engine, Map<String, String> options) 
 
     /** Returns the TCP ports on which a member must be reachable. */
     public List<Integer> ports() {
-        return IntStream.concat(IntStream.of(port()), rolePort().stream()).boxed().toList();
+        int group = number(Option.GROUP_PORT);
+        IntStream server =
+                engine == Engine.GALERA
+                        ? IntStream.of(port(), group, group + 1, group + 2)
+                        : IntStream.of(port());
+        return IntStream.concat(server, rolePort().stream()).boxed().toList();
     }
 
     /** Returns the application's user, which is empty if no database is to be created. */
@@ -68,9 +74,18 @@ public record Settings(String name, Engine engine, Map<String, String> options) 
         return text(Option.ON_LAST_REPLICA_LOST).equals("block");
     }
 
-    /** Returns the name of the secret that holds the replication password. */
+    /** Returns the node that runs Galera's arbitrator. */
+    public Optional<String> arbitrator() {
+        return Optional.of(text(Option.ARBITRATOR))
+                .filter(node -> !node.isEmpty() && !node.equals("none"));
+    }
+
+    /**
+     * Returns the name of the secret that holds the replication password, or Galera's key and
+     * certificate.
+     */
     public String replicationSecret() {
-        return "db-" + name + "-replication";
+        return "db-" + name + (engine == Engine.GALERA ? "-certificate" : "-replication");
     }
 
     /** Returns a copy with an option set. */

@@ -262,7 +262,7 @@ final class FailoverSimulation {
     private Optional<Change> execute(SimulatedNode node, Step step) {
         Change result = null;
         switch (step) {
-            case Step.Wait _, Step.Commit _ -> throw new AssertionError(step);
+            case Step.Wait _, Step.Commit _, Step.Stop _ -> throw new AssertionError(step);
             case Step.Initialize _ -> result = new Change.Initialized("data");
             case Step.CommitWhenReplicated(Change change) ->
                     result = isReplicated(node, node.log.size()) ? change : null;

@@ -115,7 +115,8 @@ final class MemberCommands {
 
     /** Returns whether a replica is up to date, and protects the primary if it is meant to. */
     static boolean isSettled(ReplicaSet set, Member member) throws CommandFailure {
-        boolean votes = set.voters().synchronous() && set.voters().nodes().contains(member.node());
+        boolean votes =
+                (set.isGalera() || set.voters().synchronous()) && set.isVoter(member.node());
         return isDone(member)
                 && (member.node().equals(set.primary())
                         || (member.state() == Member.State.STREAMING

@@ -3,8 +3,8 @@ package io.aplomb.databases.cli;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.cli.Invocation.Operands;
+import io.aplomb.databases.failover.Candidates;
 import io.aplomb.databases.failover.Change;
-import io.aplomb.databases.failover.Election;
 import io.aplomb.databases.failover.Explanation;
 import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.model.HistoryEntry;
@@ -89,8 +89,7 @@ final class RoleCommands {
         String target = node(arguments);
         boolean force = false;
         if (set.phase() instanceof Phase.Electing phase) {
-            Election election = new Election(set, phase, System.currentTimeMillis(), 0);
-            if (!election.isSafe(target)) {
+            if (!Candidates.of(set, phase, System.currentTimeMillis()).isSafe(target)) {
                 target = confirmedTarget(it, arguments, set, phase);
                 force = true;
             }
@@ -108,7 +107,7 @@ final class RoleCommands {
         Optional<String> target =
                 Optional.of(node(arguments))
                         .filter(name -> !name.isEmpty())
-                        .or(new Election(set, phase, nowMs, 0)::mostAdvancedReplica)
+                        .or(Candidates.of(set, phase, nowMs)::mostAdvancedReplica)
                         .filter(phase.frozen()::containsKey);
         if (!arguments.has("--force") || target.isEmpty()) {
             Explanation.of(set, false, nowMs).forEach(it::progress);

@@ -4,6 +4,7 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
@@ -109,7 +110,7 @@ public record SetStatus(
                 phase(set),
                 set.primary(),
                 paused,
-                set.voters().allowFailover(),
+                set.isProtected(),
                 set.settings().ports(),
                 set.members().stream()
                         .map(each -> member(set, each, live.getOrDefault(each.node(), unknown)))
@@ -127,7 +128,7 @@ public record SetStatus(
                 member.node(),
                 primary ? role : "replica",
                 state,
-                set.voters().nodes().contains(member.node()),
+                set.isVoter(member.node()),
                 live.position(),
                 live.lagMs(),
                 live.progress(),
@@ -195,8 +196,11 @@ public record SetStatus(
                             showsLag ? each.lagMs() / 1000 + " s" : "-",
                             notes(each)));
         }
-        String safety =
-                protectedByReplica ? "every write is on a replica" : "NO AUTOMATIC FAILOVER";
+        String protection =
+                engine.equals(Engine.GALERA.label())
+                        ? "another server can take over"
+                        : "every write is on a replica";
+        String safety = protectedByReplica ? protection : "NO AUTOMATIC FAILOVER";
         return "%s (%s): %s in epoch %d; %s\n%s"
                 .formatted(
                         name, engine, phase, epoch, paused ? "PAUSED" : safety, TextTable.of(rows));

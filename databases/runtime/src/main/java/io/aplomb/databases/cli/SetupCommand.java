@@ -22,6 +22,7 @@ import io.aplomb.databases.server.Inspection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -41,6 +42,7 @@ import java.util.stream.Collectors;
  */
 final class SetupCommand {
     private static final int PASSWORD_BYTES = 15; // MariaDB accepts up to 32 characters
+    private static final Duration ARBITRATOR_LIMIT = Duration.ofMinutes(1);
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,23}");
 
     private final Invocation it;
@@ -62,8 +64,12 @@ final class SetupCommand {
                         Set.of(),
                         valued);
         this.cluster = it.call().cluster().committedState();
-        this.settings = settings();
+        Settings given = settings();
         this.nodes = nodes();
+        this.settings =
+                given.engine() == Engine.GALERA
+                        ? GaleraSetup.withArbitrator(given, nodes, cluster)
+                        : given;
     }
 
     private Settings settings() throws CommandFailure {
@@ -84,6 +90,10 @@ final class SetupCommand {
         Settings result = new Settings(name, engine, Map.of());
         for (Option option : Option.values()) {
             Optional<String> value = arguments.value("--" + option.label());
+            if (value.isPresent() && !option.appliesTo(engine)) {
+                throw CommandFailure.because(
+                        "--%s does not apply to the engine %s".formatted(option.label(), label));
+            }
             if (value.isPresent()) {
                 result = result.with(option, SettingCommands.valid(option, value.get()));
             }
@@ -126,11 +136,16 @@ final class SetupCommand {
         return names;
     }
 
-    int setup() throws CommandFailure, IOException, InterruptedException {
+    private String primary() throws CommandFailure {
         String primary = arguments.value("--primary").orElse(nodes.getFirst());
         if (!nodes.contains(primary)) {
             throw CommandFailure.because("--primary must be one of --nodes");
         }
+        return primary;
+    }
+
+    int setup() throws CommandFailure, IOException, InterruptedException {
+        String primary = primary();
         Map<String, Inspection> found = inspect(Member.Request.CLONE, primary);
         for (Map.Entry<String, Inspection> each : found.entrySet()) {
             if (each.getValue().role() == Inspection.Role.REPLICA
@@ -148,6 +163,10 @@ final class SetupCommand {
 
     int adopt() throws CommandFailure, IOException, InterruptedException {
         Map<String, Inspection> found = inspect(Member.Request.ADOPT, nodes.getFirst());
+        if (settings.engine() == Engine.GALERA) {
+            GaleraSetup.requireOneCluster(found);
+            return create(planned(Member.Request.ADOPT, primary()));
+        }
         List<String> primaries = new ArrayList<>();
         for (Map.Entry<String, Inspection> each : found.entrySet()) {
             switch (each.getValue().role()) {
@@ -202,6 +221,9 @@ final class SetupCommand {
                 errors.add(node + ": " + failed.getMessage());
             }
         }
+        if (settings.engine() == Engine.GALERA) {
+            errors.addAll(GaleraSetup.inspectArbitrator(it, planned(request, primary)));
+        }
         if (distinct(found, Inspection::version) > 1) {
             found.forEach(
                     (node, each) ->
@@ -231,13 +253,19 @@ final class SetupCommand {
                                     .equals(settings.text(Option.DATA_DIRECTORY));
             if (!name.equals(settings.name())
                     && nodes.stream().anyMatch(node -> other.find(node).isPresent())
-                    && (sameData || theirs.port() == settings.port())) {
+                    && (sameData || theirs.port() == settings.port() || hasSameGroupPort(theirs))) {
                 errors.add(
                         "the set '%s' has the same port or data directory on these nodes"
                                 .formatted(name));
             }
         }
         return errors;
+    }
+
+    private boolean hasSameGroupPort(Settings theirs) {
+        return theirs.engine() == Engine.GALERA
+                && settings.engine() == Engine.GALERA
+                && theirs.number(Option.GROUP_PORT) == settings.number(Option.GROUP_PORT);
     }
 
     private static boolean hasId(Element element, Set<String> ids) {
@@ -269,6 +297,13 @@ final class SetupCommand {
                     MemberCommands.CLONE_LIMIT,
                     now -> MemberCommands.isSettled(now, now.member(replica.node())));
         }
+        Optional<String> arbitrator = settings.arbitrator();
+        if (arbitrator.isPresent()) {
+            it.await(
+                    store,
+                    ARBITRATOR_LIMIT,
+                    now -> now.component().view().contains(arbitrator.get()));
+        }
         return it.finish(store);
     }
 
@@ -286,8 +321,11 @@ final class SetupCommand {
         if (!cluster.secrets().containsKey(name)) {
             byte[] bytes = new byte[PASSWORD_BYTES];
             new SecureRandom().nextBytes(bytes);
-            String ciphertext =
-                    SecretCipher.load(state).encrypt(name, HexFormat.of().formatHex(bytes));
+            String value =
+                    settings.engine() == Engine.GALERA
+                            ? GaleraSetup.newCredentials()
+                            : HexFormat.of().formatHex(bytes);
+            String ciphertext = SecretCipher.load(state).encrypt(name, value);
             String author =
                     LiveCluster.author(it.call().caller().request(), Optional.of(it.node()));
             StoredSecret secret = new StoredSecret(ciphertext, author, System.currentTimeMillis());

@@ -27,7 +27,7 @@ public record NodeRole(Kind kind, boolean running, boolean voter, long lagBytes)
     public static NodeRole of(
             ReplicaSet set, String node, boolean leased, Observation observed, long lagBytes) {
         Route.Role routed = leased ? set.roles().get(node) : null;
-        boolean voter = set.voters().nodes().contains(node);
+        boolean voter = set.isVoter(node);
         return switch (observed) {
             case Observation.Stopped _ -> new NodeRole(Kind.NONE, false, voter, -1);
             // A busy server keeps its role, as it does in the cluster's own routes.

@@ -29,9 +29,7 @@ public final class RoleMetrics {
                 "Whether this node gets reads as a replica.",
                 role.kind() == NodeRole.Kind.REPLICA);
         page.flag(
-                "protected",
-                "Whether a replica has every acknowledged write.",
-                set.voters().allowFailover());
+                "protected", "Whether a replica has every acknowledged write.", set.isProtected());
         page.gauge("epoch", "The number of the current election.", (double) set.epoch());
         if (observed instanceof Observation.Primary primary) {
             page.position(primary.position());

@@ -1,7 +1,6 @@
 package io.aplomb.databases.mysql;
 
 import io.aplomb.databases.mysql.DataDirectory.Marker;
-import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Inspection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,11 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The inspection of a node before a setup or an adoption. For one use. */
 final class Inspector {
@@ -47,12 +44,19 @@ final class Inspector {
 
     Inspection inspect() throws IOException, InterruptedException {
         String version = version();
-        identity = instance.data().read(Marker.IDENTITY);
+        identity =
+                instance.environment().set().isGalera()
+                        ? ""
+                        : instance.data().read(Marker.IDENTITY);
         checkFiles();
-        checkGalera();
+        GaleraInspector galera = new GaleraInspector(instance, errors, warnings);
+        galera.checkOptions();
         if (instance.find().isPresent()) {
             try (Session session = instance.connect(Session.TIMEOUT)) {
                 checkServer(session);
+                if (instance.environment().set().isGalera()) {
+                    identity = galera.checkServer(session);
+                }
             } catch (IOException failed) {
                 errors.add(
                         Instance.isAccessDenied(failed)
@@ -121,38 +125,6 @@ final class Inspector {
     private static String filtered(String option) {
         return "%s leaves writes out of replication, and a failover would lose them; remove it and restart the server"
                 .formatted(option);
-    }
-
-    private void checkGalera() {
-        Optional<String> cluster = installation.option("wsrep-cluster-address");
-        if (cluster.isEmpty()) {
-            return;
-        }
-        errors.add(
-                "the server is configured for Galera, which this engine cannot manage; remove the wsrep options");
-        Environment environment = instance.environment();
-        List<String> known =
-                environment.set().members().stream()
-                        .map(each -> environment.address(each.node()))
-                        .toList();
-        List<String> listed =
-                Pattern.compile("\\d+(\\.\\d+){3}")
-                        .matcher(cluster.get())
-                        .results()
-                        .map(each -> each.group())
-                        .toList();
-        if (listed.size() == 2) {
-            warnings.add(
-                    "a Galera cluster of two nodes stops when either fails, unless it has an arbitrator");
-        }
-        Stream.concat(listed.stream(), installation.option("wsrep-node-address").stream())
-                .distinct()
-                .filter(each -> !known.contains(each))
-                .forEach(
-                        each ->
-                                warnings.add(
-                                        "the wsrep options name %s, which is none of the nodes' addresses %s"
-                                                .formatted(each, known)));
     }
 
     /** The server ID of the primary identifies a set that was made by hand. */

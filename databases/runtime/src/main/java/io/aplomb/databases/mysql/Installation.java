@@ -117,6 +117,19 @@ record Installation(
         return command;
     }
 
+    /**
+     * Like {@link #serverCommand()}, with one more option file. It must include the one that was
+     * given to Aplomb.
+     */
+    List<String> serverCommand(Path optionFile) {
+        List<String> command = serverCommand();
+        command.removeAll(defaults);
+        command.add(
+                1,
+                (isSystemService() ? "--defaults-extra-file=" : "--defaults-file=") + optionFile);
+        return command;
+    }
+
     /** Returns whether this is the server that the package's service starts. */
     boolean isSystemService() {
         return defaults.isEmpty();

@@ -177,21 +177,28 @@ final class Instance {
 
     /** Starts the server read-only and detached, and waits until it accepts connections. */
     void start(List<String> additionalOptions) throws IOException, InterruptedException {
-        disconnect();
-        disableService();
-        createSocketDirectory();
         List<String> command = installation.serverCommand();
         command.addAll(dialect.commonOptions());
         command.addAll(dialect.replicationOptions());
-        command.addAll(localOptions());
+        command.addAll(addressOptions());
+        command.addAll(logOptions());
         command.addAll(replicationOptions());
-        command.addAll(tlsOptions());
+        command.addAll(tlsOptions(data.path()));
         command.addAll(additionalOptions);
-        environment.processes().start(installation.account(), command);
+        launch(command);
         Session _ = await(this::session);
     }
 
-    private List<String> localOptions() {
+    /** Starts the server with a complete command line, and returns at once. */
+    void launch(List<String> command) throws IOException, InterruptedException {
+        disconnect();
+        disableService();
+        createSocketDirectory();
+        environment.processes().start(installation.account(), command);
+    }
+
+    /** Returns the options that say where the data is, and where the server listens. */
+    List<String> addressOptions() {
         Settings settings = environment.settings();
         boolean everywhere = settings.text(Option.LISTEN).equals("all");
         return List.of(
@@ -200,7 +207,12 @@ final class Instance {
                 "--pid-file=" + installation.pidFile(),
                 "--port=" + settings.port(),
                 "--bind-address=" + (everywhere ? "*" : environment.address(environment.node())),
-                "--skip-networking=OFF",
+                "--skip-networking=OFF");
+    }
+
+    private List<String> logOptions() {
+        Settings settings = environment.settings();
+        return List.of(
                 "--report-host=" + environment.node(),
                 "--server-id=" + new SecureRandom().nextInt(1, Integer.MAX_VALUE),
                 "--log-bin=" + installation.binaryLog(),
@@ -235,9 +247,10 @@ final class Instance {
                 .toList();
     }
 
-    private List<String> tlsOptions() throws IOException, InterruptedException {
+    /** Writes the certificate for clients into a directory, unless the option files name one. */
+    List<String> tlsOptions(Path directory) throws IOException, InterruptedException {
         HostIdentity identity = environment.certificate();
-        Path file = data.path().resolve("aplomb-tls.pem");
+        Path file = directory.resolve("aplomb-tls.pem");
         if (installation.option("ssl-cert").isPresent()) {
             return List.of();
         }
@@ -251,7 +264,7 @@ final class Instance {
         return List.of("--ssl-cert=" + file, "--ssl-key=" + file);
     }
 
-    private void createSocketDirectory() throws IOException {
+    void createSocketDirectory() throws IOException {
         for (Path file : List.of(installation.socket(), installation.pidFile())) {
             Path directory = Objects.requireNonNull(file.getParent());
             if (!Files.exists(directory)) {

@@ -47,11 +47,11 @@ public final class MysqlServer implements DatabaseServer {
         return new Inspector(instance).inspect();
     }
 
-    @Override
-    public String initialize() throws IOException, InterruptedException {
+    /** Creates the system tables if the data directory is empty. */
+    static void createData(Instance instance) throws IOException, InterruptedException {
         DataDirectory data = instance.data();
         if (data.isEmpty()) {
-            environment.progress("creating the data directory");
+            instance.environment().progress("creating the data directory");
             data.account().createDirectory(data.path());
             data.account().own(data.path());
             instance.dialect().createSystemTables(data.path());
@@ -59,6 +59,12 @@ public final class MysqlServer implements DatabaseServer {
         if (!data.isInitialized()) {
             throw new IOException(data.path() + " does not hold the data of a server");
         }
+    }
+
+    @Override
+    public String initialize() throws IOException, InterruptedException {
+        DataDirectory data = instance.data();
+        createData(instance);
         instance.shutDown();
         Session session = instance.ensureRunning();
         if (instance.dialect().status(session).isConfigured()) {
@@ -67,7 +73,7 @@ public final class MysqlServer implements DatabaseServer {
         instance.dialect().allowAdministrator(session);
         Heartbeat.createTable(session);
         createReplicationAccount(session);
-        createApplication(session);
+        createApplication(instance, session);
         String identity = UUID.randomUUID().toString();
         data.write(Marker.PRIMARY, "0");
         data.write(Marker.IDENTITY, identity);
@@ -88,7 +94,8 @@ public final class MysqlServer implements DatabaseServer {
     }
 
     /** An existing user keeps its password, because applications may be using it. */
-    private void createApplication(Session session) throws IOException {
+    static void createApplication(Instance instance, Session session) throws IOException {
+        Environment environment = instance.environment();
         Settings settings = environment.settings();
         String database = settings.text(Option.DATABASE);
         if (!database.isEmpty()) {
@@ -114,11 +121,15 @@ public final class MysqlServer implements DatabaseServer {
                     ? primary.observe(session)
                     : replica.observe(session);
         } catch (IOException failed) {
-            return new Observation.Unavailable(
-                    Session.errorNumber(failed) > 0
-                            ? "the server refuses the monitor: " + failed.getMessage()
-                            : "the server does not answer");
+            return unavailable(failed);
         }
+    }
+
+    static Observation unavailable(IOException failed) {
+        return new Observation.Unavailable(
+                Session.errorNumber(failed) > 0
+                        ? "the server refuses the monitor: " + failed.getMessage()
+                        : "the server does not answer");
     }
 
     @Override

@@ -75,7 +75,7 @@ final class Primary implements AutoCloseable {
         allowWrites(session);
     }
 
-    private void allowWrites(Session session) throws IOException {
+    void allowWrites(Session session) throws IOException {
         String usual = dialect instanceof MysqlDialect ? "ON" : "OFF";
         String events = instance.installation().configured().getOrDefault("event-scheduler", usual);
         session.execute("SET GLOBAL read_only = OFF");
@@ -122,7 +122,7 @@ final class Primary implements AutoCloseable {
     }
 
     /** Closes each session of an application when it is idle outside a transaction. */
-    private void drain(Session session, Phase.SwitchingOver switchover)
+    void drain(Session session, Phase.SwitchingOver switchover)
             throws IOException, InterruptedException {
         Poll poll = new Poll(Duration.ofMillis(switchover.drainMs()));
         while (true) {

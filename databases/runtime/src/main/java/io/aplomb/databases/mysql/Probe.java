@@ -42,14 +42,16 @@ final class Probe implements AutoCloseable {
             }
             return health;
         } catch (IOException failed) {
-            return Session.isTimeout(failed) && hasStarted() ? Health.UNRESPONSIVE : Health.ALIVE;
+            return Session.isTimeout(failed) && hasStarted(instance)
+                    ? Health.UNRESPONSIVE
+                    : Health.ALIVE;
         }
     }
 
     /**
      * A server opens its socket before it has recovered, and writes the file of its ID afterwards.
      */
-    private boolean hasStarted() {
+    static boolean hasStarted(Instance instance) {
         try {
             OptionalInt pid = instance.environment().processes().pid();
             return pid.isPresent()

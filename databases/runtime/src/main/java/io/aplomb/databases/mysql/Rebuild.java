@@ -82,7 +82,7 @@ final class Rebuild {
         new DataDirectory(account, copy).write(Marker.IDENTITY, environment.identity());
         if (Files.exists(installation.data())) {
             removeReplacedData();
-            setAside();
+            setAside(installation.sibling("aplomb-replaced"));
         }
         Path _ = Files.move(copy, installation.data(), StandardCopyOption.ATOMIC_MOVE);
         DataDirectory.sync(Objects.requireNonNull(installation.data().getParent()));
@@ -90,8 +90,7 @@ final class Rebuild {
     }
 
     /** An overlay file system cannot rename a directory of its lower layer, so mv copies it. */
-    private void setAside() throws IOException, InterruptedException {
-        Path replaced = installation.sibling("aplomb-replaced");
+    void setAside(Path replaced) throws IOException, InterruptedException {
         try {
             Path _ = Files.move(installation.data(), replaced, StandardCopyOption.ATOMIC_MOVE);
         } catch (AtomicMoveNotSupportedException failed) {
@@ -132,7 +131,7 @@ final class Rebuild {
     }
 
     /** The account removes the contents, because it could replace them by links meanwhile. */
-    private void remove(Path directory) throws IOException, InterruptedException {
+    void remove(Path directory) throws IOException, InterruptedException {
         if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             account.own(directory);
             String _ =

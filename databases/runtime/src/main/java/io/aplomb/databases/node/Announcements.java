@@ -42,7 +42,7 @@ record Announcements(String set, List<HistoryEntry> entries) {
                     switch (each.kind()) {
                         case PRIMARY_LOST -> EventKind.PRIMARY_LOST;
                         case SWITCHOVER_STARTED -> EventKind.SWITCHOVER_STARTED;
-                        case FAILOVER, FORCED_FAILOVER, SWITCHOVER, RESTART ->
+                        case FAILOVER, FORCED_FAILOVER, SWITCHOVER, RESTART, BOOTSTRAP ->
                                 EventKind.PRIMARY_ELECTED;
                         case SERVING, SWITCHOVER_CANCELLED -> EventKind.PRIMARY_SERVING;
                         case CREATED, ALONE, PROTECTED, DIVERGED, PROBLEM -> null;

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,6 +42,7 @@ public final class Databases implements AutoCloseable {
     private final Map<String, LocalMember> members = new ConcurrentHashMap<>();
     private final AtomicLong resumedSession = new AtomicLong();
     private volatile @Nullable ClusterNode node;
+    private volatile @Nullable Arbitrators arbitrators;
 
     /** Creates the object for a state directory, without touching it. */
     public Databases(Path state) {
@@ -57,11 +59,13 @@ public final class Databases implements AutoCloseable {
         close();
         resumedSession.set(0);
         node = started;
+        arbitrators = new Arbitrators(started, AgentPaths.of(started.self(), state));
         var _ = started.subscribeState(now -> changed(started, now));
     }
 
     private void changed(ClusterNode source, ClusterState now) {
         members.values().forEach(LocalMember::wake);
+        Optional.ofNullable(arbitrators).ifPresent(Arbitrators::wake);
         long session = now.isUp(source.self()) ? now.sessionId(source.self()) : 0;
         if (resumedSession.getAndSet(session) != session) {
             Thread _ = Thread.ofVirtual().start(() -> SetStore.names(now).forEach(this::resume));
@@ -216,6 +220,9 @@ public final class Databases implements AutoCloseable {
     }
 
     private Inspection inspect(ReplicaSet planned) throws IOException, InterruptedException {
+        if (planned.settings().arbitrator().equals(Optional.of(node().self()))) {
+            return Arbitrators.inspect();
+        }
         Environment environment =
                 new NodeEnvironment(node(), paths(), () -> planned, () -> {}, _ -> {});
         try (DatabaseServer server = Engines.open(environment)) {
@@ -223,9 +230,10 @@ public final class Databases implements AutoCloseable {
         }
     }
 
-    /** Ends the members' threads, and leaves their servers running. */
+    /** Ends the arbitrators and the members' threads, and leaves the members' servers running. */
     @Override
     public synchronized void close() {
+        Optional.ofNullable(arbitrators).ifPresent(Arbitrators::close);
         try {
             for (LocalMember member : members.values()) {
                 member.close();

@@ -1,5 +1,6 @@
 package io.aplomb.databases.node;
 
+import io.aplomb.databases.mysql.GaleraServer;
 import io.aplomb.databases.mysql.MysqlServer;
 import io.aplomb.databases.postgresql.PostgresqlServer;
 import io.aplomb.databases.server.DatabaseServer;
@@ -19,6 +20,7 @@ final class Engines {
         return switch (environment.settings().engine()) {
             case POSTGRESQL -> PostgresqlServer.open(environment);
             case MARIADB, MYSQL -> MysqlServer.open(environment);
+            case GALERA -> GaleraServer.open(environment);
         };
     }
 }

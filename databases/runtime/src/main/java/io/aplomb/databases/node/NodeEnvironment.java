@@ -1,6 +1,7 @@
 package io.aplomb.databases.node;
 
 import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.cluster.secret.SecretSource;
@@ -11,6 +12,7 @@ import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.ServerProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.function.Supplier;
 
 /** The {@link Environment} of a server on a running cluster node. Thread-safe. */
@@ -63,6 +65,11 @@ final class NodeEnvironment implements Environment {
     @Override
     public String secret(String name) throws IOException {
         return SecretSource.of(node::state, paths.state()).value(name);
+    }
+
+    @Override
+    public Duration silence() {
+        return Duration.ofMillis(SafetySettings.of(node.state().cib()).settings().silenceMs());
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.aplomb.databases.node;
 
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.failover.Change;
-import io.aplomb.databases.failover.NodePlanner;
 import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.failover.Planner;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.failover.Step;
@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The loop that observes the local server and performs the steps of a {@link NodePlanner}. {@link
- * #run} is for one thread; the other methods are thread-safe.
+ * The loop that observes the local server and performs the steps of a {@link Planner}. {@link #run}
+ * is for one thread; the other methods are thread-safe.
  */
 final class Worker {
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
@@ -45,7 +45,7 @@ final class Worker {
     private final NodeEnvironment environment;
     private final DatabaseServer server;
     private final long session;
-    private final NodePlanner planner;
+    private final Planner planner;
     private final Semaphore wakeUps;
 
     /** Counts the steps on the server, each of which makes an earlier probe's result outdated. */
@@ -75,7 +75,7 @@ final class Worker {
         this.environment = environment;
         this.server = server;
         this.session = session;
-        this.planner = new NodePlanner(node.self());
+        this.planner = Planner.of(store.set().settings().engine(), node.self());
         this.wakeUps = wakeUps;
     }
 
@@ -187,6 +187,7 @@ final class Worker {
                 }
                 server.follow(follow);
             }
+            case Step.Stop _ -> server.stop();
             case Step.Kill _ -> server.kill();
         }
         return Optional.ofNullable(result);

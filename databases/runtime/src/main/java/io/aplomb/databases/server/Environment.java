@@ -1,11 +1,13 @@
 package io.aplomb.databases.server;
 
+import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The node on which a {@link DatabaseServer} runs, and its replica set. Thread-safe. */
@@ -38,6 +40,11 @@ public interface Environment {
 
     /** Returns the value of a secret, which must not appear in logs or process arguments. */
     String secret(String name) throws IOException;
+
+    /** Returns the time without a heartbeat after which the cluster considers a node lost. */
+    default Duration silence() {
+        return Duration.ofMillis(SafetySettings.DEFAULT.silenceMs());
+    }
 
     /** Returns the processes of the server. */
     ServerProcesses processes();

@@ -4,7 +4,10 @@ package io.aplomb.databases.server;
 public enum Health {
     /** The server has answered, if only with an error, or it is not running. */
     ALIVE,
-    /** The primary has written to its disk, but no replica has acknowledged that in time. */
+    /**
+     * The primary has written to its disk, but no replica has acknowledged that in time. For
+     * Galera: a replica's own disk has not completed a write in that time.
+     */
     UNACKNOWLEDGED,
     /** The server has not answered, or has not finished a write to its own disk, in time. */
     UNRESPONSIVE,

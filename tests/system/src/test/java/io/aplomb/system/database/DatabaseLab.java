@@ -60,14 +60,20 @@ public final class DatabaseLab implements AutoCloseable {
         try {
             lab.startDaemons(lab.machines());
             LabMachine first = lab.machines().getFirst();
+            // Galera's arbitrator is the only part of a set that runs on a witness.
+            List<LabMachine> nodes =
+                    lab.machines().subList(0, engine == Engine.GALERA ? servers : names.size());
             StringBuilder setup = new StringBuilder("cluster setup databases");
-            lab.machines()
-                    .forEach(
-                            each ->
-                                    setup.append(
-                                            " %s addr=%s".formatted(each.name(), each.address())));
+            nodes.forEach(
+                    each -> setup.append(" %s addr=%s".formatted(each.name(), each.address())));
             lab.pcs(first, setup.toString());
             lab.pcs(first, "cluster start --all --wait=60");
+            for (LabMachine witness : lab.machines().subList(nodes.size(), names.size())) {
+                lab.pcs(
+                        first,
+                        "quorum witness add %s addr=%s"
+                                .formatted(witness.name(), witness.address()));
+            }
             lab.pcs(first, "cluster enable --all");
             lab.await(
                     "the password is stored",
@@ -221,6 +227,21 @@ public final class DatabaseLab implements AutoCloseable {
         return writes().acknowledged().stream()
                 .filter(each -> each.node().equals(server.name()) && each.sentNs() - sinceNs > 0)
                 .count();
+    }
+
+    /** Returns the longest time without an acknowledged write since a time, in milliseconds. */
+    public long longestOutageMs(long sinceNs) {
+        long[] times =
+                writes().acknowledged().stream()
+                        .mapToLong(each -> each.sentNs() + each.latencyNs() - sinceNs)
+                        .filter(ns -> ns > 0)
+                        .sorted()
+                        .toArray();
+        long longestNs = 0;
+        for (int i = 0; i < times.length; i++) {
+            longestNs = Math.max(longestNs, times[i] - (i == 0 ? 0 : times[i - 1]));
+        }
+        return Duration.ofNanos(longestNs).toMillis();
     }
 
     /** Excuses the writes from before a forced failover that the primary lacks, and counts them. */

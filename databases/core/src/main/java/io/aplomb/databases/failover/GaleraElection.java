@@ -1,0 +1,274 @@
+package io.aplomb.databases.failover;
+
+import io.aplomb.databases.model.Component;
+import io.aplomb.databases.model.HistoryEntry.Kind;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Member.State;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReplicaSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The choice of a Galera cluster's next writer. Pure.
+ *
+ * <p>While a primary component exists, any of its servers can become the writer. Otherwise every
+ * server stops and reports its recovered position, and stays stopped until the next epoch. Once all
+ * of {@link Component#nodes} have done so, no primary component can exist or form again, and a new
+ * one is bootstrapped from the highest position.
+ */
+final class GaleraElection implements Candidates {
+    /** Time for which a server with a higher priority is awaited. */
+    private static final long PRIORITY_WAIT_MS = 1_000;
+
+    private final ReplicaSet set;
+    private final Component component;
+    private final Phase.Electing phase;
+    private final long nowMs;
+    private final long ageMs;
+
+    /** See {@link Election#Election}. */
+    GaleraElection(ReplicaSet set, Phase.Electing phase, long nowMs, long ageMs) {
+        this.set = set;
+        this.component = set.component();
+        this.phase = phase;
+        this.nowMs = nowMs;
+        this.ageMs = ageMs;
+    }
+
+    /** Returns whether a member may become the writer, as far as its settings and its data go. */
+    static boolean isEligible(ReplicaSet set, Member member) {
+        return member.tags().promotable()
+                && member.state() != State.OFFLINE
+                && keepsData(set, member);
+    }
+
+    /** Returns false if a member's data is to be replaced. */
+    static boolean keepsData(ReplicaSet set, Member member) {
+        return member.request() != Member.Request.CLONE
+                && !set.component().diverged().contains(member.node());
+    }
+
+    /** Returns the set after a server has reported that it is synced in the primary component. */
+    ReplicaSet offered(String node) {
+        Member member = set.member(node);
+        boolean outranked =
+                ageMs < PRIORITY_WAIT_MS
+                        && synced().anyMatch(
+                                        each -> each.tags().priority() > member.tags().priority());
+        if (!isEligible(set, member)
+                || isFrozen(node)
+                || node.equals(set.primary())
+                || outranked
+                || isHeldOff()) {
+            return set;
+        }
+        ReplicaSet reduced =
+                set.with(component.withView(Sets.without(component.view(), set.primary())));
+        return withWriter(reduced, node)
+                .withEvent(nowMs, Kind.FAILOVER, node, "takes over from " + set.primary());
+    }
+
+    /** Returns a set in its next epoch, with another writer in the same primary component. */
+    static ReplicaSet withWriter(ReplicaSet set, String winner) {
+        Component known = set.component();
+        return inNextEpoch(set, winner)
+                .with(
+                        known.withWriters(Sets.with(known.writers(), winner))
+                                .withNodes(Sets.with(known.nodes(), winner)));
+    }
+
+    private static ReplicaSet inNextEpoch(ReplicaSet set, String winner) {
+        return set.withMember(
+                        winner,
+                        each ->
+                                each.with(Member.Request.NONE)
+                                        .with(
+                                                new Member.Status(
+                                                        State.JOINING,
+                                                        each.status().session(),
+                                                        set.epoch() + 1,
+                                                        "")))
+                .withNextEpoch(winner);
+    }
+
+    /** Returns the set with a new primary component, or unchanged if the election has to wait. */
+    ReplicaSet decided() {
+        if (phase.cause() == Phase.Cause.FORCED && canBootstrap(set.member(phase.preferred()))) {
+            return forced(phase.preferred());
+        }
+        return safeNodes()
+                .filter(_ -> !isHeldOff())
+                .max(preference())
+                .map(winner -> bootstrapped(set, winner.node(), Kind.BOOTSTRAP))
+                .orElse(set);
+    }
+
+    /** Any server that is not known to be at or before the winner's position is copied again. */
+    private ReplicaSet forced(String winner) {
+        Set<String> diverged = new TreeSet<>(component.diverged());
+        for (Member each : set.members()) {
+            if (!isFrozen(each.node()) || !position(winner).includes(position(each.node()))) {
+                diverged.add(each.node());
+            }
+        }
+        return bootstrapped(
+                set.with(component.withDiverged(diverged)), winner, Kind.FORCED_FAILOVER);
+    }
+
+    private ReplicaSet bootstrapped(ReplicaSet base, String winner, Kind kind) {
+        ReplicaSet unrouted =
+                base.withMembers(each -> each.isDown() ? each : each.with(State.JOINING));
+        ReplicaSet next = inNextEpoch(unrouted, winner);
+        return next.with(base.component().bootstrapped(next.epoch(), winner))
+                .withEvent(
+                        nowMs,
+                        kind,
+                        winner,
+                        "starts a new primary component at " + position(winner).text());
+    }
+
+    @Override
+    public boolean isSafe(String node) {
+        return Stream.concat(safeNodes(), node.isEmpty() ? synced() : Stream.empty())
+                .anyMatch(each -> node.isEmpty() || each.node().equals(node));
+    }
+
+    @Override
+    public Optional<String> mostAdvancedReplica() {
+        return set.members().stream()
+                .filter(this::canBootstrap)
+                .max(preference())
+                .map(Member::node);
+    }
+
+    private Stream<Member> safeNodes() {
+        return set.members().stream()
+                .filter(each -> unreported().isEmpty() && writersWithoutData().isEmpty())
+                .filter(each -> canBootstrap(each) && ahead(each.node()).isEmpty());
+    }
+
+    /** Returns the servers that were in the primary component when they last reported. */
+    private Stream<Member> synced() {
+        return set.replicas().stream()
+                .filter(each -> each.state() == State.STREAMING && isEligible(set, each));
+    }
+
+    boolean canBootstrap(Member member) {
+        return isEligible(set, member) && hasData(member.node());
+    }
+
+    private Comparator<Member> preference() {
+        return Comparator.comparingLong((Member each) -> position(each.node()).sequence())
+                .thenComparing(each -> each.node().equals(phase.preferred()))
+                .thenComparingInt(each -> each.tags().priority())
+                .thenComparing(each -> each.node().equals(set.primary()));
+    }
+
+    private boolean isHeldOff() {
+        long recent =
+                Election.recent(set, Kind.FAILOVER, nowMs)
+                        + Election.recent(set, Kind.BOOTSTRAP, nowMs);
+        return phase.cause() == Phase.Cause.FAILURE
+                && recent >= set.settings().number(Option.MAX_FAILOVERS)
+                && ageMs < Election.HOLD_OFF_MS;
+    }
+
+    private List<String> unreported() {
+        return component.nodes().stream().filter(node -> !isFrozen(node)).toList();
+    }
+
+    /** The other servers may have had the last writes in memory only. */
+    private List<String> writersWithoutData() {
+        return component.writers().stream()
+                .filter(node -> isFrozen(node) && !hasData(node))
+                .toList();
+    }
+
+    private List<String> ahead(String node) {
+        return phase.frozen().keySet().stream()
+                .filter(other -> !position(node).includes(position(other)))
+                .toList();
+    }
+
+    private boolean isFrozen(String node) {
+        return phase.frozen().containsKey(node);
+    }
+
+    private boolean hasData(String node) {
+        return !position(node).equals(Position.START);
+    }
+
+    private Position position(String node) {
+        return phase.frozen().getOrDefault(node, Position.START);
+    }
+
+    /** Returns the reported positions and the reasons why there is no writer, as sentences. */
+    List<String> obstacles() {
+        List<String> lines = new ArrayList<>(positions());
+        if (isSafe("")) {
+            lines.add(
+                    isHeldOff()
+                            ? "There were too many failovers in ten minutes, so this one waits %d s."
+                                    .formatted(Election.HOLD_OFF_MS / 1000)
+                            : "A server of the primary component is about to take over.");
+        } else if (!unreported().isEmpty()) {
+            lines.add(
+                    "Waiting for %s: every server of the last primary component must report its position."
+                            .formatted(String.join(" and ", unreported())));
+        } else if (!writersWithoutData().isEmpty()) {
+            lines.add(
+                    "%s was the writer and has lost its data; no other server is known to have every acknowledged write."
+                            .formatted(String.join(" and ", writersWithoutData())));
+        } else {
+            lines.add(
+                    "The server with the highest position is offline, or has the setting promote=never.");
+        }
+        return lines;
+    }
+
+    private List<String> positions() {
+        return phase.frozen().keySet().stream()
+                .map(
+                        node ->
+                                hasData(node)
+                                        ? "The data of %s ends at %s."
+                                                .formatted(node, position(node).text())
+                                        : "%s has no data of this cluster.".formatted(node))
+                .toList();
+    }
+
+    /** Describes what is unknown, and what could be lost, if a node is bootstrapped by force. */
+    List<String> loss(String node) {
+        List<String> lines = new ArrayList<>(positions());
+        unreported().forEach(other -> lines.add("The position of %s is unknown.".formatted(other)));
+        for (String other : ahead(node)) {
+            lines.add(
+                    "%s has up to %d transactions that %s lacks."
+                            .formatted(
+                                    other,
+                                    position(other).sequence() - position(node).sequence(),
+                                    node));
+        }
+        List<String> unproven =
+                component.writers().stream()
+                        .filter(writer -> !hasData(writer) || ahead(node).contains(writer))
+                        .toList();
+        lines.add(
+                unproven.isEmpty()
+                        ? "%s has all that the last writer has, so only writes that were never acknowledged can be lost."
+                                .formatted(node)
+                        : "Writes that %s has acknowledged may be lost."
+                                .formatted(String.join(" or ", unproven)));
+        lines.add(
+                "A server that is ahead or has not reported is copied again, and its data is kept beside the copy.");
+        return lines;
+    }
+}

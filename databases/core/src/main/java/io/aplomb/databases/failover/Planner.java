@@ -1,0 +1,29 @@
+package io.aplomb.databases.failover;
+
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.ReplicaSet;
+
+/**
+ * The source of the steps that bring one node's server into the state that its set calls for. Pure,
+ * and not thread-safe. The caller performs one step at a time, and reports its outcome.
+ */
+public sealed interface Planner permits NodePlanner, GaleraPlanner {
+    /** Creates the planner of a node. */
+    static Planner of(Engine engine, String self) {
+        return engine == Engine.GALERA ? new GaleraPlanner(self) : new NodePlanner(self);
+    }
+
+    /**
+     * Returns the next step.
+     *
+     * @param stalled whether a write has waited for the replica timeout since the last step
+     * @param nowMs a monotonic time
+     */
+    Step next(ReplicaSet set, Observation server, boolean stalled, long nowMs);
+
+    /** Records that a step has succeeded. */
+    void succeeded(Step step, long nowMs);
+
+    /** Records that a step on the server has failed. */
+    void failed(Step step, String reason, long nowMs);
+}

@@ -1,0 +1,148 @@
+package io.aplomb.databases.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Member.State;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the recovery of a Galera cluster of the servers a, b and c, whose writer was a. */
+class GaleraTest {
+    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 100);
+
+    private final Map<String, Long> sessions = new HashMap<>(Map.of("a", 1L, "b", 1L, "c", 1L));
+    private ReplicaSet set =
+            ReplicaSet.create(
+                    new Settings("db", Engine.GALERA, Map.of()),
+                    "a",
+                    Stream.of("a", "b", "c")
+                            .map(
+                                    node ->
+                                            new Member(
+                                                    node,
+                                                    Member.Tags.DEFAULT,
+                                                    Member.Status.UNKNOWN,
+                                                    Member.Request.NONE))
+                            .toList());
+
+    @BeforeEach
+    void serve() throws RefusedException {
+        for (String node : List.of("a", "b", "c")) {
+            apply(new Change.Started(node, 1));
+        }
+        apply(new Change.Initialized("uuid"));
+        apply(new Change.Opened(1));
+        apply(new Change.Report("b", 1, State.STREAMING, ""));
+        apply(new Change.Report("c", 1, State.STREAMING, ""));
+        apply(view("a", "b", "c"));
+    }
+
+    private void apply(Change change) throws RefusedException {
+        set = Transitions.apply(set, change, new Facts(sessions, false, 0, 0));
+    }
+
+    private Change view(String... nodes) {
+        return new Change.View(1, Set.of(nodes), set.component().returns());
+    }
+
+    private void report(String node, long seqno) throws RefusedException {
+        apply(new Change.PrimaryFailed(1, "its server has exited"));
+        apply(
+                new Change.Frozen(
+                        node,
+                        1,
+                        seqno < 0 ? Position.START : new Position(seqno, "uuid:" + seqno, 0)));
+    }
+
+    @Test
+    void randomFaults_loseNoWriteAndLetNoServerDiverge() {
+        int bootstraps = 0;
+        for (int seed = 0; seed < SEEDS; seed++) {
+            try {
+                bootstraps += new GaleraSimulation(seed).run();
+            } catch (AssertionError failure) {
+                throw new AssertionError("seed " + seed + ": " + failure.getMessage(), failure);
+            }
+        }
+        assertThat(bootstraps).isGreaterThan(SEEDS);
+    }
+
+    @Test
+    void totalLoss_bootstrapsTheHighestOnceAllHaveReported() throws RefusedException {
+        report("a", 7);
+        report("b", 9);
+        apply(new Change.Report("c", 1, State.JOINING, ""));
+        assertThat(Explanation.of(set, false, 0))
+                .anyMatch(line -> line.startsWith("Waiting for c"));
+        report("c", -1);
+        assertThat(set.primary()).isEqualTo("b");
+        assertThat(set.component().generation()).isEqualTo(2);
+    }
+
+    @Test
+    void serverThatLeftEarlier_isNotAwaited() throws RefusedException {
+        sessions.remove("c");
+        apply(new Change.Advance());
+        apply(view("a", "b"));
+        report("a", 7);
+        report("b", 7);
+        assertThat(set.phase()).isInstanceOf(Phase.Promoting.class);
+    }
+
+    @Test
+    void viewFromBeforeAReturn_isIgnored() throws RefusedException {
+        apply(new Change.Report("c", 1, State.STOPPED, ""));
+        Change outdated = view("a", "b");
+        apply(new Change.Report("c", 1, State.JOINING, ""));
+        apply(new Change.Report("c", 1, State.STOPPED, ""));
+        apply(outdated);
+        assertThat(set.component().nodes()).contains("c");
+    }
+
+    @Test
+    void writerWithoutData_isNotReplacedAutomatically() throws RefusedException {
+        report("a", -1);
+        report("b", 7);
+        report("c", 7);
+        assertThat(Explanation.of(set, false, 0))
+                .anyMatch(line -> line.contains("has lost its data"));
+    }
+
+    @Test
+    void forcedBootstrap_showsWhatIsUnknownAndMarksTheOthersAsDiverged() throws RefusedException {
+        report("b", 7);
+        report("c", 9);
+        assertThat(Explanation.loss(set, (Phase.Electing) set.phase(), "b"))
+                .contains(
+                        "The position of a is unknown.",
+                        "c has up to 2 transactions that b lacks.",
+                        "Writes that a has acknowledged may be lost.");
+        assertThatThrownBy(() -> apply(new Change.Failover(1, "a", true)))
+                .isInstanceOf(RefusedException.class);
+        apply(new Change.Failover(1, "b", true));
+        assertThat(set.primary()).isEqualTo("b");
+        assertThat(set.component().diverged()).containsExactly("a", "c");
+    }
+
+    @Test
+    void takeover_prefersTheHigherPriority() throws RefusedException {
+        apply(new Change.SetTags("c", new Member.Tags(true, true, true, 1)));
+        apply(new Change.PrimaryFailed(1, "its server has exited"));
+        apply(new Change.Synced("b", 1));
+        apply(new Change.Synced("c", 1));
+        assertThat(set.primary()).isEqualTo("c");
+        assertThat(set.component().generation()).isEqualTo(1);
+    }
+}

@@ -1,0 +1,96 @@
+package io.aplomb.databases.cli;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.server.Inspection;
+import io.aplomb.host.security.Pem;
+import java.io.IOException;
+import java.security.cert.CertificateException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The decisions of setup and adopt that only Galera needs. */
+final class GaleraSetup {
+    private GaleraSetup() {}
+
+    /**
+     * Returns the settings with the arbitrator, which by default makes an even number of servers
+     * odd.
+     */
+    static Settings withArbitrator(Settings settings, List<String> servers, ClusterState cluster)
+            throws CommandFailure {
+        List<String> others =
+                cluster.membership().members().stream()
+                        .filter(each -> !servers.contains(each.name()))
+                        .sorted(Comparator.comparing(each -> each.runsResources()))
+                        .map(each -> each.name())
+                        .toList();
+        Optional<String> named = settings.arbitrator();
+        if (named.isPresent() && !others.contains(named.get())) {
+            throw CommandFailure.because(
+                    "--arbitrator takes a member of the cluster that is not one of --nodes, or none");
+        }
+        boolean needed = settings.text(Option.ARBITRATOR).isEmpty() && servers.size() % 2 == 0;
+        return needed && !others.isEmpty()
+                ? settings.with(Option.ARBITRATOR, others.getFirst())
+                : settings;
+    }
+
+    /** Examines the arbitrator's node, and returns the reasons why it is unsuitable. */
+    static List<String> inspectArbitrator(Invocation it, ReplicaSet planned) {
+        Optional<String> node = planned.settings().arbitrator();
+        if (node.isEmpty()) {
+            if (planned.members().size() == 2) {
+                it.progress(
+                        "Warning: without an arbitrator, two Galera servers stop when either fails");
+            }
+            return List.of();
+        }
+        try {
+            return it.peers().inspect(node.get(), planned).errors().stream()
+                    .map(text -> node.get() + ": " + text)
+                    .toList();
+        } catch (IOException failed) {
+            return List.of(node.get() + ": " + failed.getMessage());
+        }
+    }
+
+    /** Fails unless all servers are running in one primary component. */
+    static void requireOneCluster(Map<String, Inspection> found) throws CommandFailure {
+        List<String> outside =
+                found.keySet().stream()
+                        .filter(
+                                node ->
+                                        Objects.requireNonNull(found.get(node))
+                                                .identity()
+                                                .isEmpty())
+                        .toList();
+        if (!outside.isEmpty()
+                || found.values().stream().map(Inspection::identity).distinct().count() > 1) {
+            throw CommandFailure.because(
+                    outside.isEmpty()
+                            ? "these servers are in different Galera clusters"
+                            : "no server is synced in a Galera cluster on "
+                                    + String.join(" and ", outside),
+                    "  to make the others copies of one: aplomb db setup --primary NODE");
+        }
+    }
+
+    /** Returns a new key and certificate as PEM. All members use them, and accept no other. */
+    static String newCredentials() throws IOException {
+        try {
+            // A donor refuses a state transfer if the name contains a space.
+            HostIdentity identity = HostIdentity.create("aplomb-galera");
+            return Pem.of(identity.key()) + Pem.of(identity.certificate());
+        } catch (CertificateException failed) {
+            throw new IOException(failed.getMessage(), failed);
+        }
+    }
+}

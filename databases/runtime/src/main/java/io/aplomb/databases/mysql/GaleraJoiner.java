@@ -1,0 +1,115 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.server.CopyProgress;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.Poll;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The start of a server in an existing primary component. Not thread-safe. */
+final class GaleraJoiner {
+    /** Time after which a server that stays outside the primary component is started again. */
+    private static final Duration OUTSIDE_LIMIT = Duration.ofSeconds(15);
+
+    private final Instance instance;
+    private final Environment environment;
+    private final Installation installation;
+    private final GaleraProcess process;
+    private final Rebuild rebuild;
+
+    GaleraJoiner(Instance instance, GaleraProcess process) {
+        this.instance = instance;
+        this.environment = instance.environment();
+        this.installation = instance.installation();
+        this.process = process;
+        this.rebuild = new Rebuild(instance);
+    }
+
+    /** Returns once the server is synced and read-only. */
+    void join(Member.Request request) throws IOException, InterruptedException {
+        boolean diverged = environment.set().component().diverged().contains(environment.node());
+        if (diverged || request == Member.Request.CLONE) {
+            process.end();
+            setDataAside(diverged);
+        }
+        if (!process.isRunning() || !process.isCurrent()) {
+            process.end();
+            process.join(position());
+        }
+        try (CopyProgress _ =
+                CopyProgress.watch(installation.data().resolve(".sst"), this::showTransfer)) {
+            awaitSynced();
+        }
+        if (Primary.isWritable(instance.session())) {
+            new Primary(instance).endWrites(instance.session());
+        }
+        rebuild.removeReplacedData();
+    }
+
+    private void showTransfer(String description) {
+        environment.progress(process.isHalfTransferred() ? description : "joining the cluster");
+    }
+
+    private void setDataAside(boolean diverged) throws IOException, InterruptedException {
+        Path kept = installation.sibling("diverged-" + environment.set().component().generation());
+        Path target = diverged ? kept : installation.sibling("aplomb-replaced");
+        // A target that exists holds the data from before an earlier attempt.
+        if (process.hasData() && !Files.exists(target)) {
+            rebuild.setAside(target);
+        }
+        rebuild.remove(installation.data());
+        if (diverged) {
+            environment.diverged(
+                    Files.exists(kept)
+                            ? "its data may have writes that the forced bootstrap has given up, and was moved to "
+                                    + kept
+                            : "it had no data to keep after the forced bootstrap");
+        }
+    }
+
+    /** Galera would replace foreign data without asking. */
+    private Optional<Position> position() throws IOException, InterruptedException {
+        Optional<Position> position =
+                process.recover().filter(each -> GaleraServer.isOf(environment, each));
+        boolean unused =
+                process.isHalfTransferred()
+                        || instance.data().isEmpty()
+                        || (!process.hasData()
+                                && Files.exists(installation.data().resolve("galera.cache")));
+        if (position.isEmpty() && !unused) {
+            throw new IOException(
+                    "%s does not hold the data of this set; to replace it: aplomb db clone"
+                            .formatted(installation.data()));
+        }
+        if (unused) {
+            rebuild.remove(installation.data());
+        }
+        return position;
+    }
+
+    private void awaitSynced() throws IOException, InterruptedException {
+        Poll poll = new Poll(Instance.LONG_LIMIT);
+        Poll outside = null;
+        while (true) {
+            GaleraState state = GaleraState.of(instance.await(instance::session));
+            if (state.hasCaughtUp()) {
+                return;
+            }
+            outside =
+                    state.isInPrimaryComponent()
+                            ? null
+                            : Objects.requireNonNullElseGet(outside, () -> new Poll(OUTSIDE_LIMIT));
+            if (outside != null && outside.elapsed().compareTo(OUTSIDE_LIMIT) >= 0) {
+                process.end();
+                throw new IOException("the server does not reach the primary component");
+            }
+            poll.pauseOrFail("the server does not catch up");
+        }
+    }
+}

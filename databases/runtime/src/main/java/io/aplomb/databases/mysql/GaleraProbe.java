@@ -1,0 +1,104 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.DiskSpace;
+import io.aplomb.databases.server.Health;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The periodic check of a Galera server. For one thread.
+ *
+ * <p>A commit that does not finish proves nothing here: a schema change or another server's flow
+ * control blocks all commits. The disk is therefore checked with a write of its own.
+ */
+final class GaleraProbe implements AutoCloseable {
+    private final Instance instance;
+    private final Heartbeat heartbeat;
+    private Future<?> diskWrite = CompletableFuture.completedFuture(null);
+
+    GaleraProbe(Instance instance) {
+        this.instance = instance;
+        this.heartbeat = new Heartbeat(instance, Heartbeat.PROBE_ROW);
+    }
+
+    /** See {@link DatabaseServer#probe}. */
+    Health run(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
+        if (!Probe.hasStarted(instance)) {
+            return Health.ALIVE;
+        }
+        boolean writer =
+                instance.environment().set().primary().equals(instance.environment().node());
+        if (!writesToDisk(writer ? hangLimit : replicaLimit)) {
+            return writer ? Health.UNRESPONSIVE : Health.UNACKNOWLEDGED;
+        }
+        try (Session session = instance.connect(hangLimit)) {
+            session.execute(GaleraServer.NO_SYNC_WAIT);
+            if (!Primary.isWritable(session)) {
+                return Health.ALIVE;
+            }
+        } catch (IOException failed) {
+            if (Session.isTimeout(failed)) {
+                return Health.UNRESPONSIVE;
+            }
+            // A writer that refuses new connections goes on with the heartbeat on its open one.
+            if (!writer) {
+                return Health.ALIVE;
+            }
+        }
+        if (!heartbeat.isPending()) {
+            heartbeat.begin();
+        }
+        return DiskSpace.of(instance.data().path()) == DiskSpace.EXHAUSTED
+                ? Health.DISK_FULL
+                : Health.ALIVE;
+    }
+
+    /** Returns false if a write is still pending after the limit. An error is an answer. */
+    private boolean writesToDisk(Duration limit) throws InterruptedException {
+        if (diskWrite.isDone()) {
+            diskWrite =
+                    CompletableFuture.runAsync(
+                            this::write, Thread.ofPlatform().daemon().name("db-disk-probe")::start);
+        }
+        try {
+            var _ = diskWrite.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (ExecutionException _) {
+            return true;
+        } catch (TimeoutException _) {
+            return false;
+        }
+    }
+
+    private void write() {
+        Path file = instance.data().path().resolve("aplomb-probe");
+        try (FileChannel channel =
+                FileChannel.open(
+                        file,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE,
+                        LinkOption.NOFOLLOW_LINKS)) {
+            int _ = channel.write(ByteBuffer.allocate(1), 0);
+            channel.force(false);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    @Override
+    public void close() {
+        heartbeat.close();
+    }
+}

@@ -1,0 +1,300 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.GaleraGroup;
+import io.aplomb.databases.server.Poll;
+import io.aplomb.linux.ProcessStatus;
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.linux.RunningProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The process of the local Galera server, and its command line. {@link #tryKill} is thread-safe.
+ *
+ * <p>A state transfer empties the data directory, so Aplomb's files are in a directory beside it.
+ */
+final class GaleraProcess {
+    private static final List<Path> PROVIDERS =
+            Stream.of(
+                            "/usr/lib/galera",
+                            "/usr/lib64/galera-4",
+                            "/usr/lib64/galera",
+                            "/usr/lib/galera-4")
+                    .map(each -> Path.of(each, "libgalera_smm.so"))
+                    .toList();
+    private static final Pattern RECOVERED =
+            Pattern.compile("Recovered position: ([0-9a-f-]{36}):(-?\\d+)");
+    private static final String OPTION_FILE = "galera.cnf";
+    private static final String GROUP_OPTION = "--wsrep-cluster-name=";
+
+    private final Instance instance;
+    private final Environment environment;
+    private final Installation installation;
+    private final Account account;
+    private final GaleraGroup group;
+    private final Path files;
+
+    GaleraProcess(Instance instance) {
+        this.instance = instance;
+        this.environment = instance.environment();
+        this.installation = instance.installation();
+        this.account = installation.account();
+        this.group = new GaleraGroup(environment);
+        this.files = installation.sibling("aplomb");
+    }
+
+    /** Returns the Galera library: the configured one if it exists, else that of the package. */
+    static Path provider(Installation installation) throws IOException {
+        return Stream.concat(
+                        installation.option("wsrep-provider").map(Path::of).stream(),
+                        PROVIDERS.stream())
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "libgalera_smm.so is not installed; install galera-4"));
+    }
+
+    /**
+     * Returns whether a server is running. One that Aplomb has started is put under the watchdog.
+     */
+    boolean isRunning() throws IOException {
+        if (!environment.processes().isRunning()) {
+            for (RunningProcess each : named("mariadbd", "--datadir=" + installation.data())) {
+                if (each.commandLine().stream().anyMatch(word -> word.startsWith(GROUP_OPTION))) {
+                    environment.processes().adopt(each.pid());
+                }
+            }
+        }
+        return environment.processes().isRunning() || instance.find().isPresent();
+    }
+
+    /** Returns whether the running server belongs to the set's current generation. */
+    boolean isCurrent() {
+        return environment.processes().pid().stream()
+                .mapToObj(ProcessTable::find)
+                .flatMap(Optional::stream)
+                .anyMatch(each -> each.commandLine().contains(GROUP_OPTION + group.name()));
+    }
+
+    private static List<RunningProcess> named(String name, String argument) throws IOException {
+        return ProcessTable.pids().stream()
+                .filter(
+                        pid ->
+                                ProcessTable.running(pid)
+                                        .filter(each -> each.name().equals(name))
+                                        .isPresent())
+                .flatMap(pid -> ProcessTable.find(pid).stream())
+                .filter(each -> each.commandLine().contains(argument))
+                .toList();
+    }
+
+    /**
+     * Kills the server and the programs of a state transfer, which are in its session, and returns
+     * whether they have exited within a moment.
+     */
+    boolean tryKill() throws IOException, InterruptedException {
+        Set<Integer> sessions =
+                named("bash", files.resolve(OPTION_FILE).toString()).stream()
+                        .filter(
+                                each ->
+                                        each.commandLine().stream()
+                                                .anyMatch(
+                                                        word ->
+                                                                word.endsWith(
+                                                                        "/wsrep_sst_mariabackup")))
+                        .flatMap(each -> ProcessTable.running(each.pid()).stream())
+                        .map(ProcessStatus::session)
+                        .collect(Collectors.toSet());
+        Set<Integer> servers =
+                named("mariadbd", "--datadir=" + installation.data()).stream()
+                        .map(RunningProcess::pid)
+                        .collect(Collectors.toSet());
+        boolean transfersEnded =
+                environment
+                        .processes()
+                        .kill(
+                                each ->
+                                        servers.contains(each.pid())
+                                                || sessions.contains(each.session()));
+        return instance.tryKill() && transfersEnded;
+    }
+
+    /**
+     * Ends the server. One that Aplomb has not started is shut down, or systemd would restart it.
+     */
+    void end() throws IOException, InterruptedException {
+        if (isRunning() && !environment.processes().isRunning()) {
+            instance.shutDown();
+        }
+        instance.disconnect();
+        Poll poll = new Poll(Session.TIMEOUT);
+        while (!tryKill()) {
+            poll.pauseOrFail("the server does not exit after SIGKILL");
+        }
+    }
+
+    /** Returns whether the directory has data that a server can open. */
+    boolean hasData() {
+        return instance.data().isInitialized() && !isHalfTransferred();
+    }
+
+    /** The transfer receives into this directory, and removes it when the data is complete. */
+    boolean isHalfTransferred() {
+        return Files.isDirectory(installation.data().resolve(".sst"));
+    }
+
+    /**
+     * Runs crash recovery on the stopped server.
+     *
+     * @return the last write that it has; empty if it has never been in a cluster
+     */
+    Optional<Position> recover() throws IOException, InterruptedException {
+        if (!hasData()) {
+            return Optional.empty();
+        }
+        environment.progress("recovering the position");
+        Path log = files.resolve("recovery.log");
+        List<String> command = command();
+        account.write(log, "");
+        instance.createSocketDirectory();
+        command.addAll(List.of("--wsrep-recover", "--skip-networking", "--log-error=" + log));
+        try {
+            String _ = account.run(command, Map.of(), "", Instance.LONG_LIMIT);
+        } catch (IOException failed) {
+            String error =
+                    account.read(log)
+                            .lines()
+                            .filter(line -> line.contains("[ERROR]"))
+                            .map(line -> line.substring(line.indexOf("[ERROR]")))
+                            .findFirst()
+                            .orElse(failed.getMessage());
+            throw new IOException(
+                    "the recovery of the position failed (see %s): %s".formatted(log, error),
+                    failed);
+        }
+        Matcher found = RECOVERED.matcher(account.read(log));
+        if (!found.find()) {
+            throw new IOException("the recovery has found no position; see " + log);
+        }
+        return Optional.of(GaleraState.position(found.group(1), Long.parseLong(found.group(2)), 0))
+                .filter(position -> position.sequence() >= 0);
+    }
+
+    /** Starts a new primary component, whatever Galera itself thinks of the data. */
+    void bootstrap(Optional<Position> position) throws IOException, InterruptedException {
+        String uuid =
+                position.map(each -> each.text().substring(0, each.text().indexOf(':')))
+                        .orElse(new UUID(0, 0).toString());
+        account.write(
+                installation.data().resolve("grastate.dat"),
+                "# GALERA saved state\nversion: 2.1\nuuid:    %s\nseqno:   -1\nsafe_to_bootstrap: 1\n"
+                        .formatted(uuid));
+        start(position, List.of("--wsrep-new-cluster"));
+    }
+
+    /** Starts the server as a joiner. With a position, the transfer is incremental if it can be. */
+    void join(Optional<Position> position) throws IOException, InterruptedException {
+        account.createDirectory(installation.data());
+        // The final comma allows the writer as the donor if no other server can be.
+        String donors =
+                environment.set().replicas().stream()
+                        .map(Member::node)
+                        .filter(node -> !node.equals(environment.node()))
+                        .map(node -> node + ",")
+                        .collect(Collectors.joining());
+        start(position, List.of("--wsrep-sst-donor=" + donors));
+    }
+
+    private void start(Optional<Position> position, List<String> options)
+            throws IOException, InterruptedException {
+        List<String> command = command();
+        command.addAll(instance.tlsOptions(files));
+        command.add(GROUP_OPTION + group.name());
+        position.ifPresent(each -> command.add("--wsrep-start-position=" + each.text()));
+        command.addAll(options);
+        instance.launch(command);
+    }
+
+    private List<String> command() throws IOException, InterruptedException {
+        account.createDirectory(files);
+        Path credentials = files.resolve("group.pem");
+        account.write(credentials, group.credentials());
+        List<String> command = installation.serverCommand(writeOptionFile(credentials));
+        command.addAll(instance.addressOptions());
+        command.addAll(
+                List.of(
+                        "--read-only=ON",
+                        "--event-scheduler=OFF",
+                        "--binlog-format=ROW",
+                        "--innodb-autoinc-lock-mode=2",
+                        "--innodb-flush-log-at-trx-commit=1",
+                        "--max-connect-errors=4294967295",
+                        "--wsrep-on=ON",
+                        "--wsrep-sync-wait=" + installation.option("wsrep-sync-wait").orElse("1"),
+                        "--wsrep-provider=" + provider(installation),
+                        "--wsrep-provider-options=" + providerOptions(credentials),
+                        "--wsrep-cluster-address=" + group.address(),
+                        "--wsrep-node-name=" + environment.node(),
+                        "--wsrep-node-address=" + group.endpoint(environment.node(), 0),
+                        "--wsrep-node-incoming-address="
+                                + clientAddress(environment, environment.node()),
+                        "--wsrep-sst-method=mariabackup",
+                        "--wsrep-sst-auth=" + account.name() + ":",
+                        "--wsrep-sst-receive-address=" + group.endpoint(environment.node(), 2)));
+        return command;
+    }
+
+    /** Returns the address by which a server appears in the component's list of members. */
+    static String clientAddress(Environment environment, String node) {
+        String address = environment.address(node);
+        return (address.contains(":") ? "[" + address + "]" : address)
+                + ":"
+                + environment.settings().port();
+    }
+
+    private String providerOptions(Path credentials) {
+        String cacheMib =
+                environment
+                        .settings()
+                        .options()
+                        .getOrDefault(Option.MAX_RETAINED_LOG.label(), "128");
+        return "%s;ist.recv_addr=%s;gcache.recover=yes;gcache.size=%sM"
+                .formatted(
+                        group.providerOptions(credentials),
+                        group.endpoint(environment.node(), 1),
+                        cacheMib);
+    }
+
+    /** The script of a state transfer takes its TLS settings from option files only. */
+    private Path writeOptionFile(Path credentials) throws IOException, InterruptedException {
+        Path file = files.resolve(OPTION_FILE);
+        String included =
+                environment
+                        .path(Option.CONFIGURATION_FILE)
+                        .map(each -> "!include " + each + "\n")
+                        .orElse("");
+        account.write(
+                file,
+                included
+                        + "[sst]\nssl-mode=VERIFY_CA\ntca=%1$s\ntcert=%1$s\ntkey=%1$s\n"
+                                .formatted(credentials));
+        return file;
+    }
+}

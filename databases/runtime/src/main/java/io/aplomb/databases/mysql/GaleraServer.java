@@ -1,0 +1,288 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.DiskSpace;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.Inspection;
+import io.aplomb.databases.server.Poll;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A MariaDB server in a Galera cluster. The set's primary is the one server that is not read-only.
+ * Galera replicates and certifies the writes, so there are no voters to configure.
+ */
+public final class GaleraServer implements DatabaseServer {
+    /** Lets a session read the server's own state without waiting for the cluster. */
+    static final String NO_SYNC_WAIT = "SET wsrep_sync_wait = 0";
+
+    /** Time after which the absence of the arbitrator is reported, which covers its restart. */
+    private static final Duration ARBITRATOR_LIMIT = Duration.ofSeconds(15);
+
+    private final Environment environment;
+    private final Instance instance;
+    private final GaleraProcess process;
+    private final Primary primary;
+    private final GaleraProbe probe;
+    private final Heartbeat barrier;
+
+    private long arbitratorSeenNs = System.nanoTime();
+
+    private GaleraServer(Environment environment, Installation installation) {
+        this.environment = environment;
+        this.instance = new Instance(environment, installation);
+        this.process = new GaleraProcess(instance);
+        this.primary = new Primary(instance);
+        this.probe = new GaleraProbe(instance);
+        this.barrier = new Heartbeat(instance, Heartbeat.BARRIER_ROW);
+    }
+
+    /**
+     * Locates the local server of a set.
+     *
+     * @throws IOException if it is not installed
+     */
+    public static DatabaseServer open(Environment environment)
+            throws IOException, InterruptedException {
+        return new GaleraServer(environment, Installation.find(environment));
+    }
+
+    /** Returns whether a position has the set's identity, which is the UUID of the cluster. */
+    static boolean isOf(Environment environment, Position position) {
+        return position.text().startsWith(environment.identity() + ":");
+    }
+
+    @Override
+    public Inspection inspect() throws IOException, InterruptedException {
+        return new Inspector(instance).inspect();
+    }
+
+    @Override
+    public String initialize() throws IOException, InterruptedException {
+        MysqlServer.createData(instance);
+        stop();
+        process.end();
+        process.bootstrap(process.recover());
+        Session session = awaitPrimaryComponent();
+        Heartbeat.createTable(session);
+        String user = Session.literal(instance.installation().account().name()) + "@localhost";
+        session.execute(
+                "CREATE USER IF NOT EXISTS %s IDENTIFIED VIA unix_socket".formatted(user),
+                "GRANT RELOAD, PROCESS, LOCK TABLES, BINLOG MONITOR ON *.* TO " + user);
+        MysqlServer.createApplication(instance, session);
+        return GaleraState.of(session).uuid();
+    }
+
+    private Session awaitPrimaryComponent() throws IOException, InterruptedException {
+        Session session = instance.await(instance::session);
+        Poll poll = new Poll(Session.TIMEOUT);
+        while (!GaleraState.of(session).isSynced()) {
+            poll.pauseOrFail("the server has not formed a primary component");
+        }
+        return session;
+    }
+
+    @Override
+    public Observation observe() {
+        try {
+            if (!process.isRunning()) {
+                instance.disconnect();
+                return new Observation.Stopped();
+            }
+            return process.isCurrent()
+                    ? observe(instance.session())
+                    : new Observation.Replica(
+                            Position.START,
+                            false,
+                            -1,
+                            "the server is not part of the current cluster");
+        } catch (IOException failed) {
+            return MysqlServer.unavailable(failed);
+        }
+    }
+
+    private Observation observe(Session session) throws IOException {
+        session.execute(NO_SYNC_WAIT);
+        GaleraState state = GaleraState.of(session);
+        if (!state.isSynced()) {
+            return new Observation.Replica(
+                    state.position(0), false, -1, "the server is not in the primary component");
+        }
+        Position position = state.position(Heartbeat.lastWriteMs(session));
+        String problem =
+                session.holds("@@innodb_flush_log_at_trx_commit = 1")
+                        ? DiskSpace.of(instance.data().path()).problem()
+                        : "innodb_flush_log_at_trx_commit is not 1, so a power failure can lose acknowledged writes";
+        if (!Primary.isWritable(session)) {
+            arbitratorSeenNs = System.nanoTime();
+            return new Observation.Replica(
+                    position,
+                    true,
+                    Math.max(0, System.currentTimeMillis() - position.lastWriteMs()),
+                    problem);
+        }
+        Set<String> view = view(state);
+        return new Observation.Primary(
+                position, Quorum.NONE, view, problem.isEmpty() ? arbitratorProblem(view) : problem);
+    }
+
+    /** An arbitrator has no client address. */
+    private Set<String> view(GaleraState state) {
+        Set<String> view = new HashSet<>();
+        for (Member each : environment.set().members()) {
+            if (state.addresses().contains(GaleraProcess.clientAddress(environment, each.node()))) {
+                view.add(each.node());
+            }
+        }
+        if (state.addresses().contains("")) {
+            environment.settings().arbitrator().ifPresent(view::add);
+        }
+        return view;
+    }
+
+    private String arbitratorProblem(Set<String> view) {
+        Optional<String> missing =
+                environment.settings().arbitrator().filter(node -> !view.contains(node));
+        arbitratorSeenNs = missing.isEmpty() ? System.nanoTime() : arbitratorSeenNs;
+        return missing.filter(
+                        _ -> System.nanoTime() - arbitratorSeenNs > ARBITRATOR_LIMIT.toNanos())
+                .map(node -> "the arbitrator on %s is not connected".formatted(node))
+                .orElse("");
+    }
+
+    @Override
+    public Health probe(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
+        return probe.run(hangLimit, replicaLimit);
+    }
+
+    /**
+     * Stops the server, and returns its recovered position; {@link Position#START} for foreign data
+     * or none.
+     */
+    @Override
+    public Position freeze() throws IOException, InterruptedException {
+        process.end();
+        return process.recover().filter(each -> isOf(environment, each)).orElse(Position.START);
+    }
+
+    /**
+     * Bootstraps if the epoch begins a generation. No other server joins before this one serves.
+     */
+    @Override
+    public void promote(long epoch, Quorum quorum, Position floor)
+            throws IOException, InterruptedException {
+        if (environment.set().component().generation() == epoch
+                && !(process.isRunning() && process.isCurrent())) {
+            Position position = freeze();
+            if (!isOf(environment, position)) {
+                throw new IOException(
+                        instance.data().path() + " does not hold the data of this set");
+            }
+            process.bootstrap(Optional.of(position));
+            Session _ = awaitPrimaryComponent();
+        }
+        beginEpoch(epoch);
+        primary.allowWrites(instance.session());
+        arbitratorSeenNs = System.nanoTime();
+    }
+
+    /**
+     * Commits a write. It follows all writes of the former writer in Galera's order, so they are
+     * then on this server's disk. It waits while Galera excludes a member that has failed.
+     */
+    private void beginEpoch(long epoch) throws IOException, InterruptedException {
+        Poll poll = new Poll(Instance.LONG_LIMIT);
+        while (true) {
+            if (!process.isCurrent() || !GaleraState.of(instance.session()).isSynced()) {
+                throw new IOException("the server is not in the primary component");
+            }
+            try {
+                instance.session().execute("SET wsrep_sync_wait = 2");
+                Heartbeat.beginEpoch(instance.session(), epoch);
+                return;
+            } catch (IOException failed) {
+                if (!isTransient(failed) || !poll.pause()) {
+                    throw failed;
+                }
+            }
+        }
+    }
+
+    /** A lock wait timeout and a deadlock also stand for a long queue and for a change of view. */
+    private static boolean isTransient(IOException failure) {
+        return Session.isTimeout(failure)
+                || Set.of(1205, 1213).contains(Session.errorNumber(failure));
+    }
+
+    @Override
+    public void setQuorum(Quorum quorum) {
+        throw new UnsupportedOperationException("Galera has no voters");
+    }
+
+    /** Commits a write, which Galera orders after everything that any server has seen before. */
+    @Override
+    public boolean awaitReplication(Duration limit) throws InterruptedException {
+        if (!barrier.await(limit) && barrier.isPending()) {
+            return false;
+        }
+        barrier.begin();
+        return barrier.await(limit);
+    }
+
+    /** Every server of the component has received the writes that have been committed. */
+    @Override
+    public Position handOver(Phase.SwitchingOver switchover)
+            throws IOException, InterruptedException {
+        try {
+            Session session = instance.session();
+            session.execute("SET GLOBAL event_scheduler = OFF");
+            primary.drain(session, switchover);
+            primary.endWrites(session);
+            return GaleraState.of(session).position(0);
+        } catch (IOException failed) {
+            primary.allowWrites(instance.session());
+            throw failed;
+        }
+    }
+
+    @Override
+    public void follow(Step.Follow upstream) throws IOException, InterruptedException {
+        new GaleraJoiner(instance, process).join(upstream.request());
+    }
+
+    /** A server that leaves in order takes its vote with it, so the others keep their quorum. */
+    @Override
+    public void stop() throws IOException, InterruptedException {
+        if (process.isRunning()
+                && environment.processes().isRunning()
+                && !Probe.hasStarted(instance)) {
+            process.end(); // it ignores SIGTERM during a state transfer
+        }
+        instance.shutDown();
+    }
+
+    @Override
+    public void kill() throws IOException, InterruptedException {
+        if (!process.tryKill()) {
+            throw new IOException("the server has not exited yet after SIGKILL");
+        }
+    }
+
+    @Override
+    public void close() {
+        probe.close();
+        barrier.close();
+        primary.close();
+        instance.disconnect();
+    }
+}

@@ -1,0 +1,233 @@
+package io.aplomb.databases.node;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.GaleraGroup;
+import io.aplomb.databases.server.Inspection;
+import io.aplomb.databases.server.ServerProcesses;
+import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.linux.RunningProcess;
+import io.aplomb.linux.UserDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The supervisor of the Galera arbitrators (garbd) that this node runs. Thread-safe.
+ *
+ * <p>An arbitrator is no cluster resource, because a witness runs none, and it needs no lease,
+ * because it has no data. It runs while its set has a primary component to join.
+ */
+final class Arbitrators implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Arbitrators.class);
+    private static final String PROGRAM = "garbd";
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(2);
+
+    /** Time in which an arbitrator announces that it leaves, so that the quorum shrinks with it. */
+    private static final Duration LEAVE_LIMIT = Duration.ofSeconds(3);
+
+    private final ClusterNode node;
+    private final AgentPaths paths;
+    private final Thread thread;
+    private final Semaphore wakeUps = new Semaphore(0);
+    private volatile boolean closed;
+
+    /** The arbitrators by the name of their set. Only the thread uses it. */
+    private final Map<String, Arbitrator> running = new HashMap<>();
+
+    /** Starts the thread. */
+    Arbitrators(ClusterNode node, AgentPaths paths) {
+        this.node = node;
+        this.paths = paths;
+        this.thread = Thread.ofVirtual().name("db-arbitrators").unstarted(this::run);
+        thread.start();
+    }
+
+    /** Examines the installation on an arbitrator's node. */
+    static Inspection inspect() {
+        List<String> errors =
+                Stream.of("/usr/bin", "/usr/sbin", "/usr/local/bin")
+                                .anyMatch(each -> Files.isExecutable(Path.of(each, PROGRAM)))
+                        ? List.of()
+                        : List.of(
+                                "garbd is not installed; install galera-arbitrator-4, or give --arbitrator none");
+        return new Inspection("", "", "", false, Inspection.Role.STOPPED, errors, List.of());
+    }
+
+    /** Notes that the cluster's state has changed. It does not block. */
+    void wake() {
+        wakeUps.release();
+    }
+
+    private void run() {
+        try {
+            while (!closed) {
+                reconcile();
+                if (running.isEmpty()) {
+                    wakeUps.acquire();
+                } else {
+                    boolean _ = wakeUps.tryAcquire(RESTART_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+                }
+                int _ = wakeUps.drainPermits();
+            }
+            stopAllBut(List.of());
+        } catch (InterruptedException _) {
+            // The next daemon finds the processes.
+        }
+    }
+
+    private void reconcile() throws InterruptedException {
+        try {
+            ClusterState state = node.state();
+            List<String> names =
+                    SetStore.names(state).stream().filter(this::isArbitratorOf).toList();
+            stopAllBut(names);
+            for (String name : names) {
+                running.computeIfAbsent(name, Arbitrator::new).reconcile(state.isUp(node.self()));
+            }
+        } catch (RuntimeException defect) {
+            LOG.error("cannot supervise the arbitrators", defect);
+        }
+    }
+
+    private boolean isArbitratorOf(String name) {
+        return new SetStore(node, name)
+                .set()
+                .settings()
+                .arbitrator()
+                .equals(Optional.of(node.self()));
+    }
+
+    private void stopAllBut(List<String> names) throws InterruptedException {
+        for (Arbitrator each : List.copyOf(running.values())) {
+            if (!names.contains(each.name)) {
+                each.stop();
+                running.remove(each.name);
+            }
+        }
+    }
+
+    /** Ends the thread and the arbitrators. */
+    @Override
+    public void close() {
+        closed = true;
+        wake();
+        try {
+            boolean _ = thread.join(LEAVE_LIMIT.multipliedBy(2));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private final class Arbitrator {
+        private final SetStore store;
+        private final GaleraGroup group;
+        private final ServerProcesses processes;
+        private final String name;
+        private List<String> arguments = List.of();
+        private boolean searched;
+        private long dueNs = System.nanoTime();
+
+        Arbitrator(String name) {
+            this.name = name;
+            this.store = new SetStore(node, name);
+            this.group =
+                    new GaleraGroup(
+                            new NodeEnvironment(node, paths, store::set, () -> {}, _ -> {}));
+            this.processes = new ServerProcesses(name + "-arbitrator", paths, wakeUps::release);
+        }
+
+        void reconcile(boolean online) throws InterruptedException {
+            try {
+                startOrStop(store.set(), online);
+            } catch (IOException failed) {
+                LOG.warn("{}: cannot start the arbitrator: {}", name, failed.getMessage());
+            }
+        }
+
+        private void startOrStop(ReplicaSet set, boolean online)
+                throws IOException, InterruptedException {
+            Account account =
+                    Account.of(UserDatabase.user("mysql").isPresent() ? "mysql" : "nobody");
+            // The state directory is closed to other accounts.
+            Path directory =
+                    (account.switched() ? Path.of("/run") : paths.run())
+                            .resolve("aplomb-arbitrator-" + name);
+            List<String> wanted = arguments(directory);
+            adoptOnce(directory);
+            boolean unused =
+                    !online
+                            || set.members().stream()
+                                    .allMatch(each -> each.state() == Member.State.OFFLINE);
+            if (unused || !wanted.equals(arguments)) {
+                stop();
+            }
+            if (!unused
+                    && set.phase() instanceof Phase.Serving
+                    && !processes.isRunning()
+                    && System.nanoTime() - dueNs >= 0) {
+                dueNs = System.nanoTime() + RESTART_DELAY.toNanos();
+                account.createDirectory(directory);
+                account.write(directory.resolve("group.pem"), group.credentials());
+                processes.start(account, wanted);
+                arguments = wanted;
+            }
+        }
+
+        private List<String> arguments(Path directory) {
+            return List.of(
+                    PROGRAM,
+                    "--workdir=" + directory,
+                    "--name=" + node.self(),
+                    "--group=" + group.name(),
+                    "--address=" + group.address(),
+                    "--options=" + group.providerOptions(directory.resolve("group.pem")));
+        }
+
+        /** Takes over the process of a daemon that was killed. */
+        private void adoptOnce(Path directory) throws IOException {
+            for (int pid : searched ? List.<Integer>of() : ProcessTable.pids()) {
+                Optional<RunningProcess> found =
+                        ProcessTable.find(pid)
+                                .filter(
+                                        each ->
+                                                each.name().equals(PROGRAM)
+                                                        && each.commandLine()
+                                                                .contains(
+                                                                        "--workdir=" + directory));
+                if (found.isPresent()) {
+                    processes.adopt(pid);
+                    arguments = found.get().commandLine();
+                }
+            }
+            searched = true;
+        }
+
+        void stop() throws InterruptedException {
+            try {
+                processes.signal(ChildProcess.SIGTERM);
+                if (!processes.awaitExit(LEAVE_LIMIT)) {
+                    processes.signal(ChildProcess.SIGKILL);
+                }
+            } catch (IOException failed) {
+                LOG.warn("{}: cannot stop the arbitrator: {}", name, failed.getMessage());
+            }
+        }
+    }
+}
