@@ -17,6 +17,7 @@ import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.process.TemporaryDirectory;
 import io.aplomb.monitoring.cli.MonRun;
 import io.aplomb.monitoring.cli.MoncmdRun;
+import io.aplomb.storage.volume.cli.VolumeTool;
 import io.aplomb.vip.cli.VrrpRun;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -131,6 +132,11 @@ public final class Main {
         commands.put(
                 "db",
                 arguments -> DatabaseUsage.print(arguments, out) ? 0 : db.applyAsInt(arguments));
+        ToIntFunction<List<String>> volume = Objects.requireNonNull(commands.get("volume"));
+        commands.put(
+                "volume",
+                arguments ->
+                        VolumeTool.printUsage(arguments, out) ? 0 : volume.applyAsInt(arguments));
         ToIntFunction<List<String>> pcsStatus =
                 Objects.requireNonNull(commands.get(CommandLineProgram.STATUS));
         commands.put(

@@ -21,6 +21,9 @@ import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Caller;
+import io.aplomb.storage.volume.cli.StopGuard;
+import io.aplomb.storage.volume.cli.VolumeTool;
+import io.aplomb.storage.volume.node.ServerClient;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
@@ -83,7 +86,10 @@ final class ClusterDaemon implements AutoCloseable {
                 new ClusterMachines(machine, others, state, lifecycle, commands, clock);
         ClusterPrograms own = ClusterPrograms.of(machines, agents, clock);
         MemberClient peers = new MemberClient(this::forward);
-        this.programs = own.with("db", new DatabaseTool(peers, own.find("pcs"), state.path()));
+        this.programs =
+                own.with("db", new DatabaseTool(peers, own.find("pcs"), state.path()))
+                        .with("volume", new VolumeTool(volumeServers(), own.find("pcs")))
+                        .with("pcs", new StopGuard(volumeServers(), own.find("pcs")));
         this.documents =
                 new ClusterDocuments(
                         settings.name(), state, settings.environment(), lifecycle::node);
@@ -159,6 +165,10 @@ final class ClusterDaemon implements AutoCloseable {
 
     Peers peers() {
         return platform;
+    }
+
+    ServerClient volumeServers() {
+        return new ServerClient(this::forward);
     }
 
     private String forward(String machine, List<String> request) throws IOException {

@@ -15,10 +15,10 @@ import io.aplomb.host.control.ControlSocket;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.control.RuntimeDirectory;
 import io.aplomb.host.process.ChildEnvironment;
+import io.aplomb.storage.volume.node.Volumes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +35,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     private final Components components;
     private final CacheReplication caches;
     private final Databases databases;
+    private final Volumes volumes = new Volumes();
     private final ClusterDaemon cluster;
     private final ControlSocket socket;
     private final AcmeSharing acme;
@@ -70,7 +71,11 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                 NodeSettings.defaults(launcher)
                         .withEventSink(events)
                         .withWatchdog(vrrp.program())
-                        .withAgents(List.of(databases.agent()));
+                        .withAgents(
+                                Stream.concat(
+                                                Stream.of(databases.agent()),
+                                                volumes.agents().stream())
+                                        .toList());
         this.cluster =
                 ClusterDaemon.start(
                         settings,
@@ -78,6 +83,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         LocalAgents.of(settings.state()),
                         ConsoleRpcServices.of(environment)
                                 .with(Databases.SERVICE, databases::handle)
+                                .with(Volumes.SERVICE, volumes::handle)
                                 .with(CacheReplication.SERVICE, caches::handle)
                                 .with(
                                         ComponentStatus.SERVICE,
@@ -90,6 +96,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         cluster.lifecycle().followRoutes(components::routes);
         caches.start(cluster.peers());
         cluster.lifecycle().followNodes(databases::attach);
+        volumes.start(cluster.lifecycle()::node, cluster.volumeServers());
         cluster.documents().host(components);
         this.socket = ControlSocket.openHosted(environment, "cluster", new ClusterDaemonService());
         this.acme = new AcmeSharing(state, cluster.lifecycle()::node, components::acmeBalancer);
@@ -137,6 +144,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         acme.close();
         components.detach();
         databases.close();
+        volumes.close();
         cluster.lifecycle().detach();
     }
 
@@ -151,6 +159,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                 caches;
                 databases) {
             acme.close();
+            volumes.close();
             components.releaseAddresses();
             try {
                 cluster.leave();

@@ -24,6 +24,7 @@ import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.rpc.AdminHandler;
 import io.aplomb.host.rpc.Caller;
+import io.aplomb.storage.volume.node.VolumeStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -236,7 +237,8 @@ final class NodeRpcRouter implements Peers, AutoCloseable {
     }
 
     private ClusterOverview cluster(ClusterNode node) {
-        return ClusterStatusMapper.of(node.state(), node.view(), clock.instant());
+        return ClusterStatusMapper.of(node.state(), node.view(), clock.instant())
+                .withVolumes(new VolumeStore(node).statuses());
     }
 
     synchronized PlatformSnapshot snapshot() throws IOException {

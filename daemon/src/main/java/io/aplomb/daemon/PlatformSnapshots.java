@@ -87,7 +87,9 @@ final class PlatformSnapshots {
                                                 node.witness(),
                                                 links.getOrDefault(node.name(), node.links())))
                         .toList(),
-                cluster.resources());
+                cluster.resources(),
+                cluster.databases(),
+                cluster.volumes());
     }
 
     /**

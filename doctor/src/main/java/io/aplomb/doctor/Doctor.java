@@ -2,7 +2,6 @@ package io.aplomb.doctor;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
-import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.doctor.check.CheckRunner;
 import io.aplomb.doctor.check.DatabaseChecks;
@@ -10,6 +9,7 @@ import io.aplomb.doctor.check.DetectedProblem;
 import io.aplomb.doctor.check.HeartbeatChecks;
 import io.aplomb.doctor.check.PlatformChecks;
 import io.aplomb.doctor.check.Problem;
+import io.aplomb.doctor.check.VolumeChecks;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.doctor.facts.HeartbeatStatus;
 import io.aplomb.doctor.facts.MachineFacts;
@@ -68,23 +68,19 @@ public final class Doctor {
     }
 
     /** Returns this machine's report as one line of JSON. */
-    public String report(
-            Optional<Element> cib,
-            List<HeartbeatStatus> heartbeats,
-            List<DatabaseStatus> databases) {
-        return GSON.toJson(examine(cib, heartbeats, databases));
+    String report(Optional<Element> cib, List<HeartbeatStatus> heartbeats, ReplicatedData data) {
+        return GSON.toJson(examine(cib, heartbeats, data));
     }
 
     private Report examine(
-            Optional<Element> cib,
-            List<HeartbeatStatus> heartbeats,
-            List<DatabaseStatus> databases) {
-        MachineFacts facts = gatherer.gather(cib, databases);
+            Optional<Element> cib, List<HeartbeatStatus> heartbeats, ReplicatedData data) {
+        MachineFacts facts = gatherer.gather(cib, data.databases());
         List<DetectedProblem> found =
                 new ArrayList<>(
                         CheckRunner.of(facts, OffsetDateTime.now(ZoneId.systemDefault()), french));
         found.addAll(HeartbeatChecks.of(heartbeats));
-        found.addAll(DatabaseChecks.of(databases));
+        found.addAll(DatabaseChecks.of(data.databases()));
+        found.addAll(VolumeChecks.of(data.volumes()));
         found.sort(Comparator.comparing(DetectedProblem::severity));
         return new Report(facts.card(), findings(facts.card().machine(), found));
     }
@@ -97,9 +93,9 @@ public final class Doctor {
     List<Finding> platform(
             Optional<Element> cib,
             List<HeartbeatStatus> heartbeats,
-            List<DatabaseStatus> databases,
+            ReplicatedData data,
             List<MachineResponse> others) {
-        Report local = examine(cib, heartbeats, databases);
+        Report local = examine(cib, heartbeats, data);
         List<Finding> all = new ArrayList<>(orHealthy(local.card().machine(), local.findings()));
         for (MachineResponse response : others) {
             all.addAll(findings(Optional.of(local.card()), response));

@@ -52,7 +52,7 @@ public final class LocalDiagnostics {
                 .report(
                         RunningCluster.cib(environment),
                         RunningCluster.heartbeats(environment),
-                        RunningCluster.databases(environment));
+                        ReplicatedData.of(environment));
     }
 
     /**
@@ -76,7 +76,7 @@ public final class LocalDiagnostics {
                 .platform(
                         RunningCluster.cib(environment),
                         RunningCluster.heartbeats(environment),
-                        RunningCluster.databases(environment),
+                        ReplicatedData.of(environment),
                         RemoteDiagnostics.collect(others, french));
     }
 

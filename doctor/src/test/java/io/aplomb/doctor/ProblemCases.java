@@ -1,6 +1,8 @@
 package io.aplomb.doctor;
 
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.doctor.EachProblemTest.Case;
 import io.aplomb.doctor.check.AdvertChecks;
@@ -14,6 +16,7 @@ import io.aplomb.doctor.check.MachineChecks;
 import io.aplomb.doctor.check.NetworkChecks;
 import io.aplomb.doctor.check.PlatformChecks;
 import io.aplomb.doctor.check.Problem;
+import io.aplomb.doctor.check.VolumeChecks;
 import io.aplomb.doctor.check.WeightChecks;
 import io.aplomb.doctor.facts.CertificateFile;
 import io.aplomb.doctor.facts.ClockStatus;
@@ -420,7 +423,29 @@ final class ProblemCases {
                 List.of(new HeartbeatStatus("b", 5405, connected, heard, gapMs, 1_000)));
     }
 
+    private static List<DetectedProblem> volume(VolumeProblem... problems) {
+        return VolumeChecks.of(
+                List.of(
+                        new VolumeStatus(
+                                "files",
+                                "gluster",
+                                "",
+                                "",
+                                "",
+                                List.of(),
+                                List.of(),
+                                List.of(problems))));
+    }
+
     private void clusters() {
+        add(
+                Problem.VOLUME_FAILING,
+                volume(new VolumeProblem("stopped", true, "it is stopped", "start it")),
+                volume());
+        add(
+                Problem.VOLUME_AT_RISK,
+                volume(new VolumeProblem("no-disk", false, "a disk is missing", "mount it")),
+                volume());
         List<DetectedProblem> serving = database("serving", true, "");
         add(Problem.DATABASE_NO_PRIMARY, database("electing", true, ""), serving);
         add(Problem.DATABASE_NO_FAILOVER, database("serving", false, ""), serving);

@@ -3,6 +3,7 @@
 
 import {html, nothing} from './lib/lit-html.js';
 import {databases} from './databases.js';
+import {volumes} from './volumes.js';
 import {bytes, count, duration, number} from './format.js';
 import {mark, statusLabel, tag, when} from './parts.js';
 import {open, opener} from './sheets.js';
@@ -31,6 +32,7 @@ export function platformPage() {
       ${lane('resources', resources(overview.resources))}
     </section>
     ${databases(state.snapshot.cluster?.databases ?? [])}
+    ${volumes(state.snapshot.cluster?.volumes ?? [])}
     ${monitoredServices(overview.monitors)}
     ${machines(overview.hosts)}`;
 }

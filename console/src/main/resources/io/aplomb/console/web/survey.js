@@ -193,6 +193,9 @@ function problems(overview) {
     else if (!resource.managed) add(1, 'resource.unmanaged', [resource.id], sheet);
   }
   cluster?.databases?.forEach(database => checkDatabase(database, add));
+  for (const volume of cluster?.volumes ?? []) {
+    volume.problems.forEach(problem => add(problem.severe ? 3 : 2, 'volume.problem', [volume.name, problem.text], null));
+  }
   for (const monitor of overview.monitors.filter(one => ['down', 'failing'].includes(one.state))) {
     const sheet = ['monitor', monitor.key];
     if (monitor.acknowledged) add(1, 'monitor.acknowledged', [monitor.key, monitor.summary, monitor.acknowledged], sheet);

@@ -10,6 +10,8 @@ import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
+import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.BrickStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,7 +109,40 @@ final class FakeCluster {
             resources.add(resource(IDS.get(i), AGENTS.get(i)));
         }
         return new ClusterOverview(
-                true, "", names.getFirst(), true, statuses, resources, List.of(database()));
+                true,
+                "",
+                names.getFirst(),
+                true,
+                statuses,
+                resources,
+                List.of(database()),
+                List.of(volume()));
+    }
+
+    private VolumeStatus volume() {
+        List<BrickStatus> bricks =
+                names.stream()
+                        .map(
+                                name ->
+                                        new BrickStatus(
+                                                1,
+                                                name,
+                                                "/srv/disk/documents",
+                                                name.equals(names.getLast()),
+                                                "online",
+                                                0,
+                                                100L << 30,
+                                                75L << 30))
+                        .toList();
+        return new VolumeStatus(
+                "documents",
+                "gluster",
+                "healthy",
+                "2 copies and an arbiter",
+                "",
+                List.of(),
+                bricks,
+                List.of());
     }
 
     private DatabaseStatus database() {

@@ -132,6 +132,8 @@ class BrowserTest {
     void switchoverButton_movesThePrimary() throws IOException {
         logIn(Role.OPERATOR);
         assertThat(browser.texts(".database tbody tr").getFirst()).contains("primary", "0/3000060");
+        assertThat(browser.texts(".volume tbody tr").getLast())
+                .contains("arbiter", "online", "25 %");
 
         browser.press("Switch over");
         browser.await("Move the primary of database?");

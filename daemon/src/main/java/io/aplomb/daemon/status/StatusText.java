@@ -5,6 +5,7 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.daemon.service.ComponentStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +54,7 @@ final class StatusText {
         table("BACKEND SERVER MACHINE ADDRESS STATE CHECK", ofMachines(StatusText::servers));
         table("RESOURCE AGENT ROLE NODES", resources().map(StatusText::resource));
         table("DATABASE NODE ROLE STATE POSITION LAG", databases().flatMap(StatusText::members));
+        table("VOLUME STATE NODE BRICK BRICK-STATE HEALS", volumes().flatMap(StatusText::bricks));
         table("PROBE MACHINE STATE SUMMARY", ofMachines(StatusText::probes));
         List<String> problems = problems();
         if (!problems.isEmpty()) {
@@ -168,6 +170,23 @@ final class StatusText {
         return List.of(resource.id(), resource.agent(), role, String.join(",", resource.nodes()));
     }
 
+    private Stream<VolumeStatus> volumes() {
+        return cluster == null ? Stream.empty() : cluster.volumes().stream();
+    }
+
+    private static Stream<List<String>> bricks(VolumeStatus volume) {
+        return volume.bricks().stream()
+                .map(
+                        each ->
+                                List.of(
+                                        volume.name(),
+                                        volume.state(),
+                                        each.node(),
+                                        each.path(),
+                                        each.state(),
+                                        Long.toString(each.pendingHeals())));
+    }
+
     private Stream<DatabaseStatus> databases() {
         return cluster == null ? Stream.empty() : cluster.databases().stream();
     }
@@ -243,6 +262,16 @@ final class StatusText {
                 .distinct()
                 .forEach(problems::add);
         databases().flatMap(StatusText::problems).forEach(problems::add);
+        volumes()
+                .forEach(
+                        volume ->
+                                volume.problems()
+                                        .forEach(
+                                                each ->
+                                                        problems.add(
+                                                                volume.name()
+                                                                        + ": "
+                                                                        + each.text())));
         return problems;
     }
 

@@ -6,6 +6,7 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cli.client.ClusterRun;
@@ -55,6 +56,17 @@ public final class RunningCluster {
     public static List<DatabaseStatus> databases(Map<String, String> environment) {
         return run(environment, "db", "status", "--json")
                 .map(json -> List.of(new Gson().fromJson(json, DatabaseStatus[].class)))
+                .orElse(List.of());
+    }
+
+    /**
+     * Returns the replicated volumes; empty if no node runs here.
+     *
+     * @param environment locates the daemon
+     */
+    public static List<VolumeStatus> volumes(Map<String, String> environment) {
+        return run(environment, "volume", "status", "--json")
+                .map(json -> List.of(new Gson().fromJson(json, VolumeStatus[].class)))
                 .orElse(List.of());
     }
 

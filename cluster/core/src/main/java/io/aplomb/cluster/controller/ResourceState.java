@@ -11,7 +11,8 @@ import java.util.List;
  *
  * @param version counts the changes, from 1
  * @param value the agent's own data, which the cluster does not read
- * @param primary the only node on which the scheduler may promote the resource
+ * @param primary the only node on which the scheduler may promote the resource; empty for a state
+ *     that has no roles
  * @param primaryServes whether that node has a route
  * @param replicas the nodes that have a route as replicas
  */
@@ -46,6 +47,9 @@ public record ResourceState(
                     state, "the state of '%s' was changed concurrently".formatted(set.resource()));
         }
         ClusterState changed = state.withResourceState(set.resource(), set.state());
+        if (set.state().primary.isEmpty() && (known == null || known.primary.isEmpty())) {
+            return StateMachine.accepted(changed);
+        }
         String attribute = "master-" + set.resource();
         for (Member member : state.membership().members()) {
             String node = member.name();

@@ -16,19 +16,21 @@ import java.util.Set;
  *
  * @param all the entries in mount order
  */
-record Mounts(List<Mount> all) {
+public record Mounts(List<Mount> all) {
 
     private static final int ID_FIELDS = 6;
     private static final int DIRECTORY_FIELD = 4;
 
-    Mounts {
+    /** Copies the list. */
+    public Mounts {
         all = List.copyOf(all);
     }
 
     /** One entry of the mount table. */
-    record Mount(Path directory, String type, String source) {}
+    public record Mount(Path directory, String type, String source) {}
 
-    static Mounts read() throws IOException {
+    /** Reads the table of this process. */
+    public static Mounts read() throws IOException {
         List<Mount> mounts = new ArrayList<>();
         for (String line : Files.readAllLines(Path.of("/proc/self/mountinfo"))) {
             parse(line).ifPresent(mounts::add);
@@ -72,7 +74,7 @@ record Mounts(List<Mount> all) {
     }
 
     /** Returns the topmost mount on a directory. */
-    Optional<Mount> at(Path directory) {
+    public Optional<Mount> at(Path directory) {
         return all.reversed().stream()
                 .filter(mount -> mount.directory().equals(directory.normalize()))
                 .findFirst();

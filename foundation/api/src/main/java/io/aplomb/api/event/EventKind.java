@@ -103,6 +103,14 @@ public enum EventKind {
     PRIMARY_ELECTED(Phase.DECISION, Significance.ORDINARY),
     /** A database accepts writes again. */
     PRIMARY_SERVING(Phase.TAKEOVER, Significance.ORDINARY),
+    /** A brick does not serve. The subject is the volume. */
+    BRICK_DOWN(Phase.DETECTION, Significance.TROUBLE),
+    /** A brick serves again. */
+    BRICK_UP(null, Significance.ORDINARY),
+    /** Files of a volume are in split brain, or their healing makes no progress. */
+    HEAL_BLOCKED(Phase.DETECTION, Significance.TROUBLE),
+    /** No file of a volume is in that condition any more. */
+    HEAL_UNBLOCKED(null, Significance.ORDINARY),
     /** The configuration or the membership was changed. */
     CONFIGURATION(Phase.CAUSE, Significance.SIGN),
 
@@ -156,6 +164,8 @@ public enum EventKind {
         return switch (this) {
             case SERVER_UP -> SERVER_DOWN;
             case NODE_UP -> NODE_LOST;
+            case BRICK_UP -> BRICK_DOWN;
+            case HEAL_UNBLOCKED -> HEAL_BLOCKED;
             default -> null;
         };
     }

@@ -18,16 +18,18 @@ public record ClusterOverview(
         boolean fencing,
         List<NodeStatus> nodes,
         List<ResourceStatus> resources,
-        List<DatabaseStatus> databases) {
+        List<DatabaseStatus> databases,
+        List<VolumeStatus> volumes) {
 
     public ClusterOverview {
         nodes = List.copyOf(nodes);
         resources = List.copyOf(resources);
-        // A machine with an earlier version sends no databases.
+        // A machine with an earlier version sends no databases or volumes.
         databases = List.copyOf(Objects.requireNonNullElse(databases, List.of()));
+        volumes = List.copyOf(Objects.requireNonNullElse(volumes, List.of()));
     }
 
-    /** Creates the status of a cluster without databases. */
+    /** Creates the status of a cluster without databases and volumes. */
     public ClusterOverview(
             boolean quorum,
             String trouble,
@@ -35,12 +37,19 @@ public record ClusterOverview(
             boolean fencing,
             List<NodeStatus> nodes,
             List<ResourceStatus> resources) {
-        this(quorum, trouble, leader, fencing, nodes, resources, List.of());
+        this(quorum, trouble, leader, fencing, nodes, resources, List.of(), List.of());
     }
 
     /** Returns a copy with other databases. */
     public ClusterOverview withDatabases(List<DatabaseStatus> changed) {
-        return new ClusterOverview(quorum, trouble, leader, fencing, nodes, resources, changed);
+        return new ClusterOverview(
+                quorum, trouble, leader, fencing, nodes, resources, changed, volumes);
+    }
+
+    /** Returns a copy with other volumes. */
+    public ClusterOverview withVolumes(List<VolumeStatus> changed) {
+        return new ClusterOverview(
+                quorum, trouble, leader, fencing, nodes, resources, databases, changed);
     }
 
     /**

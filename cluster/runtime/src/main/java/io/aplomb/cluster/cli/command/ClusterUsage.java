@@ -33,6 +33,7 @@ public final class ClusterUsage {
             Map.ofEntries(
                     Map.entry("pcs", "The commands above, for scripts that call pcs."),
                     Map.entry("db", "Replicated databases: setup, status, switchover."),
+                    Map.entry("volume", "Replicated file volumes: create, status, grow, heal."),
                     Map.entry("secret", "Passwords that the cluster keeps encrypted."),
                     Map.entry("top", "Live view of the cluster status; q quits."),
                     Map.entry("crm_mon", "Cluster status in the format of Pacemaker's crm_mon."),
@@ -71,6 +72,7 @@ public final class ClusterUsage {
      * and agents.
      */
     public static boolean isHidden(String command) {
-        return PROGRAMS.containsKey(command) && !List.of("top", "secret", "db").contains(command);
+        return PROGRAMS.containsKey(command)
+                && !List.of("top", "secret", "db", "volume").contains(command);
     }
 }

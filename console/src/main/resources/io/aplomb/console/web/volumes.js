@@ -1,0 +1,27 @@
+// The replicated volumes on the platform page: bricks, pending heals and used space.
+
+import {html, nothing} from './lib/lit-html.js';
+import {number} from './format.js';
+import {tag} from './parts.js';
+import {known, t} from './messages.js';
+
+const STATES = {healthy: 'up', online: 'up', stopped: 'down', unavailable: 'down', 'split-brain': 'down', 'no-disk': 'down'};
+
+const state = name => tag(STATES[name] ?? 'failing', known('volume.state.', name));
+
+/** Renders one table for each volume. */
+export function volumes(all) {
+  return all.map(volume => html`<section class="volume"><h2>${t('volume.title', volume.name)} ${state(volume.state)}</h2>
+    <div class="wide"><table><thead><tr><th scope="col">${t('machine')}</th><th scope="col">${t('volume.brick')}</th>
+      <th scope="col">${t('machine.state')}</th><th scope="col" class="n">${t('volume.heals')}</th><th scope="col" class="n">${t('volume.used')}</th></tr></thead>
+      <tbody>${volume.bricks.map(row)}</tbody></table></div></section>`);
+}
+
+function row(brick) {
+  const measured = brick.sizeBytes > 0;
+  return html`<tr><th scope="row">${brick.node}</th>
+    <td><code>${brick.path}</code> <span class="faint">${brick.arbiter ? t('volume.arbiter') : nothing}</span></td>
+    <td>${state(brick.state)}</td>
+    <td class="n">${measured ? number(brick.pendingHeals, 0) : nothing}</td>
+    <td class="n">${measured ? `${number(100 - 100 * brick.freeBytes / brick.sizeBytes, 0)} %` : nothing}</td></tr>`;
+}

@@ -1,0 +1,58 @@
+package io.aplomb.api.platform;
+
+import java.util.List;
+
+/**
+ * Immutable status of a replicated volume.
+ *
+ * @param state {@code healthy}, {@code healing}, {@code degraded}, {@code split-brain}, {@code
+ *     unavailable} or {@code stopped}
+ * @param layout the kind of replication, such as {@code 2 copies and an arbiter}
+ * @param directory the mount point; empty if the cluster does not mount the volume
+ * @param mountedOn the nodes on which the cluster has mounted it
+ */
+public record VolumeStatus(
+        String name,
+        String engine,
+        String state,
+        String layout,
+        String directory,
+        List<String> mountedOn,
+        List<BrickStatus> bricks,
+        List<VolumeProblem> problems) {
+    /** Copies the lists. */
+    public VolumeStatus {
+        mountedOn = List.copyOf(mountedOn);
+        bricks = List.copyOf(bricks);
+        problems = List.copyOf(problems);
+    }
+
+    /**
+     * Status of one server's copy of a part of the volume.
+     *
+     * @param set the number of the replica set, from 1; the bricks of a set hold the same files
+     * @param arbiter whether it holds only names and attributes
+     * @param state {@code online}, {@code stopped}, {@code unconnected}, {@code no-disk} or {@code
+     *     unknown}
+     * @param pendingHeals the files and directories with changes that another brick lacks
+     * @param sizeBytes the size of its file system; 0 if unknown
+     */
+    public record BrickStatus(
+            int set,
+            String node,
+            String path,
+            boolean arbiter,
+            String state,
+            long pendingHeals,
+            long sizeBytes,
+            long freeBytes) {}
+
+    /**
+     * A fault or an unsafe setting.
+     *
+     * @param kind a keyword for scripts, such as {@code split-brain}
+     * @param severe whether clients are receiving errors
+     * @param advice what to do about it
+     */
+    public record VolumeProblem(String kind, boolean severe, String text, String advice) {}
+}

@@ -1,0 +1,83 @@
+package io.aplomb.storage.volume;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A change in the condition of a brick, which becomes an alert. Immutable.
+ *
+ * @param text the brick's path, or the files concerned
+ */
+public record BrickEvent(Kind kind, String node, String text) {
+    /** The kinds of change. */
+    public enum Kind {
+        BRICK_DOWN,
+        BRICK_NO_DISK,
+        BRICK_UP,
+        SPLIT_BRAIN,
+        HEAL_STALLED,
+        /** No brick has split or stalled files any more. */
+        HEALED;
+
+        /** Returns the keyword in alerts. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** Returns the events that lead from one committed state to the next. */
+    public static List<BrickEvent> between(Volume before, Volume after) {
+        List<BrickEvent> events = new ArrayList<>();
+        for (Brick brick : after.definition().bricks()) {
+            BrickReport old = before.report(brick);
+            BrickReport now = after.report(brick);
+            String node = after.node(brick);
+            stateChange(old.state(), now.state())
+                    .ifPresent(kind -> events.add(new BrickEvent(kind, node, brick.path())));
+            if (isNew(before, now, BrickReport::splitFiles)) {
+                events.add(
+                        new BrickEvent(
+                                Kind.SPLIT_BRAIN, node, String.join(", ", now.splitFiles())));
+            }
+            if (isNew(before, now, BrickReport::stalledFiles)) {
+                events.add(
+                        new BrickEvent(
+                                Kind.HEAL_STALLED, node, String.join(", ", now.stalledFiles())));
+            }
+            if (hasStuckFiles(old)
+                    && now.isOnline()
+                    && after.reports().values().stream().noneMatch(BrickEvent::hasStuckFiles)) {
+                events.add(new BrickEvent(Kind.HEALED, node, ""));
+            }
+        }
+        return events;
+    }
+
+    private static Optional<Kind> stateChange(BrickState old, BrickState now) {
+        if (old.label().equals(now.label())) {
+            return Optional.empty();
+        }
+        return switch (now) {
+            case ONLINE -> Optional.of(Kind.BRICK_UP).filter(_ -> old != BrickState.UNKNOWN);
+            case STOPPED, UNCONNECTED -> Optional.of(Kind.BRICK_DOWN);
+            case MISSING, EMPTY -> Optional.of(Kind.BRICK_NO_DISK);
+            case UNKNOWN -> Optional.empty();
+        };
+    }
+
+    /** Each brick of a set lists the same file, and one alert is enough. */
+    private static boolean isNew(
+            Volume before, BrickReport now, Function<BrickReport, List<String>> files) {
+        return !before.reports().values().stream()
+                .flatMap(each -> files.apply(each).stream())
+                .toList()
+                .containsAll(files.apply(now));
+    }
+
+    private static boolean hasStuckFiles(BrickReport report) {
+        return !report.splitFiles().isEmpty() || !report.stalledFiles().isEmpty();
+    }
+}

@@ -1,0 +1,65 @@
+package io.aplomb.storage.volume;
+
+import java.util.List;
+
+/**
+ * What a server has observed of one of its bricks. Immutable.
+ *
+ * @param brick the {@linkplain Brick#name name} of the brick
+ * @param pending the number of files and directories with changes that another brick lacks
+ * @param splitFiles the first few files that are in split brain
+ * @param stalledFiles the first few pending files, if healing makes no progress
+ */
+public record BrickReport(
+        String brick,
+        BrickState state,
+        long pending,
+        long sizeBytes,
+        long freeBytes,
+        List<String> splitFiles,
+        List<String> stalledFiles) {
+    /** Enough to recognize the problem. The reports are replicated, and appear in alerts. */
+    private static final int MAX_FILES = 5;
+
+    /** Copies the beginnings of the lists. */
+    public BrickReport {
+        splitFiles = splitFiles.stream().sorted().limit(MAX_FILES).toList();
+        stalledFiles = stalledFiles.stream().sorted().limit(MAX_FILES).toList();
+    }
+
+    /** Returns the report of a brick whose files cannot be examined. */
+    public static BrickReport of(Brick brick, BrickState state) {
+        return new BrickReport(brick.name(), state, 0, 0, 0, List.of(), List.of());
+    }
+
+    /** Returns a copy with another state. */
+    public BrickReport withState(BrickState changed) {
+        return new BrickReport(
+                brick, changed, pending, sizeBytes, freeBytes, splitFiles, stalledFiles);
+    }
+
+    /** Returns a copy with the files that block healing. There are none if nothing is pending. */
+    public BrickReport withFiles(List<String> split, List<String> stalled) {
+        return pending == 0
+                ? this
+                : new BrickReport(brick, state, pending, sizeBytes, freeBytes, split, stalled);
+    }
+
+    /** Returns whether the brick serves. */
+    public boolean isOnline() {
+        return state == BrickState.ONLINE;
+    }
+
+    /** Returns whether the reports lead to the same diagnosis. Their statistics may differ. */
+    boolean hasSameCondition(BrickReport other) {
+        return state == other.state
+                && (pending > 0) == (other.pending > 0)
+                && splitFiles.equals(other.splitFiles)
+                && stalledFiles.equals(other.stalledFiles);
+    }
+
+    /** Returns the used part of the file system, in whole percent. */
+    long usedPercent() {
+        return sizeBytes == 0 ? 0 : 100 * (sizeBytes - freeBytes) / sizeBytes;
+    }
+}

@@ -1,0 +1,24 @@
+package io.aplomb.storage.volume;
+
+import java.util.Locale;
+
+/** The state of a brick, as its server observes it. */
+public enum BrickState {
+    /** Its process runs and has clients. */
+    ONLINE,
+    /** Its files are there, but it has no process. */
+    STOPPED,
+    /** Its process runs, but nothing connects to it. */
+    UNCONNECTED,
+    /** Its directory does not exist, usually because the disk is not mounted. */
+    MISSING,
+    /** Its directory exists but is no brick: it is a bare mount point, or on a new disk. */
+    EMPTY,
+    /** Its server has not reported. */
+    UNKNOWN;
+
+    /** Returns the name in the status. */
+    public String label() {
+        return this == MISSING || this == EMPTY ? "no-disk" : name().toLowerCase(Locale.ROOT);
+    }
+}

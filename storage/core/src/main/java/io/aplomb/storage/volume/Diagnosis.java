@@ -1,0 +1,191 @@
+package io.aplomb.storage.volume;
+
+import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.BrickStatus;
+import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Derives the status of a volume from its definition and its reports. */
+public final class Diagnosis {
+    /** Gluster refuses writes at 99 %. */
+    private static final int FULL_PERCENT = 95;
+
+    private final Volume volume;
+    private final Definition definition;
+    private final List<VolumeProblem> problems = new ArrayList<>();
+
+    private Diagnosis(Volume volume) {
+        this.volume = volume;
+        this.definition = volume.definition();
+    }
+
+    /**
+     * Returns the status.
+     *
+     * @param directory the mount point; empty if there is none
+     */
+    public static VolumeStatus of(Volume volume, String directory, List<String> mountedOn) {
+        Diagnosis it = new Diagnosis(volume);
+        String state = it.state();
+        if (state.equals("stopped")) {
+            it.add("stopped", true, "the volume is stopped", "gluster volume start %s");
+        } else {
+            if (state.equals("unavailable")) {
+                it.add(
+                        "no-quorum",
+                        true,
+                        "too few bricks are known to be online, so clients receive errors",
+                        "bring back the servers or their disks");
+            }
+            it.checkHeals();
+            it.definition.bricks().forEach(it::checkBrick);
+        }
+        it.checkSettings();
+        return new VolumeStatus(
+                volume.name(),
+                volume.engine().label(),
+                state,
+                it.layout(),
+                directory,
+                mountedOn,
+                it.definition.bricks().stream().map(it::status).toList(),
+                it.problems);
+    }
+
+    private String state() {
+        if (!definition.started()) {
+            return "stopped";
+        }
+        Predicate<Brick> online = each -> volume.report(each).isOnline();
+        if (!definition.sets().stream().allMatch(set -> definition.hasQuorum(set, online))) {
+            return "unavailable";
+        }
+        if (!files(BrickReport::splitFiles).isEmpty()) {
+            return "split-brain";
+        }
+        if (!definition.bricks().stream().allMatch(online)) {
+            return "degraded";
+        }
+        return definition.bricks().stream().anyMatch(each -> volume.report(each).pending() > 0)
+                ? "healing"
+                : "healthy";
+    }
+
+    private String layout() {
+        String set =
+                definition.hasArbiter()
+                        ? (definition.replicas() - 1) + " copies and an arbiter"
+                        : definition.replicas() + " copies";
+        return definition.sets().size() == 1 ? set : definition.sets().size() + " sets of " + set;
+    }
+
+    private BrickStatus status(Brick brick) {
+        BrickReport report = volume.report(brick);
+        return new BrickStatus(
+                definition.bricks().indexOf(brick) / definition.replicas() + 1,
+                volume.node(brick),
+                brick.path(),
+                brick.arbiter(),
+                report.state().label(),
+                report.pending(),
+                report.sizeBytes(),
+                report.freeBytes());
+    }
+
+    private String files(Function<BrickReport, List<String>> list) {
+        return definition.bricks().stream()
+                .flatMap(each -> list.apply(volume.report(each)).stream())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
+    private void checkHeals() {
+        String split = files(BrickReport::splitFiles);
+        if (!split.isEmpty()) {
+            add("split-brain", true, "copies have diverged: " + split, "aplomb volume resolve %s");
+        }
+        String stalled = files(BrickReport::stalledFiles);
+        if (!stalled.isEmpty()) {
+            add(
+                    "heal-stalled",
+                    false,
+                    "healing makes no progress: " + stalled,
+                    "aplomb volume heal %s, and see /var/log/glusterfs/glustershd.log");
+        }
+    }
+
+    private void checkBrick(Brick brick) {
+        BrickReport report = volume.report(brick);
+        String name = "brick " + volume.node(brick) + ':' + brick.path();
+        switch (report.state()) {
+            case ONLINE -> {
+                if (report.usedPercent() >= FULL_PERCENT) {
+                    add(
+                            "brick-full",
+                            false,
+                            name + " is %d %% full".formatted(report.usedPercent()),
+                            "aplomb volume grow %s --disk DIRECTORY");
+                }
+            }
+            case STOPPED, UNCONNECTED ->
+                    add(
+                            "brick-down",
+                            false,
+                            name + " is " + report.state().label(),
+                            "it is restarted unless its node is in standby or maintenance; see /var/log/glusterfs/bricks");
+            case MISSING, EMPTY ->
+                    add("no-disk", false, name + " is waiting for its disk", "mount the disk");
+            case UNKNOWN ->
+                    add(
+                            "brick-unknown",
+                            false,
+                            name + " is on a node that does not report",
+                            "start the node");
+        }
+    }
+
+    private void checkSettings() {
+        if (definition.replicas() == 2) {
+            add(
+                    "no-arbiter",
+                    false,
+                    definition.allowsTwoWriters()
+                            ? "two copies have no third vote, and diverge if the servers lose contact"
+                            : "two copies have no third vote, so the volume is unavailable without "
+                                    + volume.node(definition.bricks().getFirst()),
+                    "aplomb volume grow %s --arbiter NODE");
+        }
+        Safety.missingOptions(definition)
+                .keySet()
+                .forEach(
+                        option ->
+                                add(
+                                        "unsafe-option",
+                                        false,
+                                        danger(option),
+                                        "aplomb volume adopt %s --fix"));
+    }
+
+    private String danger(String option) {
+        int timeoutS = Safety.pingTimeoutS(definition);
+        String consequence =
+                switch (option) {
+                    case Safety.PING_TIMEOUT ->
+                            "clients wait %s for a dead server"
+                                    .formatted(timeoutS == 0 ? "for ever" : timeoutS + " s");
+                    case Safety.FAVORITE_CHILD -> "diverged copies are discarded automatically";
+                    case "cluster.quorum-type" -> "both sides of a partition accept writes";
+                    default -> "a returning brick is not brought up to date";
+                };
+        return option + ": " + consequence;
+    }
+
+    private void add(String kind, boolean severe, String text, String advice) {
+        problems.add(new VolumeProblem(kind, severe, text, advice.replace("%s", volume.name())));
+    }
+}

@@ -1,0 +1,122 @@
+package io.aplomb.storage.volume;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The settings that keep a volume's copies from diverging, and the checks before risky actions. */
+public final class Safety {
+    /**
+     * How long clients wait for a silent brick. Gluster's default stops them for 42 s. A shorter
+     * time would drop a brick that has only paused, which then needs a heal.
+     */
+    static final int PING_TIMEOUT_S = 5;
+
+    /** Longer than this, web requests time out while they wait for a dead server. */
+    static final int MAX_PING_TIMEOUT_S = 10;
+
+    static final String PING_TIMEOUT = "network.ping-timeout";
+    static final String FAVORITE_CHILD = "cluster.favorite-child-policy";
+
+    private Safety() {}
+
+    /** Returns the options that a volume lacks, with their safe values. */
+    public static Map<String, String> missingOptions(Definition volume) {
+        Map<String, String> missing = new TreeMap<>();
+        int timeoutS = pingTimeoutS(volume);
+        if (timeoutS == 0 || timeoutS > MAX_PING_TIMEOUT_S) {
+            missing.put(PING_TIMEOUT, Integer.toString(PING_TIMEOUT_S));
+        }
+        if (volume.allowsTwoWriters()) {
+            missing.put("cluster.quorum-type", "auto");
+        }
+        if (!volume.options().getOrDefault(FAVORITE_CHILD, "none").equals("none")) {
+            missing.put(FAVORITE_CHILD, "none");
+        }
+        if (!volume.healsItself()) {
+            missing.put("cluster.self-heal-daemon", "on");
+        }
+        return missing;
+    }
+
+    /** Returns the time for which clients wait for a silent brick; 0 means for ever. */
+    static int pingTimeoutS(Definition volume) {
+        Matcher time =
+                Pattern.compile("(\\d{1,6})(m?).*")
+                        .matcher(volume.options().getOrDefault(PING_TIMEOUT, "42"));
+        return time.matches()
+                ? Integer.parseInt(time.group(1)) * (time.group(2).isEmpty() ? 1 : 60)
+                : 0;
+    }
+
+    /**
+     * Returns why some nodes must not be taken out of service now; nothing if they may.
+     *
+     * @param resting the nodes that are already out of service, and may go down at any time
+     */
+    public static List<String> objectionsToStop(
+            Volume volume, Set<String> leaving, Set<String> resting) {
+        Predicate<Brick> online = each -> volume.report(each).isOnline();
+        Predicate<Brick> leaves = online.and(each -> leaving.contains(volume.node(each)));
+        Predicate<Brick> stays =
+                online.and(leaves.negate()).and(each -> !resting.contains(volume.node(each)));
+        List<String> found = new ArrayList<>();
+        for (List<Brick> set : volume.definition().sets()) {
+            for (Brick brick : set.stream().filter(leaves).toList()) {
+                objection(volume, brick, stays).ifPresent(found::add);
+            }
+        }
+        return found.stream().distinct().toList();
+    }
+
+    private static Optional<String> objection(Volume volume, Brick brick, Predicate<Brick> stays) {
+        List<Brick> set = volume.definition().setOf(brick);
+        List<Brick> copies = set.stream().filter(stays).filter(each -> !each.arbiter()).toList();
+        String only =
+                "%s has the only good copy of volume %s"
+                        .formatted(volume.node(brick), volume.name());
+        long pending = volume.report(brick).pending();
+        if (!brick.arbiter() && copies.isEmpty()) {
+            return Optional.of(only + ": no other is in service");
+        }
+        if (!brick.arbiter() && pending > 0) {
+            // A brick that lists heals has changes to give. One that lists none may lack them.
+            return Optional.of(
+                    copies.stream().allMatch(each -> volume.report(each).pending() == 0)
+                            ? only
+                                    + ": %s is still catching up (pending heals: %d)"
+                                            .formatted(volume.node(copies.getFirst()), pending)
+                            : "%s has changes to volume %s that another brick lacks (pending heals: %d)"
+                                    .formatted(volume.node(brick), volume.name(), pending));
+        }
+        return volume.definition().hasQuorum(set, stays)
+                ? Optional.empty()
+                : Optional.of(
+                        "volume %s would lose its quorum without %s"
+                                .formatted(volume.name(), volume.node(brick)));
+    }
+
+    /**
+     * Returns the brick that forbids {@code gluster volume start force}, if there is one. That
+     * command starts the offline bricks of all servers, and turns an empty directory into a brick.
+     * A bare mount point would then be served from the root disk.
+     *
+     * @param volume the volume with current reports
+     * @param offline the names of the bricks that the command would start
+     */
+    public static Optional<Brick> obstacleToForcedStart(Volume volume, Set<String> offline) {
+        return volume.definition().bricks().stream()
+                .filter(each -> offline.contains(each.name()))
+                .filter(
+                        each ->
+                                Set.of(BrickState.EMPTY, BrickState.UNKNOWN)
+                                        .contains(volume.report(each).state()))
+                .findFirst();
+    }
+}

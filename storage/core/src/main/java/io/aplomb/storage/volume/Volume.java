@@ -1,0 +1,93 @@
+package io.aplomb.storage.volume;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The committed state of a replicated volume. Immutable.
+ *
+ * @param version Gluster's count of the changes to the definition; 0 if it is not known yet
+ * @param servers the cluster node of each glusterd, by its UUID
+ * @param reports the last report of each brick, by the name of the brick
+ */
+public record Volume(
+        String name,
+        VolumeEngine engine,
+        long version,
+        Definition definition,
+        Map<String, String> servers,
+        Map<String, BrickReport> reports) {
+    /** Copies the maps. */
+    public Volume {
+        servers = Map.copyOf(servers);
+        reports = Map.copyOf(reports);
+    }
+
+    /** Returns the node of a brick, or its host if that is no node of the cluster. */
+    public String node(Brick brick) {
+        return servers.getOrDefault(brick.server(), brick.host());
+    }
+
+    /** Returns the nodes that have bricks, in the order of the bricks. */
+    public List<String> nodes() {
+        return definition.bricks().stream().map(this::node).distinct().toList();
+    }
+
+    /** Returns the bricks of a node. */
+    public List<Brick> bricksOn(String node) {
+        return definition.bricks().stream().filter(each -> node(each).equals(node)).toList();
+    }
+
+    /** Returns the last report of a brick. */
+    public BrickReport report(Brick brick) {
+        return reports.getOrDefault(brick.name(), BrickReport.of(brick, BrickState.UNKNOWN));
+    }
+
+    /** Returns a copy in which some reports are replaced. Those of other bricks are dropped. */
+    public Volume withReports(Collection<BrickReport> changed) {
+        Map<String, BrickReport> all = new HashMap<>(reports);
+        changed.forEach(each -> all.put(each.brick(), each));
+        all.keySet().retainAll(definition.bricks().stream().map(Brick::name).toList());
+        return new Volume(name, engine, version, definition, servers, all);
+    }
+
+    /** Returns a copy in which only the bricks of the selected nodes have a known state. */
+    public Volume reportedBy(Predicate<String> nodes) {
+        return withReports(
+                definition.bricks().stream()
+                        .filter(each -> !nodes.test(node(each)))
+                        .map(each -> BrickReport.of(each, BrickState.UNKNOWN))
+                        .toList());
+    }
+
+    /**
+     * Returns a copy with a newer definition. An older one, from a server that was away, is
+     * ignored, and so is that of another volume with the same name.
+     */
+    public Volume withDefinition(long newVersion, Definition changed) {
+        return newVersion > version && changed.id().equals(definition.id())
+                ? new Volume(name, engine, newVersion, changed, servers, reports)
+                        .withReports(List.of())
+                : this;
+    }
+
+    /** Returns a copy that knows more servers. */
+    public Volume withServers(Map<String, String> added) {
+        Map<String, String> all = new HashMap<>(servers);
+        all.putAll(added);
+        return new Volume(name, engine, version, definition, all, reports);
+    }
+
+    /** Returns the hosts from which a client can fetch the definition, the online ones first. */
+    public List<String> hosts() {
+        return definition.bricks().stream()
+                .sorted(Comparator.comparing(each -> !report(each).isOnline()))
+                .map(Brick::host)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,14 @@
+package io.aplomb.storage.volume;
+
+import java.util.Locale;
+
+/** The program that replicates a volume. */
+public enum VolumeEngine {
+    /** GlusterFS, a file system that all clients can write to at once. */
+    GLUSTER;
+
+    /** Returns the name on the command line. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

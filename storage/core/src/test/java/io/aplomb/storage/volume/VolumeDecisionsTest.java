@@ -1,0 +1,165 @@
+package io.aplomb.storage.volume;
+
+import static io.aplomb.storage.volume.BrickState.EMPTY;
+import static io.aplomb.storage.volume.BrickState.MISSING;
+import static io.aplomb.storage.volume.BrickState.ONLINE;
+import static io.aplomb.storage.volume.BrickState.STOPPED;
+import static io.aplomb.storage.volume.BrickState.UNKNOWN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class VolumeDecisionsTest {
+    private static final Brick A = new Brick("1", "a", "/b", false);
+    private static final Brick B = new Brick("2", "b", "/b", false);
+    private static final Brick ARBITER = new Brick("3", "w", "/b", true);
+    private static final Volume HEALTHY =
+            volume(Map.of("network.ping-timeout", "5"), A, B, ARBITER);
+
+    private static Volume volume(Map<String, String> options, Brick... bricks) {
+        Definition definition = new Definition("id", true, bricks.length, List.of(bricks), options);
+        return new Volume("v", VolumeEngine.GLUSTER, 3, definition, Map.of("1", "a"), Map.of())
+                .withReports(Stream.of(bricks).map(each -> BrickReport.of(each, ONLINE)).toList());
+    }
+
+    private static Volume with(
+            Volume volume, Brick brick, BrickState state, long pending, String... split) {
+        return volume.withReports(
+                List.of(
+                        new BrickReport(
+                                brick.name(), state, pending, 100, 50, List.of(split), List.of())));
+    }
+
+    private static VolumeStatus status(Volume volume) {
+        return Diagnosis.of(volume, "", List.of());
+    }
+
+    private static List<String> stop(Volume volume, String... nodes) {
+        return Safety.objectionsToStop(volume, Set.of(nodes), Set.of());
+    }
+
+    @Test
+    void state_followsTheBricks() {
+        assertThat(status(HEALTHY).state()).isEqualTo("healthy");
+        assertThat(status(HEALTHY).problems()).isEmpty();
+        assertThat(status(with(HEALTHY, A, ONLINE, 2)).state()).isEqualTo("healing");
+        assertThat(status(with(HEALTHY, A, MISSING, 0)).state()).isEqualTo("degraded");
+        assertThat(status(with(HEALTHY, A, ONLINE, 1, "/f")).state()).isEqualTo("split-brain");
+        assertThat(status(HEALTHY.reportedBy("a"::equals)).state()).isEqualTo("unavailable");
+    }
+
+    @Test
+    void diagnosis_twoCopiesOnGlustersDefaults_namesEachDanger() {
+        Volume thesis = volume(Map.of(), A, B);
+        assertThat(status(thesis).problems())
+                .extracting(VolumeProblem::text)
+                .containsExactly(
+                        "two copies have no third vote, and diverge if the servers lose contact",
+                        "cluster.quorum-type: both sides of a partition accept writes",
+                        "network.ping-timeout: clients wait 42 s for a dead server");
+        assertThat(status(volume(Safety.missingOptions(thesis.definition()), A, B)).problems())
+                .extracting(VolumeProblem::kind)
+                .containsExactly("no-arbiter");
+    }
+
+    @Test
+    void stop_healthyVolume_allowsAnyOneNode() {
+        List.of("a", "b", "w").forEach(node -> assertThat(stop(HEALTHY, node)).isEmpty());
+        assertThat(stop(HEALTHY, "a", "b")).hasSize(2);
+        assertThat(Safety.objectionsToStop(HEALTHY, Set.of("a"), Set.of("b"))).isNotEmpty();
+    }
+
+    @Test
+    void stop_whileOneCopyCatchesUp_allowsOnlyThatOne() {
+        Volume healing = with(with(HEALTHY, A, ONLINE, 7), ARBITER, ONLINE, 7);
+        assertThat(stop(healing, "a"))
+                .containsExactly(
+                        "a has the only good copy of volume v: b is still catching up (pending heals: 7)");
+        assertThat(stop(healing, "b")).isEmpty();
+    }
+
+    @Test
+    void stop_lastVoteOfTheQuorum_isRefused() {
+        assertThat(stop(with(HEALTHY, B, STOPPED, 0), "w"))
+                .containsExactly("volume v would lose its quorum without w");
+        assertThat(stop(with(HEALTHY, B, STOPPED, 0), "b")).isEmpty();
+        Volume two = volume(Map.of("cluster.quorum-type", "auto"), A, B);
+        assertThat(stop(two, "a")).isNotEmpty();
+        assertThat(stop(two, "b")).isEmpty();
+    }
+
+    @Test
+    void forcedStart_couldServeABareMountPoint_isPrevented() {
+        Set<String> offline = Set.of(A.name(), B.name());
+        assertThat(Safety.obstacleToForcedStart(with(HEALTHY, B, EMPTY, 0), offline)).contains(B);
+        assertThat(Safety.obstacleToForcedStart(with(HEALTHY, B, UNKNOWN, 0), offline)).contains(B);
+        assertThat(Safety.obstacleToForcedStart(with(HEALTHY, B, MISSING, 0), offline)).isEmpty();
+        assertThat(Safety.obstacleToForcedStart(with(HEALTHY, B, UNKNOWN, 0), Set.of(A.name())))
+                .isEmpty();
+    }
+
+    @Test
+    void events_splitThatTwoBricksReport_areSentOnce() {
+        Volume first = with(HEALTHY, A, ONLINE, 1, "/f");
+        Volume both = with(first, B, ONLINE, 1, "/f");
+        assertThat(BrickEvent.between(HEALTHY, first))
+                .containsExactly(new BrickEvent(BrickEvent.Kind.SPLIT_BRAIN, "a", "/f"));
+        assertThat(BrickEvent.between(first, both)).isEmpty();
+        assertThat(BrickEvent.between(both, first)).isEmpty();
+        assertThat(BrickEvent.between(first, HEALTHY))
+                .extracting(BrickEvent::kind)
+                .containsExactly(BrickEvent.Kind.HEALED);
+    }
+
+    @Test
+    void definition_fromAServerThatWasAway_isIgnored() {
+        Definition two = volume(Map.of(), A, B).definition();
+        assertThat(HEALTHY.withDefinition(2, two)).isEqualTo(HEALTHY);
+        assertThat(HEALTHY.withDefinition(4, two).reports()).containsOnlyKeys(A.name(), B.name());
+    }
+
+    @Test
+    void codec_roundTrip_keepsEverything() {
+        Volume volume = with(HEALTHY, A, STOPPED, 3, "/f");
+        assertThat(VolumeCodec.decode(VolumeCodec.encode(volume))).isEqualTo(volume);
+    }
+
+    @Test
+    void watch_brickThatKeepsFailing_isRestartedLessOften() {
+        BrickWatch watch = new BrickWatch(0);
+        List<Long> restartsS = new ArrayList<>();
+        for (long s = 0; s < 160; s++) {
+            if (watch.takeRestart(watch.observe(STOPPED, false, s * 1000), s * 1000)) {
+                restartsS.add(s);
+            }
+        }
+        assertThat(restartsS).containsExactly(3L, 9L, 21L, 45L, 93L, 153L);
+        assertThat(watch.takeRestart(watch.observe(MISSING, false, 999_000), 999_000)).isFalse();
+    }
+
+    @Test
+    void watch_brickWithoutConnections_becomesUnconnected() {
+        BrickWatch watch = new BrickWatch(0);
+        assertThat(watch.observe(ONLINE, false, 19_000)).isEqualTo(ONLINE);
+        assertThat(watch.observe(ONLINE, false, 20_000)).isEqualTo(BrickState.UNCONNECTED);
+        assertThat(watch.observe(ONLINE, true, 21_000)).isEqualTo(ONLINE);
+    }
+
+    @Test
+    void watch_healsThatDoNotShrink_areStalled() {
+        BrickWatch watch = new BrickWatch(0);
+        assertThat(watch.takeExamination(9, false, 100_000)).as("a brick is down").isFalse();
+        assertThat(watch.takeExamination(8, true, 110_000)).as("they shrink").isFalse();
+        assertThat(watch.takeExamination(8, true, 150_000)).isTrue();
+        assertThat(watch.examined(true, 150_000)).as("a large file is being copied").isFalse();
+        assertThat(watch.examined(false, 179_000)).isFalse();
+        assertThat(watch.examined(false, 180_000)).isTrue();
+    }
+}

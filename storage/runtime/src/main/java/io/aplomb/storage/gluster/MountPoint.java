@@ -1,0 +1,144 @@
+package io.aplomb.storage.gluster;
+
+import io.aplomb.cluster.agent.Mounts;
+import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.linux.Processes;
+import io.aplomb.linux.RunningProcess;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * A directory of this machine on which a volume is mounted. No method touches the mounted file
+ * system, which would block while its servers are silent. Thread-safe.
+ */
+public record MountPoint(Path directory) {
+    private static final String TYPE = "fuse.glusterfs";
+
+    /** Returns whether a volume is mounted here. Its client process may have died. */
+    public boolean isMounted(String volume) throws IOException {
+        return Mounts.read()
+                .at(directory)
+                .filter(each -> each.type().equals(TYPE) && isSource(each.source(), volume))
+                .isPresent();
+    }
+
+    private static boolean isSource(String source, String volume) {
+        return source.endsWith(":/" + volume) || source.endsWith(':' + volume);
+    }
+
+    /** Returns the client process that serves the mount. */
+    public Optional<RunningProcess> client() throws IOException {
+        return ProcessTable.pids().stream()
+                .flatMap(pid -> ProcessTable.find(pid).stream())
+                .filter(each -> each.name().equals("glusterfs") && !each.commandLine().isEmpty())
+                .filter(each -> Path.of(each.commandLine().getLast()).equals(directory))
+                .findFirst();
+    }
+
+    /** Returns why a volume cannot be mounted here, or nothing if it can. */
+    public Optional<String> obstacle(String volume) throws IOException {
+        if (isMounted(volume)) {
+            return Optional.empty();
+        }
+        if (Mounts.read().at(directory).isPresent()) {
+            return Optional.of("another file system is mounted on " + directory);
+        }
+        if (!Files.exists(directory)) {
+            return Optional.empty();
+        }
+        if (!Files.isDirectory(directory) || !directory.toRealPath().equals(directory)) {
+            return Optional.of(directory + " is not a directory, or its path has a symbolic link");
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.findAny()
+                    .map(_ -> directory + " is not empty, and the mount would hide its files");
+        }
+    }
+
+    /**
+     * Makes the bare directory immutable, so that not even root can write into it while nothing is
+     * mounted, and mounts the volume.
+     *
+     * @param hosts the servers to ask for the definition, in order
+     */
+    public void mount(String volume, List<String> hosts) throws IOException, InterruptedException {
+        Path _ = Files.createDirectories(directory);
+        protect(true);
+        String others = String.join(":", hosts.subList(1, hosts.size()));
+        try {
+            Program.MOUNT_GLUSTERFS.run(
+                    hosts.getFirst() + ":/" + volume,
+                    directory.toString(),
+                    "-o",
+                    "backup-volfile-servers=" + others);
+        } catch (IOException failed) {
+            throw new IOException(
+                    "cannot mount %s from %s; see /var/log/glusterfs (%s)"
+                            .formatted(volume, String.join(", ", hosts), failed.getMessage()),
+                    failed);
+        }
+    }
+
+    /** Unmounts the volume. Processes that still use it receive errors from then on. */
+    public void unmount() throws IOException, InterruptedException {
+        Optional<RunningProcess> client = client();
+        if (Program.UMOUNT.attempt(List.of("--no-canonicalize", directory.toString())).status()
+                != 0) {
+            Program.UMOUNT.run("--no-canonicalize", "--lazy", directory.toString());
+            if (client.isPresent()) {
+                boolean _ = Processes.signal(client.get().pid(), ChildProcess.SIGKILL);
+            }
+        }
+        protect(true); // a volume that was mounted by hand has left it writable
+    }
+
+    /** Sets or clears the immutable attribute of the directory, if it exists and is bare. */
+    public void protect(boolean immutable) throws IOException, InterruptedException {
+        if (Mounts.read().at(directory).isEmpty() && Files.isDirectory(directory)) {
+            Program.CHATTR.run(immutable ? "+i" : "-i", directory.toString());
+        }
+    }
+
+    /** Returns the directories on which /etc/fstab or a running client names only one server. */
+    public static List<String> withOneServer(String volume) throws IOException {
+        Set<String> found = new TreeSet<>();
+        for (Mounts.Mount mount : Mounts.read().all()) {
+            if (mount.type().equals(TYPE) && isSource(mount.source(), volume)) {
+                new MountPoint(mount.directory())
+                        .client()
+                        .filter(
+                                each ->
+                                        each.commandLine().stream()
+                                                        .filter(
+                                                                word ->
+                                                                        word.startsWith(
+                                                                                "--volfile-server="))
+                                                        .count()
+                                                == 1)
+                        .ifPresent(_ -> found.add("the mount on " + mount.directory()));
+            }
+        }
+        Path fstab = Path.of("/etc/fstab");
+        for (String line :
+                Files.exists(fstab)
+                        ? Files.readAllLines(fstab, StandardCharsets.ISO_8859_1)
+                        : List.<String>of()) {
+            String[] fields = line.strip().split("\\s+", -1);
+            if (fields.length > 2
+                    && isSource(fields[0], volume)
+                    && !fields[0].matches("#.*|.*,.*")
+                    && !line.contains("volfile-server")) {
+                found.add("the line for %s in /etc/fstab".formatted(fields[1]));
+            }
+        }
+        return List.copyOf(found);
+    }
+}

@@ -1,0 +1,126 @@
+package io.aplomb.storage.volume.cli;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.storage.volume.node.ExportAgent;
+import io.aplomb.storage.volume.node.VolumeResources;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The cluster resources through which clients reach a volume: its mounts and its NFS export. */
+final class ClientResources {
+    static final String MOUNT = "--mount";
+    static final String ON = "--on";
+    static final Duration LIMIT = Duration.ofSeconds(150);
+
+    /** A failed start is forgotten after this time, and so is tried again. */
+    private static final String RETRY = "failure-timeout=10s";
+
+    private ClientResources() {}
+
+    /** The mounts that the options {@code --mount} and {@code --on} ask for. */
+    record Mount(String volume, String directory, List<String> nodes) {
+        static Optional<Mount> of(Session session, String volume) throws CommandFailure {
+            return session.arguments().has(MOUNT) || session.arguments().has(ON)
+                    ? Optional.of(
+                            new Mount(
+                                    volume,
+                                    Session.directory(session.required(MOUNT)),
+                                    session.nodes(session.required(ON))))
+                    : Optional.empty();
+        }
+
+        /** Returns what prevents the mounts. It changes nothing. */
+        List<String> check(Session session) {
+            List<String> errors = new ArrayList<>(namesInUse(session, volume));
+            for (String node : nodes) {
+                try {
+                    session.peers().checkMount(node, volume, directory);
+                } catch (IOException refused) {
+                    errors.add(String.valueOf(refused.getMessage()));
+                }
+            }
+            return errors;
+        }
+
+        void create(Session session) throws CommandFailure, IOException, InterruptedException {
+            createClone(
+                    session,
+                    volume,
+                    VolumeResources.MOUNT_AGENT + " directory=" + directory,
+                    nodes);
+        }
+    }
+
+    static String exportName(String volume) {
+        return volume + "-nfs";
+    }
+
+    static int export(Session session) throws CommandFailure, IOException, InterruptedException {
+        String name = session.parse(List.of("NAME"), Set.of(), Set.of(ON, "--clients")).getFirst();
+        String resource = exportName(session.volume(name).name());
+        List<String> nodes = session.nodes(session.required(ON));
+        String clients = session.required("--clients");
+        if (!ExportAgent.isClientList(clients)) {
+            throw CommandFailure.because(
+                    "--clients takes addresses and networks, such as 192.0.2.0/24");
+        }
+        refuse(namesInUse(session, resource));
+        for (String node : nodes) {
+            session.peers().checkExport(node);
+        }
+        createClone(
+                session,
+                resource,
+                "%s volume=%s clients=%s".formatted(VolumeResources.EXPORT_AGENT, name, clients),
+                nodes);
+        List<String> shares = nodes.stream().map(node -> node + ":/" + name).toList();
+        return session.print(shares, "Exported as " + String.join(", ", shares) + "\n");
+    }
+
+    static void refuse(List<String> errors) throws CommandFailure {
+        if (!errors.isEmpty()) {
+            throw CommandFailure.because(errors.toArray(String[]::new));
+        }
+    }
+
+    private static List<String> namesInUse(Session session, String resource) {
+        return Stream.of(resource, resource + "-clone")
+                .filter(session.resources()::hasId)
+                .limit(1)
+                .map("the name '%s' is in use in the cluster's configuration"::formatted)
+                .toList();
+    }
+
+    private static void createClone(
+            Session session, String resource, String agent, List<String> nodes)
+            throws CommandFailure, IOException, InterruptedException {
+        session.pcs(
+                "resource create %s aplomb:%s meta %s clone interleave=true --disabled"
+                        .formatted(resource, agent, RETRY));
+        String others =
+                nodes.stream()
+                        .map(node -> "#uname ne " + node)
+                        .collect(Collectors.joining(" and "));
+        session.pcs(
+                "constraint location %s-clone rule resource-discovery=never score=-INFINITY %s"
+                        .formatted(resource, others));
+        session.pcs("resource enable %s-clone".formatted(resource));
+        session.await(
+                LIMIT,
+                () -> {
+                    List<String> waiting = new ArrayList<>(nodes);
+                    waiting.removeAll(session.resources().runningOn(resource));
+                    waiting.removeAll(session.resources().restingNodes());
+                    return Optional.of(
+                                    "starting %s on %s"
+                                            .formatted(resource, String.join(", ", waiting)))
+                            .filter(_ -> !waiting.isEmpty());
+                });
+    }
+}

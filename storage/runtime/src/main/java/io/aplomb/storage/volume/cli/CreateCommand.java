@@ -1,0 +1,174 @@
+package io.aplomb.storage.volume.cli;
+
+import io.aplomb.base.Suggestions;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.storage.gluster.Gluster;
+import io.aplomb.storage.volume.BrickState;
+import io.aplomb.storage.volume.Safety;
+import io.aplomb.storage.volume.Volume;
+import io.aplomb.storage.volume.VolumeEngine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The subcommand {@code create}. It examines every node first, and changes nothing unless all are
+ * suitable.
+ */
+final class CreateCommand {
+    /** Valid for both Gluster and the cluster's configuration. */
+    private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]{0,31}");
+
+    private static final String NO_ARBITER = "--no-arbiter";
+
+    private CreateCommand() {}
+
+    static String validName(String name) throws CommandFailure {
+        if (!NAME.matcher(name).matches() || name.equals("all")) {
+            throw CommandFailure.because(
+                    "a name has up to 32 letters, digits, '_' and '-', begins with a letter, and is not 'all'");
+        }
+        return name;
+    }
+
+    static VolumeEngine engine(Session session) throws CommandFailure {
+        String label = session.arguments().value("--engine").orElse(VolumeEngine.GLUSTER.label());
+        List<String> labels = Stream.of(VolumeEngine.values()).map(VolumeEngine::label).toList();
+        if (!labels.contains(label)) {
+            throw CommandFailure.because(
+                    "there is no engine '%s'".formatted(label),
+                    "  " + Suggestions.advice(label, labels));
+        }
+        return VolumeEngine.values()[labels.indexOf(label)];
+    }
+
+    static int run(Session session) throws CommandFailure, IOException, InterruptedException {
+        Set<String> valued =
+                Set.of(
+                        "--engine",
+                        "--nodes",
+                        "--disk",
+                        NewBricks.ARBITER,
+                        ClientResources.MOUNT,
+                        ClientResources.ON);
+        String name =
+                validName(
+                        session.parse(
+                                        List.of("NAME"),
+                                        Set.of(NO_ARBITER, NewBricks.ALLOW_ROOT_DISK),
+                                        valued)
+                                .getFirst());
+        VolumeEngine engine = engine(session);
+        List<String> nodes = session.nodes(session.required("--nodes"));
+        Optional<String> arbiter = arbiter(session, nodes);
+        NewBricks bricks = new NewBricks(session, name);
+        bricks.addCopies(nodes, session.required("--disk"));
+        if (arbiter.isPresent()) {
+            bricks.addArbiter(arbiter.get(), 1, nodes);
+        }
+        Optional<ClientResources.Mount> mount = ClientResources.Mount.of(session, name);
+        check(session, name, bricks, mount);
+
+        session.progress("joining the servers");
+        Map<String, String> servers = bricks.formPool(List.of());
+        Gluster gluster = session.peers().gluster(nodes.getFirst());
+        session.progress("creating the volume");
+        gluster.change(
+                "create",
+                name,
+                arbiter.isPresent()
+                        ? bricks.arguments("replica", "3", "arbiter", "1")
+                        : bricks.arguments("replica", Integer.toString(nodes.size())));
+        gluster.set(name, Safety.missingOptions(gluster.definition(name)));
+        gluster.change("start", name, List.of());
+        session.store()
+                .add(new Volume(name, engine, 0, gluster.definition(name), servers, Map.of()));
+        awaitReports(session, name);
+        if (mount.isPresent()) {
+            mount.get().create(session);
+        }
+        return session.finish(name);
+    }
+
+    private static Optional<String> arbiter(Session session, List<String> nodes)
+            throws CommandFailure {
+        Optional<String> named = session.arguments().value(NewBricks.ARBITER);
+        boolean declined = session.arguments().has(NO_ARBITER);
+        if (nodes.size() < 2 || nodes.size() > 3) {
+            throw CommandFailure.because(
+                    "--nodes takes two or three nodes; add more with aplomb volume grow");
+        }
+        if (named.isPresent() && (declined || nodes.size() == 3)) {
+            throw CommandFailure.because(
+                    "--arbiter goes with two nodes, and not with --no-arbiter");
+        }
+        if (named.isPresent() || declined || nodes.size() == 3) {
+            return named;
+        }
+        return Optional.of(
+                session.state().membership().members().stream()
+                        .filter(each -> !each.runsResources())
+                        .map(Member::name)
+                        .findFirst()
+                        .orElseThrow(
+                                () ->
+                                        CommandFailure.because(
+                                                "two copies need a third vote, and the cluster has no witness",
+                                                "  add one: aplomb quorum witness add HOST",
+                                                "  or name a third node: --arbiter NODE",
+                                                "  or accept that the volume is unavailable without %s: %s"
+                                                        .formatted(nodes.getFirst(), NO_ARBITER))));
+    }
+
+    private static void check(
+            Session session, String name, NewBricks bricks, Optional<ClientResources.Mount> mount)
+            throws CommandFailure, IOException {
+        if (session.store().find(name).isPresent()) {
+            throw CommandFailure.because("the volume '%s' exists".formatted(name));
+        }
+        List<String> errors = new ArrayList<>(bricks.check());
+        if (mount.isPresent()) {
+            errors.addAll(mount.get().check(session));
+            Path brick = Path.of(session.required("--disk"), name);
+            Path directory = Path.of(mount.get().directory());
+            if (brick.startsWith(directory) || directory.startsWith(brick)) {
+                errors.add("the mount point %s overlaps the brick %s".formatted(directory, brick));
+            }
+        }
+        for (String node : session.onlineNodes()) {
+            if (session.peers().find(node, name).isPresent()) {
+                errors.add(
+                        "%s has a Gluster volume '%s'; see aplomb volume adopt"
+                                .formatted(node, name));
+            }
+        }
+        ClientResources.refuse(errors);
+    }
+
+    /**
+     * Waits until the online servers of a started volume have committed the states of their bricks.
+     */
+    static void awaitReports(Session session, String name)
+            throws CommandFailure, IOException, InterruptedException {
+        session.await(
+                ClientResources.LIMIT,
+                () -> {
+                    Volume volume = session.volume(name);
+                    return volume.definition().bricks().stream()
+                            .filter(
+                                    each ->
+                                            volume.definition().started()
+                                                    && session.state().isUp(volume.node(each)))
+                            .filter(each -> volume.report(each).state() == BrickState.UNKNOWN)
+                            .map(each -> "waiting for the brick on " + volume.node(each))
+                            .findFirst();
+                });
+    }
+}

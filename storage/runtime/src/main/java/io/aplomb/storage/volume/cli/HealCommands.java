@@ -1,0 +1,161 @@
+package io.aplomb.storage.volume.cli;
+
+import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
+import io.aplomb.base.TextTable;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.storage.gluster.FileCopy;
+import io.aplomb.storage.volume.Brick;
+import io.aplomb.storage.volume.BrickReport;
+import io.aplomb.storage.volume.Conflict;
+import io.aplomb.storage.volume.Volume;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The subcommands {@code heal} and {@code resolve}. */
+final class HealCommands {
+    private static final Duration HEAL_LIMIT = Duration.ofDays(7);
+    private static final int CHECKSUM_DIGITS = 16;
+
+    private HealCommands() {}
+
+    /**
+     * A file in split brain.
+     *
+     * @param kept where the copies that were overwritten have been saved, as {@code NODE:PATH}
+     */
+    private record Divergence(String path, List<FileCopy> copies, List<String> kept) {}
+
+    static int heal(Session session) throws CommandFailure, IOException, InterruptedException {
+        String name = session.parse(List.of("NAME"), Set.of(), Set.of()).getFirst();
+        session.gluster(session.whole(name)).startHeal(name);
+        awaitHealed(session, name);
+        return session.finish(name);
+    }
+
+    /** Waits until nothing is pending, and fails if a brick is lost or the heals are blocked. */
+    static void awaitHealed(Session session, String name)
+            throws CommandFailure, IOException, InterruptedException {
+        session.await(
+                HEAL_LIMIT,
+                () -> {
+                    Volume volume = session.whole(name);
+                    for (VolumeProblem each : session.store().status(volume).problems()) {
+                        if (Set.of("split-brain", "heal-stalled").contains(each.kind())) {
+                            throw CommandFailure.because(each.text(), "  " + each.advice());
+                        }
+                    }
+                    long pending =
+                            volume.reports().values().stream()
+                                    .mapToLong(BrickReport::pending)
+                                    .max()
+                                    .orElse(0);
+                    return Optional.of("pending heals: " + pending).filter(_ -> pending > 0);
+                });
+    }
+
+    static int resolve(Session session) throws CommandFailure, IOException, InterruptedException {
+        List<String> operands =
+                session.parse(List.of("NAME", "[PATH]"), Set.of(), Set.of("--keep"));
+        Volume volume = session.whole(operands.getFirst());
+        String path = operands.size() > 1 ? operands.getLast() : "";
+        List<Conflict> conflicts =
+                session.peers().conflicts(volume.nodes().getFirst(), volume.name(), path);
+        if (!path.isEmpty() && conflicts.isEmpty()) {
+            throw CommandFailure.because(
+                    "%s is not in split brain".formatted(path),
+                    "  list those that are: aplomb volume resolve " + volume.name());
+        }
+        if (session.arguments().has("--keep")) {
+            if (path.isEmpty()) {
+                throw CommandFailure.because("--keep needs the path of one file");
+            }
+            return keep(session, volume, conflicts.getFirst(), session.required("--keep"));
+        }
+        List<Divergence> all = new ArrayList<>();
+        for (Conflict each : conflicts) {
+            all.add(new Divergence(each.path(), copies(session, volume, each), List.of()));
+        }
+        return session.print(
+                all,
+                all.isEmpty()
+                        ? "No file is in split brain.\n"
+                        : table(all)
+                                + "Choose a copy: aplomb volume resolve %s PATH --keep NODE\n"
+                                        .formatted(volume.name()));
+    }
+
+    /** Returns the bricks that hold the contents of a file. */
+    private static List<Brick> bricks(Volume volume, Conflict file) {
+        return volume.definition().bricks().stream()
+                .filter(each -> file.bricks().contains(each.name()))
+                .limit(1)
+                .flatMap(each -> volume.definition().setOf(each).stream())
+                .filter(each -> !each.arbiter())
+                .toList();
+    }
+
+    private static List<FileCopy> copies(Session session, Volume volume, Conflict file)
+            throws IOException {
+        List<FileCopy> copies = new ArrayList<>();
+        for (Brick brick : bricks(volume, file)) {
+            copies.add(session.peers().describeCopy(volume, brick, file));
+        }
+        return copies;
+    }
+
+    private static int keep(Session session, Volume volume, Conflict file, String node)
+            throws CommandFailure, IOException, InterruptedException {
+        List<Brick> bricks = bricks(volume, file);
+        List<FileCopy> copies = copies(session, volume, file);
+        int winner = copies.stream().map(FileCopy::node).toList().indexOf(node);
+        if (winner < 0 || !copies.get(winner).exists()) {
+            throw CommandFailure.because("%s has no copy of %s".formatted(node, file.path()));
+        }
+        if (file.gfids().size() > 1 && copies.stream().anyMatch(FileCopy::isDirectory)) {
+            throw CommandFailure.because(
+                    "%s was created on both sides and is a directory, whose files could be lost; nothing was changed"
+                            .formatted(file.path()),
+                    "  merge it by hand, as Gluster's manual describes under split brain");
+        }
+        List<String> kept = new ArrayList<>();
+        for (int i = 0; i < bricks.size(); i++) {
+            if (i != winner && copies.get(i).exists() && !copies.get(i).isDirectory()) {
+                kept.add(
+                        copies.get(i).node()
+                                + ':'
+                                + session.peers().keepCopy(volume, bricks.get(i), file));
+            }
+        }
+        session.gluster(volume).resolve(volume.name(), file, bricks.get(winner));
+        StringBuilder text =
+                new StringBuilder("%s now has the copy of %s.\n".formatted(file.path(), node));
+        kept.forEach(each -> text.append("The other copy is kept as ").append(each).append('\n'));
+        return session.print(new Divergence(file.path(), copies, kept), text.toString());
+    }
+
+    private static String table(List<Divergence> all) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("PATH", "NODE", "BYTES", "MODIFIED", "ACCESS", "SHA-256"));
+        for (Divergence file : all) {
+            for (FileCopy each : file.copies) {
+                String content =
+                        each.sha256().isEmpty()
+                                ? each.type()
+                                : each.sha256().substring(0, CHECKSUM_DIGITS);
+                rows.add(
+                        List.of(
+                                file.path,
+                                each.node(),
+                                Long.toString(each.sizeBytes()),
+                                each.modified(),
+                                each.access(),
+                                content));
+            }
+        }
+        return TextTable.of(rows);
+    }
+}

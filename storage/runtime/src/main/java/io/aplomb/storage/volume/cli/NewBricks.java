@@ -1,0 +1,149 @@
+package io.aplomb.storage.volume.cli;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.storage.gluster.Gluster;
+import io.aplomb.storage.volume.GlusterReply;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The bricks that a command adds, and the preparation of their servers. Not thread-safe. */
+final class NewBricks {
+    static final String ALLOW_ROOT_DISK = "--allow-root-disk";
+    static final String ARBITER = "--arbiter";
+
+    private static final String ARBITER_DIRECTORY = "/var/lib/aplomb/arbiters";
+    private static final Duration POOL_LIMIT = Duration.ofSeconds(90);
+
+    private final Session session;
+    private final String volume;
+    private final List<Planned> planned = new ArrayList<>();
+
+    private record Planned(String node, String address, String path, boolean ownDisk) {}
+
+    NewBricks(Session session, String volume) {
+        this.session = session;
+        this.volume = volume;
+    }
+
+    /**
+     * Adds a brick on each node. It is a directory below the mount point of the disk, and so does
+     * not exist while the disk is not mounted.
+     */
+    void addCopies(List<String> nodes, String disk) throws CommandFailure {
+        for (String node : nodes) {
+            add(
+                    node,
+                    Session.directory(disk) + '/' + volume,
+                    !session.arguments().has(ALLOW_ROOT_DISK));
+        }
+    }
+
+    /**
+     * Adds the arbiter of a replica set.
+     *
+     * @param place {@code NODE} or {@code NODE:DIRECTORY}
+     * @param set the number of the set, from 1
+     * @param copies the nodes that have the copies of that set
+     */
+    void addArbiter(String place, int set, List<String> copies) throws CommandFailure {
+        String[] parts = place.split(":", 2);
+        if (copies.contains(parts[0])) {
+            throw CommandFailure.because(
+                    "the arbiter must be on a third node, and %s has a copy".formatted(parts[0]));
+        }
+        String directory = parts.length > 1 ? Session.directory(parts[1]) : ARBITER_DIRECTORY;
+        add(parts[0], directory + '/' + volume + (set > 1 ? "." + set : ""), false);
+    }
+
+    private void add(String node, String path, boolean ownDisk) throws CommandFailure {
+        planned.add(new Planned(node, session.member(node).addresses().getFirst(), path, ownDisk));
+    }
+
+    /**
+     * Returns the bricks as arguments of {@code gluster}, whose own checks {@link #check} replaces.
+     */
+    List<String> arguments(String... before) {
+        List<String> all = new ArrayList<>(List.of(before));
+        planned.forEach(each -> all.add(each.address + ':' + each.path));
+        all.add("force");
+        return all;
+    }
+
+    /** Returns what prevents the bricks from being created. It changes nothing. */
+    List<String> check() {
+        List<String> errors = new ArrayList<>();
+        for (Planned each : planned) {
+            try {
+                session.peers().checkBrick(each.node, each.path, each.ownDisk);
+            } catch (IOException refused) {
+                errors.add(String.valueOf(refused.getMessage()));
+            }
+        }
+        return errors;
+    }
+
+    /**
+     * Starts glusterd on the nodes and joins them into one pool, ready for the bricks. Returns the
+     * nodes by UUID.
+     *
+     * @param existing the nodes that already have bricks of the volume
+     */
+    Map<String, String> formPool(List<String> existing)
+            throws CommandFailure, IOException, InterruptedException {
+        Map<String, String> servers = new LinkedHashMap<>();
+        for (String node :
+                Stream.concat(existing.stream(), planned.stream().map(Planned::node))
+                        .distinct()
+                        .toList()) {
+            servers.put(session.peers().start(node), node);
+        }
+        if (!servers.values().containsAll(planned.stream().map(Planned::node).toList())) {
+            throw CommandFailure.because(
+                    "two nodes have the same UUID in /var/lib/glusterd/glusterd.info, as cloned machines do");
+        }
+        String host = poolMember(servers.values());
+        for (Planned each : planned) {
+            session.peers().createParent(each.node, each.path);
+            if (!each.node.equals(host)) {
+                GlusterReply _ = session.peers().gluster(host).run("peer", "probe", each.address);
+            }
+        }
+        session.await(POOL_LIMIT, () -> missingPeer(servers));
+        return servers;
+    }
+
+    /** Only a member of an existing pool can invite others. */
+    private String poolMember(Collection<String> nodes) throws IOException, InterruptedException {
+        for (String node : nodes) {
+            Gluster gluster = session.peers().gluster(node);
+            if (!gluster.run("peer", "status").peers().isEmpty()
+                    || !gluster.run("volume", "info").volumes().isEmpty()) {
+                return node;
+            }
+        }
+        return nodes.iterator().next();
+    }
+
+    private Optional<String> missingPeer(Map<String, String> servers)
+            throws IOException, InterruptedException {
+        for (String node : servers.values()) {
+            Map<String, Boolean> peers =
+                    session.peers().gluster(node).run("peer", "status").peers();
+            for (Map.Entry<String, String> other : servers.entrySet()) {
+                if (!other.getValue().equals(node) && !peers.getOrDefault(other.getKey(), false)) {
+                    return Optional.of(
+                            "waiting for %s to reach %s on port 24007"
+                                    .formatted(node, other.getValue()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

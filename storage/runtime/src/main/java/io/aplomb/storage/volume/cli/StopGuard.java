@@ -1,0 +1,70 @@
+package io.aplomb.storage.volume.cli;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.Tool;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.storage.volume.Safety;
+import io.aplomb.storage.volume.node.ServerClient;
+import io.aplomb.storage.volume.node.VolumeResources;
+import io.aplomb.storage.volume.node.VolumeStore;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The program {@code pcs}, with a check before {@code node standby} and {@code cluster stop}:
+ * unless {@code --force} is given, they do not take a node out of service that a volume cannot do
+ * without. Thread-safe.
+ */
+public record StopGuard(ServerClient peers, Tool pcs) implements Tool {
+    private static final String FORCE = "--force";
+    private static final Set<String> GUARDED =
+            Set.of("node standby", "cluster standby", "cluster stop");
+
+    @Override
+    public int run(ToolCall call) throws CommandFailure, InterruptedException {
+        List<String> line = call.arguments();
+        List<String> operands = line.stream().filter(each -> !each.startsWith("-")).toList();
+        if (operands.size() < 2
+                || !GUARDED.contains(operands.get(0) + ' ' + operands.get(1))
+                || line.contains("--help")) {
+            return pcs.run(call);
+        }
+        // With --all, the administrator is stopping the clients as well.
+        if (!line.contains("--all")) {
+            List<String> objections = objections(call, operands.subList(2, operands.size()));
+            if (!objections.isEmpty() && !line.contains(FORCE)) {
+                List<String> reasons = new ArrayList<>(objections);
+                reasons.add(
+                        "  wait until aplomb volume status shows healthy, or use --force to override");
+                throw CommandFailure.because(reasons.toArray(String[]::new));
+            }
+            call.warn(objections.stream().map(each -> "Warning: " + each).toList());
+        }
+        // In pcs, standby has no such option.
+        List<String> passed =
+                line.stream()
+                        .filter(each -> !each.equals(FORCE) || operands.get(1).equals("stop"))
+                        .toList();
+        return pcs.run(new ToolCall(call.caller(), passed, call.cluster()));
+    }
+
+    private List<String> objections(ToolCall call, List<String> named) {
+        ClusterNode node;
+        try {
+            node = call.cluster().node();
+        } catch (CommandFailure _) {
+            return List.of(); // the cluster is not running here
+        }
+        Set<String> leaving = named.isEmpty() ? Set.of(node.self()) : Set.copyOf(named);
+        Set<String> resting = new VolumeResources(node.state()).restingNodes();
+        return new VolumeStore(node)
+                .all().stream()
+                        .filter(each -> !Collections.disjoint(each.nodes(), leaving))
+                        .map(each -> peers.observe(each, node.state()::isUp))
+                        .flatMap(each -> Safety.objectionsToStop(each, leaving, resting).stream())
+                        .toList();
+    }
+}

@@ -1,0 +1,48 @@
+package io.aplomb.storage.volume.cli;
+
+import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.BrickStatus;
+import io.aplomb.host.metrics.PrometheusWriter;
+import java.util.List;
+
+/** The Prometheus metrics of volumes. */
+final class VolumeMetrics {
+    private static final String PREFIX = "aplomb_volume_";
+
+    private VolumeMetrics() {}
+
+    /** Returns the page, in the text format. */
+    static String page(List<VolumeStatus> volumes) {
+        PrometheusWriter page = new PrometheusWriter();
+        var state = page.gauge(PREFIX + "state", "The state of the volume, in a label.");
+        var problems = page.gauge(PREFIX + "problems", "The number of faults and unsafe settings.");
+        var online = page.gauge(PREFIX + "brick_online", "Whether the brick serves.");
+        var pending =
+                page.gauge(
+                        PREFIX + "brick_pending_heals",
+                        "The files with changes that another brick lacks.");
+        var size = page.gauge(PREFIX + "brick_size_bytes", "The size of the brick's file system.");
+        var free = page.gauge(PREFIX + "brick_free_bytes", "The free space on it.");
+        for (VolumeStatus volume : volumes) {
+            state.add(1, List.of("volume", volume.name(), "state", volume.state()));
+            problems.add(volume.problems().size(), List.of("volume", volume.name()));
+            for (BrickStatus brick : volume.bricks()) {
+                List<String> labels =
+                        List.of(
+                                "volume",
+                                volume.name(),
+                                "node",
+                                brick.node(),
+                                "path",
+                                brick.path());
+                online.add(brick.state().equals("online") ? 1 : 0, labels);
+                if (brick.sizeBytes() > 0) {
+                    pending.add((double) brick.pendingHeals(), labels);
+                    size.add((double) brick.sizeBytes(), labels);
+                    free.add((double) brick.freeBytes(), labels);
+                }
+            }
+        }
+        return page.text();
+    }
+}

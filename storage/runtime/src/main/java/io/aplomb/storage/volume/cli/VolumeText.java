@@ -1,0 +1,94 @@
+package io.aplomb.storage.volume.cli;
+
+import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.BrickStatus;
+import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
+import io.aplomb.base.TextTable;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.storage.volume.Volume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The status of volumes as text, and the subcommand {@code status}. */
+final class VolumeText {
+    private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
+
+    private VolumeText() {}
+
+    static int run(Session session) throws CommandFailure {
+        List<String> named = session.parse(List.of("[NAME]"), Set.of("--metrics"), Set.of());
+        boolean metrics = session.arguments().has("--metrics");
+        if (!named.isEmpty() && !metrics) {
+            return session.finish(named.getFirst());
+        }
+        List<VolumeStatus> all = new ArrayList<>();
+        for (String name :
+                named.isEmpty()
+                        ? session.store().all().stream().map(Volume::name).toList()
+                        : named) {
+            all.add(session.store().status(session.observe(name)));
+        }
+        if (metrics) {
+            return session.print(all, VolumeMetrics.page(all));
+        }
+        return session.print(
+                all,
+                all.isEmpty()
+                        ? "There is no volume. Create one: aplomb volume create\n"
+                        : all.stream().map(VolumeText::text).collect(Collectors.joining("\n")));
+    }
+
+    static String text(VolumeStatus volume) {
+        StringBuilder text =
+                new StringBuilder(
+                        "Volume %s (%s, %s): %s\n"
+                                .formatted(
+                                        volume.name(),
+                                        volume.engine(),
+                                        volume.layout(),
+                                        volume.state()));
+        if (!volume.directory().isEmpty()) {
+            text.append(
+                    "Mounted at %s on: %s\n"
+                            .formatted(
+                                    volume.directory(),
+                                    volume.mountedOn().isEmpty()
+                                            ? "no node"
+                                            : String.join(", ", volume.mountedOn())));
+        }
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("SET", "NODE", "BRICK", "ROLE", "STATE", "PENDING HEALS", "FREE"));
+        volume.bricks().forEach(each -> rows.add(row(each)));
+        text.append(TextTable.of(rows));
+        for (VolumeProblem each : volume.problems()) {
+            text.append(
+                    "%s: %s\n  %s\n"
+                            .formatted(
+                                    each.severe() ? "Error" : "Warning",
+                                    each.text(),
+                                    each.advice()));
+        }
+        return text.toString();
+    }
+
+    private static List<String> row(BrickStatus brick) {
+        boolean known = brick.sizeBytes() > 0;
+        return List.of(
+                Integer.toString(brick.set()),
+                brick.node(),
+                brick.path(),
+                brick.arbiter() ? "arbiter" : "copy",
+                brick.state(),
+                known ? Long.toString(brick.pendingHeals()) : "",
+                known ? size(brick.freeBytes()) + " of " + size(brick.sizeBytes()) : "");
+    }
+
+    static String size(long bytes) {
+        int power = Math.max(1, (Long.SIZE - 1 - Long.numberOfLeadingZeros(bytes)) / 10);
+        return String.format(
+                Locale.ROOT, "%.1f %s", bytes / Math.pow(1024, power), UNITS.get(power - 1));
+    }
+}

@@ -1,0 +1,238 @@
+package io.aplomb.storage.volume.node;
+
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.storage.gluster.Gluster;
+import io.aplomb.storage.gluster.Glusterd;
+import io.aplomb.storage.gluster.LocalBrick;
+import io.aplomb.storage.volume.Brick;
+import io.aplomb.storage.volume.BrickReport;
+import io.aplomb.storage.volume.BrickState;
+import io.aplomb.storage.volume.BrickWatch;
+import io.aplomb.storage.volume.Conflict;
+import io.aplomb.storage.volume.Definition;
+import io.aplomb.storage.volume.GlusterReply;
+import io.aplomb.storage.volume.Safety;
+import io.aplomb.storage.volume.Volume;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread that watches this machine's bricks of one volume. It starts glusterd, restarts dead
+ * bricks, examines heals that do not advance, and commits what it finds. It ends with the volume or
+ * the node. Thread-safe.
+ */
+final class Supervisor {
+    private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+    private static final long INTERVAL_MS = 1_000;
+
+    private final String name;
+    private final Supplier<Optional<ClusterNode>> nodes;
+    private final ServerClient peers;
+    private final Thread thread;
+
+    /** The latest reports, committed or not, by the name of the brick. */
+    private final Map<String, BrickReport> latest = new ConcurrentHashMap<>();
+
+    // The following fields belong to the thread.
+    private final Map<String, BrickWatch> watches = new HashMap<>();
+    private final Map<String, String> failures = new HashMap<>();
+
+    private Supervisor(String name, Supplier<Optional<ClusterNode>> nodes, ServerClient peers) {
+        this.name = name;
+        this.nodes = nodes;
+        this.peers = peers;
+        this.thread = Thread.ofVirtual().name("volume-" + name).unstarted(this::run);
+    }
+
+    static Supervisor start(
+            String name, Supplier<Optional<ClusterNode>> nodes, ServerClient peers) {
+        Supervisor supervisor = new Supervisor(name, nodes, peers);
+        supervisor.thread.start();
+        return supervisor;
+    }
+
+    boolean hasEnded() {
+        return !thread.isAlive();
+    }
+
+    void stop() {
+        thread.interrupt();
+    }
+
+    /** Adds to a fresh report what only watching over time shows. */
+    BrickReport complete(BrickReport fresh) {
+        BrickReport known = latest.getOrDefault(fresh.brick(), fresh);
+        boolean unconnected = fresh.isOnline() && known.state() == BrickState.UNCONNECTED;
+        return fresh.withState(unconnected ? known.state() : fresh.state())
+                .withFiles(known.splitFiles(), known.stalledFiles());
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                Optional<VolumeStore> store = nodes.get().map(VolumeStore::new);
+                Optional<Volume> volume = store.flatMap(each -> each.find(name));
+                if (volume.isEmpty()) {
+                    return;
+                }
+                check(store.orElseThrow(), volume.get());
+                Thread.sleep(INTERVAL_MS);
+            }
+        } catch (InterruptedException _) {
+            LOG.debug("{}: supervision has ended", name);
+        }
+    }
+
+    private void check(VolumeStore store, Volume volume) throws InterruptedException {
+        String self = store.node().self();
+        boolean resting = new VolumeResources(store.node().state()).restingNodes().contains(self);
+        attempt(
+                "start glusterd",
+                () -> {
+                    if (!resting && Glusterd.ensureRunning()) {
+                        LOG.info("{}: started glusterd", name);
+                    }
+                });
+        attempt("read the definition", () -> followDefinition(store, volume));
+        if (!volume.definition().started()) {
+            watches.clear();
+            return;
+        }
+        for (Brick brick : volume.bricksOn(self)) {
+            LocalBrick local = new LocalBrick(name, brick);
+            BrickWatch watch = watches.computeIfAbsent(brick.name(), _ -> new BrickWatch(nowMs()));
+            BrickReport report = observe(volume, local, watch);
+            attempt("report " + brick.path(), () -> report(store, volume.report(brick), watch));
+            if (!resting && watch.takeRestart(report.state(), nowMs())) {
+                attempt("restart " + brick.path(), () -> restart(volume, local, report));
+            }
+            Volume reachable = store.reachable(volume);
+            boolean whole =
+                    volume.definition().setOf(brick).stream()
+                            .allMatch(each -> reachable.report(each).isOnline());
+            if (watch.takeExamination(report.pending(), whole, nowMs())) {
+                attempt("examine the heals of " + brick.path(), () -> examine(report, watch));
+            }
+        }
+    }
+
+    /** Changes that are made with the {@code gluster} command reach the store in this way. */
+    private void followDefinition(VolumeStore store, Volume volume)
+            throws IOException, InterruptedException {
+        long version = Glusterd.version(name);
+        if (version > volume.version()) {
+            Definition definition = Gluster.LOCAL.definition(name);
+            store.update(name, known -> known.withDefinition(version, definition));
+        }
+    }
+
+    private BrickReport observe(Volume volume, LocalBrick local, BrickWatch watch) {
+        BrickReport report;
+        try {
+            BrickReport found = local.examine();
+            // Without self-heal daemons, a sound brick may have no client.
+            boolean connected = !volume.definition().healsItself() || local.isConnected();
+            BrickReport known = latest.getOrDefault(found.brick(), volume.report(local.brick()));
+            report =
+                    found.withState(watch.observe(found.state(), connected, nowMs()))
+                            .withFiles(
+                                    known.splitFiles(),
+                                    found.pending() < known.pending()
+                                            ? List.of()
+                                            : known.stalledFiles());
+        } catch (IOException failed) {
+            log("examine " + local.brick().path(), failed);
+            report = BrickReport.of(local.brick(), BrickState.EMPTY);
+        }
+        latest.put(report.brick(), report);
+        return report;
+    }
+
+    private void report(VolumeStore store, BrickReport committed, BrickWatch watch)
+            throws IOException, InterruptedException {
+        BrickReport report = Objects.requireNonNull(latest.get(committed.brick()));
+        if (store.node().view().hasQuorum() && watch.takeReport(committed, report, nowMs())) {
+            store.update(name, known -> known.withReports(List.of(report)));
+        }
+    }
+
+    private void restart(Volume volume, LocalBrick local, BrickReport report)
+            throws IOException, InterruptedException {
+        if (report.state() == BrickState.UNCONNECTED) {
+            local.kill();
+        }
+        // This fails if the administrator has stopped the volume.
+        Set<String> offline = Gluster.LOCAL.run("volume", "status", name).offlineBricks();
+        Volume current = peers.observe(volume, _ -> true);
+        Optional<Brick> obstacle = Safety.obstacleToForcedStart(current, offline);
+        if (obstacle.isPresent()) {
+            throw new IOException(
+                    "Gluster would also start %s, whose disk may not be mounted"
+                            .formatted(obstacle.get().name()));
+        }
+        LOG.info("{}: restarting the brick {}", name, local.brick().path());
+        Gluster.LOCAL.change("start", name, List.of("force"));
+    }
+
+    private void examine(BrickReport report, BrickWatch watch)
+            throws IOException, InterruptedException {
+        boolean healing = false;
+        boolean stalled;
+        try {
+            healing = Gluster.LOCAL.run("volume", "heal", name, "info", "summary").isHealing();
+        } finally {
+            stalled = watch.examined(healing, nowMs());
+        }
+        List<String> split =
+                Gluster.LOCAL.conflicts(name).stream()
+                        .filter(each -> each.bricks().contains(report.brick()))
+                        .map(Conflict::path)
+                        .toList();
+        List<String> waiting = List.of();
+        if (stalled && split.isEmpty()) {
+            waiting =
+                    Gluster.LOCAL.run("volume", "heal", name, "info").healEntries().stream()
+                            .filter(each -> each.brick().equals(report.brick()))
+                            .map(GlusterReply.HealEntry::path)
+                            .toList();
+        }
+        latest.put(report.brick(), report.withFiles(split, waiting));
+        // By themselves, the self-heal daemons try again only after ten minutes.
+        Gluster.LOCAL.startHeal(name);
+    }
+
+    private interface Work {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private void attempt(String what, Work work) throws InterruptedException {
+        try {
+            work.run();
+            failures.remove(what);
+        } catch (IOException failed) {
+            log(what, failed);
+        }
+    }
+
+    /** Logs a failure once, and not at each repetition. */
+    private void log(String what, IOException failed) {
+        String reason = String.valueOf(failed.getMessage());
+        if (!reason.equals(failures.put(what, reason))) {
+            LOG.warn("{}: cannot {}: {}", name, what, reason);
+        }
+    }
+
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+}

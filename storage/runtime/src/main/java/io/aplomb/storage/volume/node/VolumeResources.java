@@ -1,0 +1,109 @@
+package io.aplomb.storage.volume.node;
+
+import io.aplomb.api.route.Route;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.model.Element;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the cluster's configuration says about volumes and their nodes. Immutable. */
+public record VolumeResources(ClusterState state) {
+    /** The agent that mounts a volume. Its resource has the name of the volume. */
+    public static final String MOUNT_AGENT = "Volume";
+
+    /** The agent that exports a volume by NFS. */
+    public static final String EXPORT_AGENT = "VolumeExport";
+
+    private static Stream<Element> descendants(Element element) {
+        return Stream.concat(
+                Stream.of(element),
+                element.children().stream().flatMap(VolumeResources::descendants));
+    }
+
+    private Stream<Element> section(String name) {
+        return descendants(state.configuration().childOrEmpty(name));
+    }
+
+    /** Returns whether any element of the configuration has an ID. */
+    public boolean hasId(String id) {
+        return descendants(state.configuration()).anyMatch(each -> id.equals(each.attribute("id")));
+    }
+
+    /** Returns whether a resource exists and has one of the two agents. */
+    public boolean has(String resource, String agent) {
+        return primitive(resource, agent).isPresent();
+    }
+
+    private Optional<Element> primitive(String resource, String agent) {
+        return section("resources")
+                .filter(each -> each.is("primitive") && each.id().equals(resource))
+                .filter(
+                        each ->
+                                "aplomb".equals(each.attribute("class"))
+                                        && agent.equals(each.attribute("type")))
+                .findFirst();
+    }
+
+    /** Returns the directory on which the cluster mounts a volume. */
+    public Optional<String> directory(String volume) {
+        return primitive(volume, MOUNT_AGENT).flatMap(each -> value(each, "directory"));
+    }
+
+    private static Optional<String> value(Element owner, String name) {
+        return owner.children("instance_attributes").stream()
+                .flatMap(set -> set.children("nvpair").stream())
+                .filter(each -> name.equals(each.attribute("name")))
+                .map(each -> each.attribute("value", ""))
+                .findFirst();
+    }
+
+    /** Returns the nodes on which a resource has been started. */
+    public List<String> runningOn(String resource) {
+        Set<String> addresses =
+                state.routes().routes().stream()
+                        .filter(each -> each.resource().equals(resource))
+                        .map(Route::address)
+                        .collect(Collectors.toSet());
+        return state.membership().members().stream()
+                .filter(each -> addresses.contains(each.addresses().getFirst()))
+                .map(Member::name)
+                .toList();
+    }
+
+    /** Returns the order and colocation constraints that name a resource. */
+    public List<String> dependencies(String resource) {
+        return state.configuration().childOrEmpty("constraints").children().stream()
+                .filter(each -> !each.is("rsc_location"))
+                .filter(
+                        each ->
+                                descendants(each)
+                                        .anyMatch(
+                                                part -> part.attributes().containsValue(resource)))
+                .map(Element::id)
+                .toList();
+    }
+
+    /** Returns the nodes in standby or maintenance, on which an administrator may be working. */
+    public Set<String> restingNodes() {
+        return section("nodes")
+                .filter(each -> each.is("node"))
+                .filter(
+                        each ->
+                                isTrue(state.property("maintenance-mode"))
+                                        || isTrue(value(each, "standby").orElse(null))
+                                        || isTrue(value(each, "maintenance").orElse(null)))
+                .map(each -> each.attribute("uname", ""))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static boolean isTrue(@Nullable String value) {
+        return value != null
+                && Set.of("true", "on", "yes", "y", "1").contains(value.toLowerCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,121 @@
+package io.aplomb.storage.volume.node;
+
+import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.storage.volume.Volume;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The volumes of this machine: it supervises their bricks, and serves the requests of {@code aplomb
+ * volume}. Thread-safe.
+ *
+ * <p>Bricks are not cluster resources. They need no lease, since Gluster has its own quorum, and a
+ * witness, which runs no resources, has the arbiter.
+ */
+public final class Volumes implements AutoCloseable {
+    /** The name under which other machines call {@link #handle}. */
+    public static final String SERVICE = "volumes";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Volumes.class);
+    private static final long INTERVAL_MS = 1_000;
+    private static final long NODE_POLL_MS = 20;
+
+    private final Map<String, Supervisor> supervisors = new ConcurrentHashMap<>();
+    private volatile Supplier<Optional<ClusterNode>> nodes = Optional::empty;
+    private volatile @Nullable Thread thread;
+
+    /** Returns the resource agents that mount and export volumes. */
+    public List<ResourceAgent> agents() {
+        return List.of(new VolumeAgent(this), new ExportAgent(this));
+    }
+
+    /**
+     * Starts the supervision.
+     *
+     * @param running supplies this machine's node, while it is running
+     */
+    public void start(Supplier<Optional<ClusterNode>> running, ServerClient peers) {
+        nodes = running;
+        thread = Thread.ofVirtual().name("volumes").start(() -> follow(peers));
+    }
+
+    private void follow(ServerClient peers) {
+        try {
+            while (true) {
+                supervisors.values().removeIf(Supervisor::hasEnded);
+                nodes.get().map(VolumeStore::new).ifPresent(store -> supervise(store, peers));
+                Thread.sleep(INTERVAL_MS);
+            }
+        } catch (InterruptedException _) {
+            supervisors.values().forEach(Supervisor::stop);
+            LOG.debug("the bricks are no longer supervised");
+        }
+    }
+
+    private void supervise(VolumeStore store, ServerClient peers) {
+        for (Volume volume : store.all()) {
+            if (volume.nodes().contains(store.node().self())) {
+                Supervisor _ =
+                        supervisors.computeIfAbsent(
+                                volume.name(), name -> Supervisor.start(name, nodes, peers));
+            }
+        }
+    }
+
+    /**
+     * An action can arrive while the daemon is still starting its node. Its timeout ends the wait.
+     */
+    VolumeStore awaitStore() throws InterruptedException {
+        while (true) {
+            Optional<ClusterNode> node = nodes.get();
+            if (node.isPresent()) {
+                return new VolumeStore(node.get());
+            }
+            Thread.sleep(NODE_POLL_MS);
+        }
+    }
+
+    /** Returns the hosts from which a volume can be mounted, the online ones first. */
+    List<String> hosts(String name) throws IOException, InterruptedException {
+        VolumeStore store = awaitStore();
+        return store.find(name)
+                .map(store::reachable)
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "there is no volume '%s'; see aplomb volume create"
+                                                .formatted(name)))
+                .hosts();
+    }
+
+    /**
+     * Serves a request that {@link ServerClient} has sent.
+     *
+     * @throws IOException with a message for the administrator
+     */
+    public String handle(List<String> request) throws IOException {
+        try {
+            return new ServerRequests(nodes, supervisors).handle(request);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the daemon is shutting down", interrupted);
+        }
+    }
+
+    /** Ends the supervision. The bricks and the mounts keep running. */
+    @Override
+    public void close() {
+        Thread running = thread;
+        if (running != null) {
+            running.interrupt();
+        }
+    }
+}

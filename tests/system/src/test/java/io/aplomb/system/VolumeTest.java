@@ -1,0 +1,76 @@
+package io.aplomb.system;
+
+import static io.aplomb.system.storage.VolumeLab.CREATE;
+import static io.aplomb.system.storage.VolumeLab.DISK;
+import static io.aplomb.system.storage.VolumeLab.MOUNT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.system.storage.FileChecker;
+import io.aplomb.system.storage.VolumeLab;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the life of a GlusterFS volume on two servers and a witness, while files are written. */
+@RunsClusters
+class VolumeTest {
+    @Test
+    void volume_createdDamagedAndRemoved_losesNoFile(@TempDir Path directory) throws Exception {
+        try (VolumeLab lab = VolumeLab.boot(directory, Launcher.built())) {
+            badInputChangesNothing(lab);
+            assertThat(lab.volume(CREATE))
+                    .contains("2 copies and an arbiter", "Mounted at /srv/files on: fs1, fs2")
+                    .containsPattern("witness .* arbiter +online")
+                    .doesNotContain("Warning");
+            FileChecker files = lab.startWriters();
+            lab.awaitHealthy();
+
+            standbyProtectsTheMountPointAndTheLastCopy(lab);
+            lab.awaitAlert("files", "a brick is online again");
+            lab.awaitHealthy();
+            files.close();
+            lab.awaitFiles("fs2", DISK + "/files");
+
+            assertThat(lab.tryVolume("remove files --destroy file").text())
+                    .contains("must repeat the name");
+            lab.volume("remove files");
+            lab.awaitFiles("fs1", DISK + "/files");
+            lab.sh("fs1", "touch " + MOUNT + "/writable-again");
+        }
+    }
+
+    private static void badInputChangesNothing(VolumeLab lab) throws Exception {
+        lab.sh("fs2", "mkdir %1$s; touch %1$s/precious".formatted(MOUNT));
+        assertThat(lab.tryVolume(CREATE.replace(DISK, "/srv/absent")).text())
+                .contains("fs1: there is no directory /srv/absent", "fs2: /srv/files is not empty");
+        assertThat(lab.trySh("fs1", "pidof glusterd").exitCode()).isNotZero();
+        lab.sh("fs2", "rm -r " + MOUNT);
+    }
+
+    private static void standbyProtectsTheMountPointAndTheLastCopy(VolumeLab lab) throws Exception {
+        assertThat(lab.ask("pcs node standby fs2").errors()).isEmpty();
+        lab.await(
+                "fs2 has unmounted",
+                () -> lab.trySh("fs2", "grep fuse.glusterfs /proc/mounts").exitCode() != 0);
+        assertThat(lab.trySh("fs2", "touch " + MOUNT + "/stray").output())
+                .contains("Operation not permitted");
+
+        lab.signalBrick("fs2", "files", "KILL");
+        lab.awaitAlert("files", "a brick is down");
+        lab.awaitWrite("fs1");
+        for (String command : List.of("pcs node standby fs1", "pcs cluster stop")) {
+            assertThat(lab.ask(command).errors())
+                    .contains("Error: fs1 has the only good copy of volume files");
+        }
+        assertThat(lab.volume("status --metrics")).containsPattern("brick_online.*fs2.* 0");
+        lab.await(
+                "aplomb status shows the brick",
+                () ->
+                        lab.cluster()
+                                .run(lab.cluster().machine("fs1"), "status")
+                                .output()
+                                .contains("files: brick fs2:/srv/disk/files is stopped"));
+        lab.ask("pcs node unstandby fs2");
+    }
+}
