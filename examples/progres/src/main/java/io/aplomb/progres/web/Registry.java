@@ -11,6 +11,7 @@ import java.sql.Statement;
 import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** Stores registrations in the database. Thread-safe; several servers may share one database. */
 final class Registry {
@@ -21,10 +22,17 @@ final class Registry {
     private static final int HEALTH_LIMIT_S = 1;
 
     private final DataSource database;
+    private final @Nullable DocumentDirectory documents;
     private volatile boolean hasTables;
 
+    /** Creates a registry that keeps the documents in the database. */
     Registry(DataSource database) {
+        this(database, null);
+    }
+
+    Registry(DataSource database, @Nullable DocumentDirectory documents) {
         this.database = database;
+        this.documents = documents;
     }
 
     /** The result of a registration attempt. */
@@ -43,14 +51,16 @@ final class Registry {
      * @throws SQLException if the result is unknown; the client should retry
      */
     Outcome register(UUID request, Candidate candidate, Document document) throws SQLException {
+        // The file comes first, so that no registration names one that does not exist.
+        String stored = store(document);
         try (Connection connection = open()) {
             try (PreparedStatement insert =
                     connection.prepareStatement(
                             """
                             INSERT INTO registration
                                 (request, degree, family_name, given_name, email, subject,
-                                 file_name, file)
-                            VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+                                 file_name, file, file_bytes, stored_as)
+                            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                             ON CONFLICT DO NOTHING RETURNING number""")) {
                 insert.setObject(1, request);
                 insert.setString(2, candidate.degree().code());
@@ -59,7 +69,9 @@ final class Registry {
                 insert.setString(5, candidate.email());
                 insert.setString(6, candidate.subject());
                 insert.setString(7, document.name());
-                insert.setBytes(8, document.content());
+                insert.setBytes(8, stored == null ? document.content() : null);
+                insert.setInt(9, document.content().length);
+                insert.setString(10, stored);
                 try (ResultSet inserted = insert.executeQuery()) {
                     if (inserted.next()) {
                         return new Outcome.Registered(inserted.getLong(1));
@@ -67,6 +79,29 @@ final class Registry {
                 }
             }
             return earlier(connection, request, candidate);
+        }
+    }
+
+    /** Returns the name in the shared directory, or null if there is no such directory. */
+    private @Nullable String store(Document document) throws SQLException {
+        try {
+            return documents == null ? null : documents.write(document.content());
+        } catch (IOException outage) {
+            throw new SQLException("the document cannot be stored: " + outage, outage);
+        }
+    }
+
+    private byte[] content(byte[] inDatabase, @Nullable String stored) throws SQLException {
+        if (stored == null) {
+            return inDatabase;
+        }
+        if (documents == null) {
+            throw new SQLException("the document is on the shared volume, which this server lacks");
+        }
+        try {
+            return documents.read(stored);
+        } catch (IOException outage) {
+            throw new SQLException("the document cannot be read: " + outage, outage);
         }
     }
 
@@ -92,7 +127,7 @@ final class Registry {
                         connection.prepareStatement(
                                 """
                                 SELECT degree, family_name, given_name, subject, received_at,
-                                    file_name, length(file)
+                                    file_name, file_bytes
                                 FROM registration WHERE number = ? AND email = ?""")) {
             select.setLong(1, number);
             select.setString(2, email);
@@ -123,13 +158,16 @@ final class Registry {
         try (Connection connection = open();
                 PreparedStatement select =
                         connection.prepareStatement(
-                                "SELECT file_name, file FROM registration"
+                                "SELECT file_name, file, stored_as FROM registration"
                                         + " WHERE number = ? AND email = ?")) {
             select.setLong(1, number);
             select.setString(2, email);
             try (ResultSet row = select.executeQuery()) {
                 return row.next()
-                        ? Optional.of(new Document(row.getString(1), row.getBytes(2)))
+                        ? Optional.of(
+                                new Document(
+                                        row.getString(1),
+                                        content(row.getBytes(2), row.getString(3))))
                         : Optional.empty();
             }
         }

@@ -3,6 +3,7 @@ package io.aplomb.progres.web;
 import jakarta.servlet.ServletContext;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.tomcat.jdbc.pool.DataSource;
 import org.apache.tomcat.jdbc.pool.PoolProperties;
@@ -40,7 +41,7 @@ public final class Site implements ServletContextListener {
     @Override
     public void contextInitialized(ServletContextEvent event) {
         pool = new DataSource(settings(address()));
-        event.getServletContext().setAttribute(REGISTRY, new Registry(pool));
+        event.getServletContext().setAttribute(REGISTRY, new Registry(pool, documents()));
     }
 
     @Override
@@ -52,6 +53,12 @@ public final class Site implements ServletContextListener {
 
     static Registry registry(ServletContext context) {
         return (Registry) context.getAttribute(REGISTRY);
+    }
+
+    /** Returns the directory on the shared volume, or null if none is configured. */
+    private static @Nullable DocumentDirectory documents() {
+        String path = System.getProperty("progres.documents", System.getenv("PROGRES_DOCUMENTS"));
+        return path == null || path.isEmpty() ? null : new DocumentDirectory(Path.of(path));
     }
 
     private static String address() {

@@ -9,6 +9,8 @@ CREATE TABLE IF NOT EXISTS registration (
     subject text NOT NULL,
     received_at timestamptz NOT NULL DEFAULT now(),
     file_name text NOT NULL,
-    file bytea NOT NULL,
+    file_bytes integer NOT NULL,
+    file bytea,
+    stored_as text CHECK ((stored_as IS NULL) <> (file IS NULL)), -- the name on the shared volume
     UNIQUE (email, degree)
 );

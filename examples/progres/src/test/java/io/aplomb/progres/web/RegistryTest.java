@@ -89,6 +89,28 @@ class RegistryTest {
     }
 
     @Test
+    void document_withSharedDirectory_isKeptThereForAllServers(@TempDir Path shared)
+            throws Exception {
+        Candidate candidate = candidate(Degree.MASTER, "volume@example.dz");
+        Registry unmounted =
+                new Registry(database, new DocumentDirectory(shared.resolve("absent")));
+        assertThatThrownBy(() -> unmounted.register(UUID.randomUUID(), candidate, TRANSCRIPT))
+                .isInstanceOf(SQLException.class);
+
+        Outcome outcome =
+                new Registry(database, new DocumentDirectory(shared))
+                        .register(UUID.randomUUID(), candidate, TRANSCRIPT);
+
+        long number = ((Outcome.Registered) outcome).number();
+        Registry other = new Registry(database, new DocumentDirectory(shared));
+        assertThat(other.document(number, candidate.email()).orElseThrow().content())
+                .isEqualTo(TRANSCRIPT.content());
+        assertThat(shared)
+                .isDirectoryContaining(
+                        file -> file.toFile().length() == TRANSCRIPT.content().length);
+    }
+
+    @Test
     void student_registersOnceForEachDegree() throws Exception {
         Registry registry = new Registry(database);
         String email = "student@example.dz";
