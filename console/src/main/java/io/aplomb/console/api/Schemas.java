@@ -51,6 +51,9 @@ final class Schemas {
         if (type == JsonObject.class) {
             return simple("object");
         }
+        if (type == Integer.class) {
+            return simple("integer");
+        }
         if (type == String.class) {
             return simple("string");
         }
