@@ -150,11 +150,11 @@ final class GaleraPlanner implements Planner {
         boolean early =
                 stopped
                         ? isTakeoverLikely(set) && nowMs - begunAtMs < DEFERRAL_MS
-                        : nowMs - syncedAtMs < patienceMs(server);
+                        : nowMs - syncedAtMs < timeoutMs(server);
         return early ? WAIT : attempt(set, new Step.Freeze(epoch), nowMs);
     }
 
-    private static long patienceMs(Observation server) {
+    private static long timeoutMs(Observation server) {
         return server instanceof Observation.Unavailable ? UNAVAILABLE_LIMIT_MS : REMERGE_LIMIT_MS;
     }
 
