@@ -119,7 +119,7 @@ final class CertificateFiles {
         if (bundle.certificates().isEmpty()) {
             throw new GeneralSecurityException("no certificate in it");
         }
-        if (bundle.key() == null) {
+        if (bundle.key() == null || search.keyFiles().containsKey(file.toString())) {
             if (!search.extras().contains(CertificateSearch.Extra.KEY)
                     && !search.keyFiles().containsKey(file.toString())) {
                 throw new GeneralSecurityException(
@@ -128,7 +128,9 @@ final class CertificateFiles {
             Path keyFile = separateKeyFile(file, search);
             if (!StartupFiles.exists(keyFile)) {
                 throw new GeneralSecurityException(
-                        "no private key in it, and no file " + keyFile + " beside it");
+                        bundle.key() == null
+                                ? "no private key in it, and no file " + keyFile + " beside it"
+                                : "there is no key file " + keyFile);
             }
             bundle = bundle.withKeyOf(read(keyFile));
         }

@@ -9,6 +9,7 @@ import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.Wire;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -143,6 +144,15 @@ class TlsNegotiationTest {
         assertThatThrownBy(
                         () -> request(store.replace(" key privkey.pem", ""), "crt @site/main", ""))
                 .hasMessageContaining("no private key");
+        // The key parameter replaces a key in the certificate's file, and an unnamed store needs no
+        // prefix.
+        Files.writeString(
+                directory.resolve("fullchain.pem"),
+                Files.readString(Path.of(ServerUnderTest.certificate("other-sec1.pem")))
+                        .replaceAll("(?s)-----BEGIN CERTIFICATE.*?END CERTIFICATE-----", ""),
+                StandardOpenOption.APPEND);
+        assertThat(request(store.replace("crt-store site", "crt-store"), "crt fullchain.pem", ""))
+                .contains(" 204 ");
     }
 
     @Test

@@ -84,6 +84,9 @@ final class CertificateStoreReader {
         }
         CertificateSearchDraft search = load.global().certificates;
         search.stored.put("@" + store.name + "/" + file.text(), path);
+        if (store.name.isEmpty()) {
+            search.stored.put(file.text(), path);
+        }
         if (alias != null) {
             search.stored.put("@" + store.name + "/" + alias.text(), path);
         }
