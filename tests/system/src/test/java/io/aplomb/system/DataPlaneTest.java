@@ -211,7 +211,15 @@ class DataPlaneTest {
     void nginx_withUserAndIncludes_servesAsThatUser() throws Exception {
         Files.setAttribute(Files.createDirectory(directory.resolve("sites")), "unix:mode", 0700);
         String site = "server { listen 127.0.0.1:%d; location / { return 200 \"%s\"; } }\n";
-        secret("sites/a.conf", site.formatted(port, "first"));
+        Files.setAttribute(
+                Files.writeString(directory.resolve("page"), "x".repeat(50_000) + "first"),
+                "unix:mode",
+                0644);
+        secret("hidden", "private-content");
+        secret(
+                "sites/a.conf",
+                "server { listen 127.0.0.1:%d; root %s; index hidden; error_page 403 =200 /page; }"
+                        .formatted(port, directory));
         Path cache = Files.createDirectory(directory.resolve("cache"));
         secret(
                 "sites/cached.conf",

@@ -19,15 +19,9 @@ import javax.net.ssl.TrustManager;
 public record SiteClient(int port, int tlsPort, TrustManager trust) {
     private static final int TIMEOUT_MS = 30_000;
 
-    /** Fields that name the program or the time, and those of the connection and its framing. */
+    /** Fields that name the time, and those of the connection and its framing. */
     private static final Set<String> IGNORED =
-            Set.of(
-                    "date",
-                    "server",
-                    "connection",
-                    "keep-alive",
-                    "content-length",
-                    "transfer-encoding");
+            Set.of("date", "connection", "keep-alive", "content-length", "transfer-encoding");
 
     /** Fills in the addresses on which a site listens. */
     public String withAddresses(String site) {

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.model;
 
 import io.aplomb.balancer.expr.log.LogFormat;
+import java.util.stream.Stream;
 
 /**
  * The {@code root} or {@code alias} of a location.
@@ -30,5 +31,12 @@ public record DocumentRoot(
             }
         }
         return true;
+    }
+
+    /** Returns the number of {@code ..} segments in a file name. */
+    public static int parentSegments(String file) {
+        return file.contains("..")
+                ? (int) Stream.of(file.split("/")).filter(".."::equals).count()
+                : 0;
     }
 }

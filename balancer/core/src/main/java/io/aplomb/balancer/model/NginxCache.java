@@ -40,17 +40,28 @@ public record NginxCache(List<Location> locations, long inactiveMs)
      * @param useStale the arguments of {@code proxy_cache_use_stale}
      * @param ignoredHeaders the arguments of {@code proxy_ignore_headers}, in lower case
      * @param sliceBytes {@code slice}, or 0
+     * @param updatesInBackground {@code proxy_cache_background_update}
      */
     public record Location(
             Map<Integer, Long> validMs,
             Set<String> useStale,
             Set<String> ignoredHeaders,
             boolean revalidates,
-            int sliceBytes) {
+            int sliceBytes,
+            Lock lock,
+            boolean updatesInBackground) {
         public Location {
             validMs = Map.copyOf(validMs);
             useStale = Set.copyOf(useStale);
             ignoredHeaders = Set.copyOf(ignoredHeaders);
         }
     }
+
+    /**
+     * {@code proxy_cache_lock}.
+     *
+     * @param timeoutMs the longest wait for the fetch of another request; 0 if the lock is off
+     * @param ageMs the time after which a fetch no longer keeps one more request from fetching
+     */
+    public record Lock(long timeoutMs, long ageMs) {}
 }

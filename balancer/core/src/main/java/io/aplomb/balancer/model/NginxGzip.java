@@ -14,13 +14,15 @@ import java.util.Set;
  * @param types {@code gzip_types} in lower case
  * @param proxied the arguments of {@code gzip_proxied}
  * @param disabledAgents {@code gzip_disable}
+ * @param http10 whether {@code gzip_http_version} is 1.0
  */
 public record NginxGzip(
         Set<String> types,
         long minBytes,
         boolean vary,
         Set<String> proxied,
-        List<CompiledRegex> disabledAgents) {
+        List<CompiledRegex> disabledAgents,
+        boolean http10) {
     private static final FieldName EXPIRES = FieldName.of("expires");
     private static final FieldName LAST_MODIFIED = FieldName.of("last-modified");
 

@@ -22,7 +22,8 @@ public record NginxScope(
         Upstream upstream,
         RequestLimits limits,
         @Nullable NginxGzip gzip,
-        @Nullable Charset charset) {
+        @Nullable Charset charset,
+        Signature signature) {
     /**
      * The settings of the client's connection.
      *
@@ -39,7 +40,41 @@ public record NginxScope(
             long announcedKeepAliveMs,
             int maxRequests,
             long maxAgeMs,
-            boolean chunks) {}
+            boolean chunks,
+            Closing closing) {}
+
+    /**
+     * The settings for closing an HTTP/1 connection.
+     *
+     * @param lingerMs {@code lingering_time}
+     * @param lingerIdleMs {@code lingering_timeout}
+     * @param resets {@code reset_timedout_connection}
+     * @param afterMsie6 whether {@code keepalive_disable} names msie6
+     * @param afterSafari whether it names safari
+     */
+    public record Closing(
+            Linger linger,
+            long lingerMs,
+            long lingerIdleMs,
+            boolean resets,
+            boolean afterMsie6,
+            boolean afterSafari) {}
+
+    /** The values of {@code lingering_close}. */
+    public enum Linger {
+        OFF,
+        ON,
+        ALWAYS
+    }
+
+    /**
+     * The name by which responses identify the program.
+     *
+     * @param server the Server header and the last line of built-in pages: {@code server_tokens}
+     * @param passesServer whether {@code proxy_pass_header} leaves the header to upstream servers
+     * @param padsPages {@code msie_padding}
+     */
+    public record Signature(String server, boolean passesServer, boolean padsPages) {}
 
     /** {@code absolute_redirect}, {@code server_name_in_redirect} and {@code port_in_redirect}. */
     public record Redirects(boolean absolute, boolean usesServerName, boolean usesPort) {}

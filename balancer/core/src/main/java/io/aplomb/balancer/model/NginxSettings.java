@@ -1,11 +1,13 @@
 package io.aplomb.balancer.model;
 
+import io.aplomb.base.SourcePosition;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of an nginx configuration that HAProxy's language cannot express. Rules select a
@@ -21,12 +23,16 @@ public record NginxSettings(
         Map<String, Integer> defaultScopes,
         List<NginxLog.Errors> errorLogs,
         boolean singleProcess,
-        Set<String> directories) {
+        Set<String> directories,
+        List<Stapling> stapling) {
     /** The variable that holds the index in {@link #scopes}. */
     public static final String SCOPE = "txn.scope";
 
     /** The variable that holds a message for the error log: a syslog severity, a space and text. */
     public static final String ERROR = "txn.error_log";
+
+    /** The version of nginx whose behaviour is implemented. */
+    public static final String VERSION = "1.22.1";
 
     /** The user of a configuration that names none. */
     public static final String DEFAULT_USER = "nobody";
@@ -36,7 +42,24 @@ public record NginxSettings(
         defaultScopes = Map.copyOf(defaultScopes);
         errorLogs = List.copyOf(errorLogs);
         directories = Set.copyOf(directories);
+        stapling = List.copyOf(stapling);
     }
+
+    /**
+     * {@code ssl_stapling on} for one certificate file.
+     *
+     * @param responseFile {@code ssl_stapling_file}
+     * @param responder {@code ssl_stapling_responder}
+     * @param trustedFile {@code ssl_trusted_certificate}, which may hold the issuer
+     * @param verifies {@code ssl_stapling_verify}
+     */
+    public record Stapling(
+            String certificate,
+            @Nullable String responseFile,
+            @Nullable String responder,
+            @Nullable String trustedFile,
+            boolean verifies,
+            SourcePosition position) {}
 
     /** Returns the paths of all log files. */
     public Set<String> logFiles() {

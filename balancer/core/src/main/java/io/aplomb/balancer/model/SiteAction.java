@@ -74,6 +74,9 @@ public sealed interface SiteAction {
         }
     }
 
+    /** Responds with the built-in page of a status, whatever {@code error_page} says. */
+    record Page(int status) implements SiteAction {}
+
     /** {@code return} with a text. */
     record Respond(int status, LogFormat body, MediaTypes types) implements SiteAction {}
 
@@ -143,6 +146,10 @@ public sealed interface SiteAction {
         }
     }
 
-    /** A {@code fastcgi_param}. */
-    record Parameter(String name, LogFormat value, boolean omittedIfEmpty) {}
+    /**
+     * A {@code fastcgi_param}.
+     *
+     * @param maxParents the number of {@code ..} segments that the value may have
+     */
+    record Parameter(String name, LogFormat value, boolean omittedIfEmpty, int maxParents) {}
 }

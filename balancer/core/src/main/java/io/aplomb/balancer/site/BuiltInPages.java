@@ -2,10 +2,11 @@ package io.aplomb.balancer.site;
 
 import static java.util.Map.entry;
 
+import io.aplomb.balancer.model.NginxScope;
 import java.util.Map;
 import java.util.Set;
 
-/** The pages that nginx sends for redirects and errors, as with {@code server_tokens off}. */
+/** The pages that nginx sends for redirects and errors. */
 public final class BuiltInPages {
     private static final Map<Integer, String> TITLES =
             Map.ofEntries(
@@ -42,6 +43,10 @@ public final class BuiltInPages {
 
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
+    /** These browsers replace short error pages with their own. */
+    private static final String PADDING =
+            "<!-- a padding to disable MSIE and Chrome friendly error page -->\r\n".repeat(6);
+
     private BuiltInPages() {}
 
     /** Returns whether a response with this status has a Location. */
@@ -50,16 +55,20 @@ public final class BuiltInPages {
     }
 
     /** Returns the HTML page of a status, or an empty string if nginx has none. */
-    public static String of(int status) {
+    public static String of(int status, NginxScope.Signature signature, Browser browser) {
         String reason = TITLES.get(status);
         if (reason == null) {
             return "";
         }
+        boolean padded = status >= 400 && signature.padsPages() && browser.hidesShortPages();
         String title = status + " " + reason;
         return "<html>\r\n<head><title>"
                 + title
                 + "</title></head>\r\n<body>\r\n<center><h1>"
                 + title
-                + "</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n";
+                + "</h1></center>\r\n<hr><center>"
+                + signature.server()
+                + "</center>\r\n</body>\r\n</html>\r\n"
+                + (padded ? PADDING : "");
     }
 }

@@ -58,6 +58,7 @@ import io.aplomb.balancer.state.RunningProxies;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.tls.FileWatch;
 import io.aplomb.balancer.tls.LoadedTlsContexts;
+import io.aplomb.balancer.tls.OcspUpdates;
 import io.aplomb.balancer.tls.TlsCommands;
 import io.aplomb.balancer.tls.acme.CertificateRenewals;
 import io.aplomb.balancer.transport.Loop;
@@ -124,6 +125,7 @@ final class ServerServices
     private volatile @Nullable NameWatch names;
     private volatile @Nullable LoadedTlsContexts tls;
     private volatile @Nullable FileWatch certificateFiles;
+    private volatile @Nullable OcspUpdates ocspUpdates;
     private final CertificateRenewals renewals;
     private volatile @Nullable ServerChanges changes;
     private volatile List<ServersFileWatch> serversFiles = List.of();
@@ -293,6 +295,15 @@ final class ServerServices
         if (previous != null) {
             previous.close();
         }
+        stopOcspUpdates();
+        ocspUpdates = OcspUpdates.start(loaded);
+    }
+
+    private void stopOcspUpdates() {
+        OcspUpdates updates = ocspUpdates;
+        if (updates != null) {
+            updates.close();
+        }
     }
 
     CertificateRenewals renewals() {
@@ -435,6 +446,7 @@ final class ServerServices
             watched.close();
         }
         renewals.close();
+        stopOcspUpdates();
         FileWatch files = certificateFiles;
         if (files != null) {
             files.close();

@@ -4,6 +4,7 @@ import io.aplomb.balancer.model.AcmeCertificate;
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.CertificateSearch;
 import io.aplomb.balancer.model.LogRing;
+import io.aplomb.balancer.model.NginxSettings;
 import io.aplomb.balancer.model.PeersSection;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.ProxyConfig;
@@ -42,6 +43,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The TLS contexts of one configuration. Its files are read on creation and can be replaced through
@@ -71,6 +73,7 @@ public final class LoadedTlsContexts implements TlsContexts {
     private final AlpnChallenges challenges = new AlpnChallenges();
     private final List<TicketKeyFile> ticketKeyFiles = new CopyOnWriteArrayList<>();
     private final Map<String, List<FileStamp>> stamps;
+    private final List<OcspSource> ocspSources = new CopyOnWriteArrayList<>();
     private volatile TlsFiles files;
     private @Nullable CheckTls unverified;
 
@@ -100,12 +103,44 @@ public final class LoadedTlsContexts implements TlsContexts {
         List<Bind> binds = new ArrayList<>();
         List<Outgoing> allOutgoing = new ArrayList<>();
         collect(config, binds, allOutgoing);
-        return load(
-                config.acmeCertificates(),
-                binds,
-                allOutgoing,
-                config.global().tls().search(),
-                config.global().tls().tuning());
+        LoadedTlsContexts contexts =
+                load(
+                        config.acmeCertificates(),
+                        binds,
+                        allOutgoing,
+                        config.global().tls().search(),
+                        config.global().tls().tuning());
+        readOcspSources(config).forEach(contexts::addSource);
+        return contexts;
+    }
+
+    private static List<OcspSource> readOcspSources(ProxyConfig config) throws TlsLoadException {
+        List<OcspSource> sources = new ArrayList<>();
+        if (config.nginx() != null) {
+            for (NginxSettings.Stapling each : config.nginx().stapling()) {
+                attempt(
+                        each,
+                        settings -> sources.add(OcspSource.of(settings)),
+                        each.position(),
+                        List.of(each.certificate()));
+            }
+        }
+        return sources;
+    }
+
+    private void addSource(OcspSource source) {
+        String file = source.settings().certificate();
+        source.obstacle(Check.present(files.certificates().get(file), file).certificates())
+                .ifPresent(
+                        reason ->
+                                LoggerFactory.getLogger(LoadedTlsContexts.class)
+                                        .warn("\"ssl_stapling\" ignored, {} \"{}\"", reason, file));
+        ocspSources.add(source);
+    }
+
+    /** Returns the sources for {@link OcspUpdates}. */
+    List<OcspSource> ocspSources() {
+        return ocspSources;
     }
 
     /**
@@ -123,6 +158,7 @@ public final class LoadedTlsContexts implements TlsContexts {
                             binds,
                             allOutgoing,
                             config.global().tls().search());
+            var _ = readOcspSources(config);
         } catch (TlsLoadException _) {
             // The proxy will fail at the same point and report the error.
         }

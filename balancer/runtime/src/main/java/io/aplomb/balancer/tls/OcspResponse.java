@@ -57,6 +57,10 @@ record OcspResponse(Bytes der, CertificateID id, Instant nextUpdate) {
         return new OcspResponse(Bytes.of(der), single.getCertID(), next);
     }
 
+    BasicOCSPResp basic() throws GeneralSecurityException {
+        return basic(der.toArray());
+    }
+
     private static BasicOCSPResp basic(byte[] der) throws GeneralSecurityException {
         try {
             OCSPResp response = new OCSPResp(der);
@@ -80,7 +84,7 @@ record OcspResponse(Bytes der, CertificateID id, Instant nextUpdate) {
 
     /** Returns the output of {@code openssl ocsp -text}, without the responder's certificates. */
     String text() throws GeneralSecurityException {
-        BasicOCSPResp basic = basic(der.toArray());
+        BasicOCSPResp basic = basic();
         SingleResp single = basic.getResponses()[0];
         String status =
                 single.getCertStatus() instanceof RevokedStatus revoked

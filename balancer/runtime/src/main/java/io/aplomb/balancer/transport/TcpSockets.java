@@ -96,6 +96,13 @@ public final class TcpSockets {
         return ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> sendFin(channel));
     }
 
+    /** Sets or clears TCP_CORK. Clearing it sends the data that it has held back. */
+    public static void cork(Channel channel, boolean on) {
+        if (channel instanceof EpollSocketChannel socket && socket.isOpen()) {
+            socket.config().setTcpCork(on);
+        }
+    }
+
     /** Sends the FIN explicitly, because close drops corked data if there is unread input. */
     private static void sendFin(EpollSocketChannel channel) {
         try {

@@ -215,7 +215,6 @@ class NginxServicesTest {
         }
     }
 
-    /** However fast requests arrive, 20 ms allow a hundred. */
     @Test
     void requestWithoutHost_goesToTheNamelessServer_unlessItsTargetNamesOne() throws Exception {
         try (var _ =

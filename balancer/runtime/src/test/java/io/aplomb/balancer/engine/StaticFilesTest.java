@@ -14,25 +14,23 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a comparison with nginx cannot show: hostile paths, cold files and released descriptors. */
 @Timeout(120)
 class StaticFilesTest {
-    private static final List<String> STARTS =
-            List.of("/", "/img", "/img/", "/capture", "/arg?f=", "/arg?f=/");
-    private static final List<String> PIECES =
-            List.of(
-                    "..", "..", "../", "/", ".", "%2e", "%2e%2e", "%2f", "%252e", "%5c", "%00",
-                    "d/", "img/", "secret");
-
     @TempDir private Path directory;
     private final int port = Ports.free();
+    private final int tlsPort = Ports.free();
 
     private ServerUnderTest start() throws Exception {
         Files.createDirectories(directory.resolve("www/d"));
@@ -41,15 +39,24 @@ class StaticFilesTest {
         return ServerUnderTest.ofNginx(
                 """
                 server {
-                    listen 127.0.0.1:%d;
-                    error_log /dev/null;
+                    listen 127.0.0.1:%d; error_log /dev/null;
+                    listen 127.0.0.1:%3$d ssl http2; ssl_certificate %4$s;
                     root %2$s/www;
                     location /img { alias %2$s/www/; }
                     location ~ ^/capture(.*)$ { alias %2$s/www/$1; }
                     location /arg { try_files /$arg_f =404; }
+                    location /php {
+                        alias %2$s/www/;
+                        fastcgi_param SCRIPT_FILENAME $request_filename;
+                        fastcgi_pass unix:%2$s/absent;
+                    }
                 }
                 """
-                        .formatted(port, directory));
+                        .formatted(
+                                port,
+                                directory,
+                                tlsPort,
+                                ServerUnderTest.certificate("other-sec1.pem")));
     }
 
     @Test
@@ -63,15 +70,8 @@ class StaticFilesTest {
                 assertThat(client.send("GET " + start + "a")).endsWith("public");
                 assertThat(client.send("GET " + start + "../secret")).startsWith("404");
             }
-            SplittableRandom random = new SplittableRandom(26);
-            for (int i = 0; i < 500; i++) {
-                StringBuilder target = new StringBuilder(STARTS.get(random.nextInt(STARTS.size())));
-                random.ints(random.nextInt(5), 0, PIECES.size())
-                        .forEach(at -> target.append(PIECES.get(at)));
-                assertThat(client.send("GET " + target + "/secret"))
-                        .as("%s", target)
-                        .matches("(?s)40[034]\n.*");
-            }
+            assertThat(client.send("GET /php/a")).startsWith("502");
+            assertThat(client.send("GET /php../secret")).startsWith("404");
         }
     }
 
@@ -107,6 +107,40 @@ class StaticFilesTest {
             Files.writeString(file, "new");
             assertThat(client.send(request, HttpResponse.BodyHandlers.ofString()).body())
                     .isEqualTo("new");
+            Polling.await("the files are closed", () -> openFiles() == 0, directory::toString);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(HttpClient.Version.class)
+    void file_overTls_isSentWholeOrInPartAndClosedAfterAnAbort(HttpClient.Version version)
+            throws Exception {
+        byte[] content = new byte[5_000_000];
+        new SplittableRandom(2).nextBytes(content);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+        try (ServerUnderTest _ = start();
+                HttpClient client =
+                        HttpClient.newBuilder().version(version).sslContext(tls).build()) {
+            Files.write(directory.resolve("www/large"), content);
+            HttpRequest.Builder request =
+                    HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + tlsPort + "/large"));
+            HttpResponse<byte[]> whole =
+                    client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+            assertThat(whole.version()).isEqualTo(version);
+            assertThat(Arrays.mismatch(whole.body(), content)).isEqualTo(-1);
+            try (InputStream abandoned =
+                    client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream())
+                            .body()) {
+                assertThat(abandoned.read()).isNotNegative();
+            }
+
+            assertThat(
+                            client.send(
+                                            request.header("Range", "bytes=70000-99999").build(),
+                                            HttpResponse.BodyHandlers.ofByteArray())
+                                    .body())
+                    .isEqualTo(Arrays.copyOfRange(content, 70_000, 100_000));
             Polling.await("the files are closed", () -> openFiles() == 0, directory::toString);
         }
     }

@@ -48,6 +48,26 @@ public final class ClientRequest {
     public boolean ignoreBusy;
 
     /**
+     * Set by the policy: the time after which the request stops waiting, and fetches for itself.
+     */
+    public long maxWaitMs = 30_000;
+
+    /**
+     * Set by the policy: the time after which a fetch lets one waiting request fetch too, or 0 for
+     * no limit.
+     */
+    public long maxBusyMs;
+
+    /**
+     * Set by the policy: whether the request that would start a background fetch waits for it
+     * instead.
+     */
+    public boolean awaitsRefresh;
+
+    /** Whether this request starts a background fetch, from {@code hit} on. */
+    public boolean refreshes;
+
+    /**
      * Set by the policy: the size of the parts in which the response is fetched and stored, or 0.
      */
     public int sliceBytes;

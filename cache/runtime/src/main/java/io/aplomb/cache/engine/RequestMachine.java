@@ -34,8 +34,6 @@ import org.jspecify.annotations.Nullable;
  * pauses while it waits for a fetch, its own or another request's. Confined to one event loop.
  */
 public final class RequestMachine implements Subrequests {
-    /** After this time a request stops waiting for another's fetch, and fetches for itself. */
-    private static final long MAX_WAIT_MS = 30_000;
 
     /** A request waits again only if the fetch produced another variant. */
     private static final int MAX_WAITS = 3;
@@ -60,6 +58,9 @@ public final class RequestMachine implements Subrequests {
     private @Nullable Slice slice;
 
     private int waits;
+
+    /** The part of the wait that has passed in earlier intervals of {@code maxBusyMs}. */
+    private long waitedMs;
 
     /** Whether the fetch that this request waited for failed or took too long. */
     private boolean serverFailed;
@@ -197,6 +198,7 @@ public final class RequestMachine implements Subrequests {
         request.hitForPass = false;
         serverFailed = false;
         waits = 0;
+        waitedMs = 0;
         if (++request.restarts > cache.policy().maxRestarts()) {
             synth(UNAVAILABLE);
         } else {
@@ -225,6 +227,9 @@ public final class RequestMachine implements Subrequests {
                         ? new Lookup.Miss(cache.store().register(storedKey(), false), null, false)
                         : cache.store().lookUp(query(), waiter);
         switch (result) {
+            case Lookup.Hit(OpenObject found, boolean _, Fill refresh)
+                    when refresh != null && request.awaitsRefresh ->
+                    miss(new Lookup.Miss(refresh, found, false));
             case Lookup.Hit found ->
                     hit(
                             found.found(),
@@ -244,6 +249,7 @@ public final class RequestMachine implements Subrequests {
         request.object = found.object();
         request.status = status;
         request.esi = found.object().isEsi();
+        request.refreshes = refresh != null;
         ClientAction action = steps.hit();
         if (refresh != null && action == Step.DELIVER) {
             cache.store().count(Statistic.BACKGROUND_FETCHES);
@@ -271,6 +277,9 @@ public final class RequestMachine implements Subrequests {
         }
         ClientAction action = steps.miss();
         if (action == Step.FETCH) {
+            if (request.maxBusyMs > 0) {
+                miss.fill().limitWaiting(request.nowMs() + request.maxBusyMs);
+            }
             await(newFetch(BackendFetch.Kind.MISS, miss.fill(), stale));
         } else {
             miss.fill().cancel();
@@ -543,13 +552,22 @@ public final class RequestMachine implements Subrequests {
             wait = this;
             request.waited = true;
             withdraw = waiting.cancel();
+            long leftMs = request.maxWaitMs - waitedMs;
             cancelTimer =
-                    client.schedule(
-                            MAX_WAIT_MS,
-                            () -> {
-                                cache.store().count(Statistic.WAIT_TIMEOUTS);
-                                wake(null, true);
-                            });
+                    request.maxBusyMs > 0 && request.maxBusyMs < leftMs
+                            ? client.schedule(request.maxBusyMs, this::lookUpAgain)
+                            : client.schedule(
+                                    leftMs,
+                                    () -> {
+                                        cache.store().count(Statistic.WAIT_TIMEOUTS);
+                                        wake(null, true);
+                                    });
+        }
+
+        private void lookUpAgain() {
+            waitedMs += request.maxBusyMs;
+            end();
+            lookUp();
         }
 
         void end() {

@@ -59,6 +59,10 @@ final class NginxPolicy implements Policy.Client {
         HttpHead head = request.head;
         request.alwaysMiss = request.context.variables().get(BYPASS) != null;
         request.sliceBytes = settings.sliceBytes();
+        request.ignoreBusy = settings.lock().timeoutMs() == 0;
+        request.maxWaitMs = settings.lock().timeoutMs();
+        request.maxBusyMs = settings.lock().ageMs();
+        request.awaitsRefresh = !settings.updatesInBackground();
         boolean cacheable =
                 (head.methodToken() == HttpMethod.GET || head.methodToken() == HttpMethod.HEAD)
                         && !head.isUpgrade()
@@ -75,7 +79,7 @@ final class NginxPolicy implements Policy.Client {
 
     @Override
     public ClientAction hit() {
-        updating = request.status == CacheStatus.STALE;
+        updating = request.status == CacheStatus.STALE && !request.refreshes;
         return ClientAction.Step.DELIVER;
     }
 

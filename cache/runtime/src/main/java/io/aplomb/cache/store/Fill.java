@@ -51,6 +51,9 @@ public final class Fill {
     /** Whether lookups may use {@link #object} before it is complete. */
     boolean streaming;
 
+    /** The time since the epoch from which no further request waits for the head. */
+    volatile long waitingEndsMs = Long.MAX_VALUE;
+
     private final Store store;
     private volatile String url = "";
     private final Set<String> purgedTags = new HashSet<>();
@@ -71,6 +74,13 @@ public final class Fill {
 
     CachedObject.Name name() {
         return new CachedObject.Name(key, url);
+    }
+
+    /**
+     * Makes the requests that look up from this time on, since the epoch, not wait for the head.
+     */
+    public void limitWaiting(long endMs) {
+        waitingEndsMs = endMs;
     }
 
     /** Returns whether other requests may be waiting for this fetch. */

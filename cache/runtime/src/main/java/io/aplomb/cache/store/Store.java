@@ -248,7 +248,9 @@ public final class Store implements Invalidator, AutoCloseable {
                 return new Lookup.Hit(arriving, false, null);
             } else if (arriving != null) {
                 arriving.close();
-            } else if (pending == null && mayProduce(fill, query)) {
+            } else if (pending == null
+                    && query.nowMs() < fill.waitingEndsMs
+                    && mayProduce(fill, query)) {
                 pending = fill;
             }
         }

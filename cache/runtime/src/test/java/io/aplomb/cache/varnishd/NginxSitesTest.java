@@ -32,7 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 class NginxSitesTest {
     /** The applications that need a feature which Aplomb lacks, with the directive it refuses. */
     private static final Map<String, String> REFUSED =
-            Map.of("django-uwsgi.conf", "uwsgi_pass", "jitsi.conf", "ssi");
+            Map.of(
+                    "django-uwsgi.conf",
+                    "uwsgi_pass",
+                    "jitsi.conf",
+                    "ssi",
+                    "peertube.conf",
+                    "limit_rate");
 
     /** The settings of Debian's nginx.conf. */
     private static final String HTTP =

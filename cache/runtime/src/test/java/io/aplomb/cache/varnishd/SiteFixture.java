@@ -108,6 +108,7 @@ final class SiteFixture implements AutoCloseable {
         try (exchange) {
             Map<String, List<String>> fields = new TreeMap<>(exchange.getRequestHeaders());
             fields.remove("Connection");
+            fields.remove("Proxy-connection");
             String seen =
                     "%s got %s %s %s and %d bytes\n"
                             .formatted(

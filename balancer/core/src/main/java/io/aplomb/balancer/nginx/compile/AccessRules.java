@@ -52,22 +52,30 @@ final class AccessRules {
      * Writes the address and password checks. Both must pass, or either with {@code satisfy any}.
      */
     void write(Level level, RuleCondition guard, Interpolator text) throws InvalidLineException {
-        Directive except =
-                level.own().stream()
-                        .filter(each -> each.is("limit_except"))
-                        .findFirst()
-                        .orElse(null);
+        Directive except = exception(level).orElse(null);
         if (except == null) {
             check(level, guard, text);
             return;
         }
+        check(level, guard.and(methods(except)), text);
+        check(level.inside(except), guard.andNot(methods(except)), text);
+    }
+
+    /** Returns a location's {@code limit_except} block. */
+    static Optional<Directive> exception(Level level) {
+        return level.own().stream().filter(each -> each.is("limit_except")).findFirst();
+    }
+
+    /**
+     * Returns the ACL tokens for the methods to which a {@code limit_except} block does not apply.
+     */
+    static String[] methods(Directive except) {
         List<String> methods = new ArrayList<>(List.of("method"));
         except.arguments().forEach(token -> methods.add(token.text().toUpperCase(Locale.ROOT)));
         if (methods.contains("GET")) {
             methods.add("HEAD");
         }
-        check(level, guard.and(methods.toArray(String[]::new)), text);
-        check(level.inside(except), guard.andNot(methods.toArray(String[]::new)), text);
+        return methods.toArray(String[]::new);
     }
 
     private void check(Level level, RuleCondition guard, Interpolator text)

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.nginx.compile;
 
+import io.aplomb.balancer.model.NginxSettings;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
@@ -77,6 +78,31 @@ final class Binding {
                     listen.at(), "no certificate for this address", "write: ssl_certificate FILE;");
         }
         return files;
+    }
+
+    /** Returns the server's certificates for which {@code ssl_stapling} is on. */
+    List<NginxSettings.Stapling> stapling(VirtualServer server) {
+        Level level = server.level();
+        if (!level.isOn("ssl_stapling", false)) {
+            return List.of();
+        }
+        return level.all("ssl_certificate").stream()
+                .map(
+                        line ->
+                                new NginxSettings.Stapling(
+                                        absolute(line.at(0)),
+                                        level.value("ssl_stapling_file")
+                                                .map(this::absolute)
+                                                .orElse(null),
+                                        level.value("ssl_stapling_responder")
+                                                .map(ConfigToken::text)
+                                                .orElse(null),
+                                        level.value("ssl_trusted_certificate")
+                                                .map(this::absolute)
+                                                .orElse(null),
+                                        level.isOn("ssl_stapling_verify", false),
+                                        line.name().position()))
+                .toList();
     }
 
     private String absolute(ConfigToken path) {

@@ -32,7 +32,8 @@ final class CacheZones {
     private static final long MIN_BYTES = 1 << 20;
     private static final long MAX_BYTES = 1000L << 30;
     private static final long DEFAULT_INACTIVE_MS = 600_000;
-    private static final String DEFAULT_KEY = "$scheme$proxy_host$request_uri";
+    private static final long DEFAULT_LOCK_MS = 5_000;
+    private static final String SET_KEY = "set-var-fmt(" + NginxCache.KEY + ")";
     private static final List<String> STALE_CASES =
             List.of(
                     "error",
@@ -113,14 +114,20 @@ final class CacheZones {
         }
     }
 
+    private static @Nullable ConfigToken zoneName(Level level) {
+        return level.value("proxy_cache")
+                .filter(name -> !name.is("off") && level.isOn("proxy_buffering", true))
+                .orElse(null);
+    }
+
     /**
-     * Writes the rules of a location that has a {@code proxy_pass}. They must precede its response
-     * rules.
+     * Writes the rules of a location with a {@code proxy_pass} that read the request before its
+     * target changes.
      */
-    void write(Level level, SectionDraft rules, RuleCondition guard, Interpolator text)
+    void prepare(Level level, SectionDraft rules, RuleCondition guard, Interpolator text)
             throws InvalidLineException {
-        ConfigToken at = level.value("proxy_cache").orElse(null);
-        if (at == null || at.is("off") || !level.isOn("proxy_buffering", true)) {
+        ConfigToken at = zoneName(level);
+        if (at == null) {
             return;
         }
         Zone zone = zones.get(at.text());
@@ -138,12 +145,9 @@ final class CacheZones {
                 "http-request",
                 "set-var(" + NginxCache.LOCATION + ")",
                 "int(" + zone.locations().indexOf(settings) + ")");
-        rules.add(
-                guard,
-                at,
-                "http-request",
-                "set-var-fmt(" + NginxCache.KEY + ")",
-                key == null ? text.format(at, DEFAULT_KEY) : text.format(key));
+        if (key != null) {
+            rules.add(guard, at, "http-request", SET_KEY, text.format(key));
+        }
         rules.add(
                 guard,
                 at,
@@ -157,6 +161,29 @@ final class CacheZones {
                     "http-request",
                     "set-var(" + NginxCache.BYPASS + ")",
                     "bool(1)");
+        }
+    }
+
+    /**
+     * Writes the lookup, which must follow the change of the target and precede the location's
+     * response rules.
+     */
+    void use(Level level, SectionDraft rules, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
+        ConfigToken at = zoneName(level);
+        if (at == null) {
+            return;
+        }
+        if (level.value("proxy_cache_key").isEmpty()) {
+            // The target that the server gets. With $request_uri, an error page or a subrequest
+            // would
+            // find the object of the URL for which access is being decided.
+            rules.add(
+                    guard,
+                    at,
+                    "http-request",
+                    SET_KEY,
+                    text.format(at, "$scheme$proxy_host") + "%[pathq]");
         }
         rules.add(guard, at, "http-request", "cache-use", at.text());
         RuleCondition storable = guard;
@@ -215,7 +242,17 @@ final class CacheZones {
                         .map(token -> token.text().toLowerCase(Locale.ROOT))
                         .collect(Collectors.toSet()),
                 level.isOn("proxy_cache_revalidate", false),
-                (int) Math.min(level.bytes("slice", 0, findings), Integer.MAX_VALUE));
+                (int) Math.min(level.bytes("slice", 0, findings), Integer.MAX_VALUE),
+                lock(level),
+                level.isOn("proxy_cache_background_update", false));
+    }
+
+    private NginxCache.Lock lock(Level level) throws InvalidLineException {
+        return new NginxCache.Lock(
+                level.isOn("proxy_cache_lock", false)
+                        ? level.timeMs("proxy_cache_lock_timeout", DEFAULT_LOCK_MS, findings)
+                        : 0,
+                level.timeMs("proxy_cache_lock_age", DEFAULT_LOCK_MS, findings));
     }
 
     private static List<ConfigToken> arguments(Level level, String name) {

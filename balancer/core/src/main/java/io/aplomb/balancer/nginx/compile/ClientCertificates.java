@@ -56,6 +56,9 @@ final class ClientCertificates {
                 tokens.addAll(List.of("ca-file", path.apply(authorities)));
             }
             server.level()
+                    .value("ssl_trusted_certificate")
+                    .ifPresent(file -> tokens.addAll(List.of("ca-verify-file", path.apply(file))));
+            server.level()
                     .value("ssl_crl")
                     .ifPresent(file -> tokens.addAll(List.of("crl-file", path.apply(file))));
             tokens.addAll(List.of("verify-depth", String.valueOf(depth(server, findings))));
@@ -64,8 +67,8 @@ final class ClientCertificates {
                         authorities == null ? mode : authorities,
                         "another server at this address has different client verification settings",
                         "give each its own address, or both the same ssl_client_certificate,"
-                                + " ssl_crl and ssl_verify_depth; optional_no_ca must apply to all or"
-                                + " none");
+                                + " ssl_trusted_certificate, ssl_crl and ssl_verify_depth;"
+                                + " optional_no_ca must apply to all or none");
             }
             agreed = tokens;
         }

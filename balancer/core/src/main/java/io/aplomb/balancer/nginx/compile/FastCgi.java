@@ -2,6 +2,7 @@ package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
+import io.aplomb.balancer.model.DocumentRoot;
 import io.aplomb.balancer.model.SiteAction;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
@@ -20,11 +21,7 @@ final class FastCgi {
 
     private FastCgi() {}
 
-    static boolean isIn(Directive location) {
-        return location.inside().stream().anyMatch(each -> each.is(PASS));
-    }
-
-    /** Returns whether the level was produced by {@link #asProxy}. */
+    /** Returns whether the block itself has the directive. */
     static boolean isUsed(Level level) {
         return level.own().stream().anyMatch(each -> each.is(PASS));
     }
@@ -98,7 +95,10 @@ final class FastCgi {
                                 new SiteAction.Parameter(
                                         line.text(0),
                                         formats.data(each.getValue()),
-                                        line.text(2).equals("if_not_empty")));
+                                        line.text(2).equals("if_not_empty"),
+                                        line.at(0).is("SCRIPT_FILENAME")
+                                                ? DocumentRoot.parentSegments(each.getValue())
+                                                : Integer.MAX_VALUE));
                     }
                     return new SiteAction.SetParameters(
                             all, level.isOn("fastcgi_pass_request_headers", true));

@@ -32,14 +32,14 @@ record FileResponses(SectionDraft rules, DocumentRoots roots, NginxDiagnostics f
         FileSettings.Validation validation =
                 new FileSettings.Validation(
                         level.isOn("etag", true),
-                        choice(level, "if_modified_since", FileSettings.Comparison.EXACT));
+                        level.choice("if_modified_since", FileSettings.Comparison.EXACT, findings));
         ConfigToken limit = level.value("max_ranges").orElse(null);
         int maxRanges =
                 limit == null
                         ? Integer.MAX_VALUE
                         : Quantities.number(limit, limit.text(), 0, 1_000_000, findings);
         FileSettings.Precompressed precompressed =
-                choice(level, "gzip_static", FileSettings.Precompressed.OFF);
+                level.choice("gzip_static", FileSettings.Precompressed.OFF, findings);
         rules.add(
                 guard,
                 location.at(),
@@ -68,22 +68,6 @@ record FileResponses(SectionDraft rules, DocumentRoots roots, NginxDiagnostics f
                         level.isOn("autoindex_exact_size", true),
                         level.isOn("autoindex_localtime", false))
                 : null;
-    }
-
-    private <E extends Enum<E>> E choice(Level level, String name, E standard)
-            throws InvalidLineException {
-        ConfigToken token = level.value(name).orElse(null);
-        if (token == null) {
-            return standard;
-        }
-        List<String> known = new ArrayList<>();
-        for (E each : standard.getDeclaringClass().getEnumConstants()) {
-            known.add(each.name().toLowerCase(Locale.ROOT));
-            if (token.text().equalsIgnoreCase(each.name())) {
-                return each;
-            }
-        }
-        throw findings.unknown(token, "value", token.text(), known);
     }
 
     /** Returns a block's {@code types} and {@code default_type}. */

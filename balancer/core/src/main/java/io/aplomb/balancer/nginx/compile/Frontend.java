@@ -23,10 +23,16 @@ final class Frontend {
 
     private static final String SERVER = "var(txn.server)";
     private static final String HOST = "var(txn.host)";
+    private static final String EXCEPTED = "var(txn.excepted)";
 
     /** The variables of the location rules that keep their values after an internal redirect. */
     private static final Set<String> KEPT_VARIABLES =
-            Set.of(SiteAction.URI, SiteAction.INTERNAL, NginxSettings.SCOPE, NginxSettings.ERROR);
+            Set.of(
+                    SiteAction.URI,
+                    SiteAction.INTERNAL,
+                    NginxSettings.SCOPE,
+                    NginxSettings.ERROR,
+                    RequestPreprocessing.REAL_ADDRESS);
 
     private final ConfigToken at;
     private final List<VirtualServer> servers;
@@ -281,14 +287,31 @@ final class Frontend {
                 server.hasSubrequests()
                         ? guard.andNot("var(" + SiteAction.SUBREQUEST + ")", "-m", "found")
                         : guard;
+        new RequestPreprocessing(rules, List.of(), findings).write(server, location, main);
         limits.write(
                 level,
                 level.one("limit_conn").isPresent() ? uncounted(location, main) : main,
                 text,
                 rules,
                 responses);
+        Directive except = AccessRules.exception(level).orElse(null);
+        if (except != null) {
+            scopes.enterBranch(level, except, guard.andNot(AccessRules.methods(except)), rules);
+        }
         access.write(level, main, text);
-        content(location, guard, text);
+        if (except != null && except.inside().stream().anyMatch(Location::isPass)) {
+            // The method is tested once, because proxy_method changes it.
+            rules.add(
+                    guard.andNot(AccessRules.methods(except)),
+                    except.name(),
+                    "http-request",
+                    "set-" + EXCEPTED,
+                    "int(1)");
+            respond(location.within(except), guard.and(EXCEPTED, "-m", "found"), text);
+            content(location, guard.andNot(EXCEPTED, "-m", "found"), text);
+        } else {
+            content(location, guard, text);
+        }
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.aplomb.balancer.nginx.compile;
 
-import io.aplomb.balancer.nginx.syntax.Directive;
 
 /**
  * Translator of {@code grpc_pass}, which is treated as a {@code proxy_pass} to HTTP/2 servers with
@@ -12,11 +11,7 @@ final class Grpc {
 
     private Grpc() {}
 
-    static boolean isIn(Directive location) {
-        return location.inside().stream().anyMatch(each -> each.is("grpc_pass"));
-    }
-
-    /** Returns whether the level was produced by {@link #asProxy}. */
+    /** Returns whether the block itself has the directive. */
     static boolean isUsed(Level level) {
         return level.own().stream().anyMatch(each -> each.is("grpc_pass"));
     }

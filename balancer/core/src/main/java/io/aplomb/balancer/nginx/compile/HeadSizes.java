@@ -36,7 +36,11 @@ final class HeadSizes {
         for (Directive each : directives) {
             long bytes =
                     switch (each.name().text()) {
-                        case "proxy_buffer_size" -> Quantities.bytes(each.at(0), findings);
+                        case "proxy_buffer_size",
+                                "fastcgi_buffer_size",
+                                "grpc_buffer_size",
+                                "client_header_buffer_size" ->
+                                Quantities.bytes(each.at(0), findings);
                         case "large_client_header_buffers" ->
                                 Quantities.number(
                                                 each.at(0),

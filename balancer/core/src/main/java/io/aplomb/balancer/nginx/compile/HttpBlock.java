@@ -70,6 +70,9 @@ final class HttpBlock {
             for (Listen listen : shared.binds()) {
                 findings.each(() -> binds.add(binding.tokens(listen, shared.defaultFirst())));
             }
+            if (shared.binds().stream().anyMatch(Listen::tls)) {
+                shared.servers().forEach(server -> scopes.staples(binding.stapling(server)));
+            }
             sections.add(frontend.build(binds));
         }
         sections.addAll(backends.sections());

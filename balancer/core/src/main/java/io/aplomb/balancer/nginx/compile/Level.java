@@ -5,6 +5,7 @@ import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -43,6 +44,23 @@ record Level(@Nullable Level outer, List<Directive> own) {
 
     boolean isOn(String name, boolean defaultValue) {
         return value(name).map(token -> token.text().equalsIgnoreCase("on")).orElse(defaultValue);
+    }
+
+    /** Returns the constant that a directive names in any case. */
+    <E extends Enum<E>> E choice(String name, E standard, NginxDiagnostics findings)
+            throws InvalidLineException {
+        ConfigToken token = value(name).orElse(null);
+        if (token == null) {
+            return standard;
+        }
+        List<String> known = new ArrayList<>();
+        for (E each : standard.getDeclaringClass().getEnumConstants()) {
+            known.add(each.name().toLowerCase(Locale.ROOT));
+            if (token.text().equalsIgnoreCase(each.name())) {
+                return each;
+            }
+        }
+        throw findings.unknown(token, "value", token.text(), known);
     }
 
     long timeMs(String name, long defaultMs, NginxDiagnostics findings)

@@ -75,17 +75,7 @@ final class LocalResponses {
 
     /** Writes a response with the built-in page for the status. */
     void page(RuleCondition guard, ConfigToken at, int status) {
-        rules.add(
-                guard,
-                at,
-                "http-request",
-                "return",
-                "status",
-                "" + status,
-                "content-type",
-                "text/html",
-                "string",
-                BuiltInPages.of(status));
+        rules.add(guard, at, _ -> new SiteAction.Page(status));
     }
 
     /** Writes a redirect. The runtime turns a path into an absolute URL. */

@@ -6,16 +6,27 @@ import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * A {@code location} block.
  *
  * @param number a one-based number, unique in the configuration
+ * @param declared its directives as they are written
+ * @param level the same, with those of {@code fastcgi_pass} or {@code grpc_pass} renamed
  * @param nested the locations nested in it
  */
 record Location(
-        int number, Kind kind, String pattern, ConfigToken at, Level level, List<Location> nested) {
+        int number,
+        Kind kind,
+        String pattern,
+        ConfigToken at,
+        Level declared,
+        Level level,
+        List<Location> nested) {
+
+    private static final Set<String> PASSES = Set.of("proxy_pass", "grpc_pass", "fastcgi_pass");
 
     /** Longer modifiers come first. */
     private static final List<String> MODIFIERS = List.of("^~", "~*", "~", "=");
@@ -44,18 +55,38 @@ record Location(
         nested = List.copyOf(nested);
     }
 
+    private Location(
+            int number,
+            Kind kind,
+            String pattern,
+            ConfigToken at,
+            Level declared,
+            List<Location> nested) {
+        this(
+                number,
+                kind,
+                pattern,
+                at,
+                declared,
+                Grpc.isUsed(declared)
+                        ? Grpc.asProxy(declared)
+                        : FastCgi.isUsed(declared) ? FastCgi.asProxy(declared) : declared,
+                nested);
+    }
+
+    /** Returns whether a directive sends requests to servers. */
+    static boolean isPass(Directive directive) {
+        return PASSES.contains(directive.name().text());
+    }
+
     /** Parses a location. The space between the modifier and the pattern is optional. */
     static Location read(
             Directive block,
             int number,
-            Level declared,
+            Level level,
             List<Location> nested,
             NginxDiagnostics findings)
             throws InvalidLineException {
-        Level level =
-                Grpc.isIn(block)
-                        ? Grpc.asProxy(declared)
-                        : FastCgi.isIn(block) ? FastCgi.asProxy(declared) : declared;
         ConfigToken first = block.at(0);
         if (block.arguments().size() == 2) {
             ConfigToken pattern = block.at(1);
@@ -77,7 +108,10 @@ record Location(
 
     /** Returns the location for the requests that match none of a server's own. */
     static Location ofServer(ConfigToken at, int number, Level server) {
-        List<Directive> own = server.own().stream().filter(each -> each.is("try_files")).toList();
+        List<Directive> own =
+                server.own().stream()
+                        .filter(each -> each.is("try_files") || each.is("stub_status"))
+                        .toList();
         return new Location(number, Kind.PREFIX, "/", at, new Level(server, own), List.of());
     }
 
@@ -90,18 +124,16 @@ record Location(
         return Stream.concat(Stream.of(this), nested.stream().flatMap(Location::withNested));
     }
 
-    /** Returns this location with the directives of one of its {@code if} blocks applied. */
+    /**
+     * Returns this location with the directives of an {@code if} or {@code limit_except} block
+     * applied.
+     */
     Location within(Directive branch) {
         List<Directive> own = new ArrayList<>(branch.inside());
-        level.own().stream()
-                .filter(
-                        each ->
-                                each.is("proxy_pass")
-                                        || each.is("grpc_pass")
-                                        || each.is("fastcgi_pass"))
-                .filter(_ -> branch.inside().stream().noneMatch(it -> it.is("proxy_pass")))
-                .forEach(own::add);
-        return new Location(number, kind, pattern, at, new Level(level, own), List.of());
+        if (own.stream().noneMatch(Location::isPass)) {
+            declared.own().stream().filter(Location::isPass).forEach(own::add);
+        }
+        return new Location(number, kind, pattern, at, new Level(declared, own), List.of());
     }
 
     private static Kind kind(ConfigToken modifier, NginxDiagnostics findings)

@@ -11,6 +11,13 @@ final class ProcessDirectives {
     /** nginx's limit, as {@code tune.http.maxhdr} counts it: with the request line. */
     private static final int MAX_HEAD_LINES = 1_001;
 
+    /** By nginx's manual, a megabyte of a shared cache holds about 4,000 sessions. */
+    private static final int SESSION_BYTES = 256;
+
+    private static final int BUILTIN_SESSIONS = 20_480;
+    private static final int MAX_RECORD_BYTES = 16 << 10;
+    private static final int DEFAULT_STREAMS = 128;
+
     private ProcessDirectives() {}
 
     /**
@@ -56,6 +63,70 @@ final class ProcessDirectives {
             global.add(first, "tune.comp.maxlevel", "" + level);
         }
         sessionLifetime(main, global, findings);
+        sessionCache(main, global, findings);
+        connections(main, global, findings);
+    }
+
+    private static void sessionCache(Level main, SectionDraft global, NginxDiagnostics findings)
+            throws InvalidLineException {
+        long sessions = 0;
+        for (Directive line : everywhere(main.own(), "ssl_session_cache").toList()) {
+            for (ConfigToken token : line.arguments()) {
+                sessions = Math.max(sessions, sessions(token, findings));
+            }
+        }
+        global.add(
+                main.own().getFirst().name(),
+                "tune.ssl.cachesize",
+                "" + Math.min(sessions, Integer.MAX_VALUE));
+    }
+
+    private static long sessions(ConfigToken cache, NginxDiagnostics findings)
+            throws InvalidLineException {
+        String size = cache.text().substring(cache.text().lastIndexOf(':') + 1);
+        if (cache.is("off") || cache.is("none")) {
+            return 0;
+        }
+        if (cache.text().matches("shared:[^:]+:[^:]+")) {
+            return Quantities.bytes(
+                            new ConfigToken(size, false, cache.position(), cache.width()), findings)
+                    / SESSION_BYTES;
+        }
+        if (cache.text().startsWith("builtin:")) {
+            return Quantities.number(cache, size, 0, Integer.MAX_VALUE, findings);
+        }
+        if (cache.is("builtin")) {
+            return BUILTIN_SESSIONS;
+        }
+        throw findings.refuse(
+                cache,
+                "invalid session cache",
+                "write off, none, builtin:COUNT or shared:NAME:SIZE");
+    }
+
+    /** Writes the size of TLS records and the number of HTTP/2 streams. */
+    private static void connections(Level main, SectionDraft global, NginxDiagnostics findings)
+            throws InvalidLineException {
+        ConfigToken first = main.own().getFirst().name();
+        long recordBytes = MAX_RECORD_BYTES;
+        for (Directive line : everywhere(main.own(), "ssl_buffer_size").toList()) {
+            recordBytes = Math.min(recordBytes, Quantities.bytes(line.at(0), findings));
+        }
+        if (recordBytes < MAX_RECORD_BYTES) {
+            global.add(first, "tune.ssl.hard-maxrecord", "" + recordBytes);
+        }
+        int streams = 0;
+        for (Directive line : everywhere(main.own(), "http2_max_concurrent_streams").toList()) {
+            streams =
+                    Math.max(
+                            streams,
+                            Quantities.number(
+                                    line.at(0), line.text(0), 1, Integer.MAX_VALUE, findings));
+        }
+        global.add(
+                first,
+                "tune.h2.fe.max-concurrent-streams",
+                "" + (streams == 0 ? DEFAULT_STREAMS : streams));
     }
 
     private static void sessionLifetime(Level main, SectionDraft global, NginxDiagnostics findings)

@@ -132,14 +132,12 @@ final class ProxyPass {
         String named = host.startsWith("unix:") ? "localhost" : host;
         Interpolator text = outer.with(Map.of("proxy_host", named, "proxy_port", port));
         headers(location.level(), at, guard, text);
-        cache(location.level(), guard, text);
-        ofServers(location.level(), at, guard);
         if (upstream.hashKey() != null) {
             String key = text.format(upstream.hashKey());
             rules.add(guard, at, "http-request", "set-var-fmt(txn.hash_key)", key);
         }
         // Do this last, because $args is the query that the client sent.
-        path(location, at, address.group(3), guard, text);
+        target(location, at, address.group(3), guard, text);
         return new Target(
                 upstream,
                 UpstreamSettings.ofLocation(location.level(), tls, findings),
@@ -147,11 +145,22 @@ final class ProxyPass {
                 text);
     }
 
-    private void cache(Level level, RuleCondition guard, Interpolator text)
+    /** Writes the change of the target, with the rules of the cache around it. */
+    private void target(
+            Location location,
+            ConfigToken at,
+            String configured,
+            RuleCondition guard,
+            Interpolator text)
             throws InvalidLineException {
         if (caches != null) {
-            caches.write(level, rules, guard, text);
+            caches.prepare(location.level(), rules, guard, text);
         }
+        path(location, at, configured, guard, text);
+        if (caches != null) {
+            caches.use(location.level(), rules, guard, text);
+        }
+        ofServers(location.level(), at, guard);
     }
 
     private static String cutLast(String text) {
@@ -177,9 +186,7 @@ final class ProxyPass {
         String name = outer.format(at, "${" + address.group(2) + "}");
         Interpolator text = outer.with(Map.of("proxy_host", name));
         headers(location.level(), at, guard, text);
-        path(location, at, address.group(3), guard, text);
-        cache(location.level(), guard, text);
-        ofServers(location.level(), at, guard);
+        target(location, at, address.group(3), guard, text);
         rules.add(guard, at, "use_backend", name + suffix);
         rewrites.write(location.level(), guard, text);
     }

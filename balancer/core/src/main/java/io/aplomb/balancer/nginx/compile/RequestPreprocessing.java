@@ -18,6 +18,11 @@ final class RequestPreprocessing {
     /** Maximum number of addresses examined, from the end of a header. */
     private static final int MAX_HOPS = 10;
 
+    /** The variable that is set once the client's address has been replaced. */
+    static final String REAL_ADDRESS = "txn.real_address";
+
+    private static final List<String> REAL_IP =
+            List.of("set_real_ip_from", "real_ip_header", "real_ip_recursive");
     private static final String PROXIED_PORT = "var(txn.proxy_protocol_port)";
 
     private final SectionDraft rules;
@@ -85,7 +90,49 @@ final class RequestPreprocessing {
                     "set-var-fmt(txn.host)",
                     Interpolator.literal(server.name()));
         }
-        String header = level.value("real_ip_header").map(ConfigToken::text).orElse("X-Real-IP");
+        replaceAddress(level, guard);
+        if (server.allLocations().stream().anyMatch(each -> hasOwnRealIp(server, each))) {
+            recordReplacement(level, guard, server.at());
+        }
+    }
+
+    /**
+     * Writes a location's own {@code real_ip} directives. As in nginx, they apply after its
+     * rewriting, unless the address has been replaced already.
+     */
+    void write(VirtualServer server, Location location, RuleCondition guard)
+            throws InvalidLineException {
+        if (hasOwnRealIp(server, location)) {
+            replaceAddress(
+                    location.level(), guard.andNot("var(" + REAL_ADDRESS + ")", "-m", "found"));
+            recordReplacement(location.level(), guard, location.at());
+        }
+    }
+
+    private static boolean hasOwnRealIp(VirtualServer server, Location location) {
+        return REAL_IP.stream()
+                .anyMatch(name -> !location.level().all(name).equals(server.level().all(name)));
+    }
+
+    private void recordReplacement(Level level, RuleCondition guard, ConfigToken at) {
+        String address =
+                header(level).equals("proxy_protocol") ? Variables.PROXIED : hop(header(level), 1);
+        for (String[] family : isTrusted(level.all("set_real_ip_from"), "fc_src")) {
+            rules.add(
+                    guard.and(address, "-m", "found").and(family),
+                    at,
+                    "http-request",
+                    "set-var(" + REAL_ADDRESS + ")",
+                    "int(1)");
+        }
+    }
+
+    private static String header(Level level) {
+        return level.value("real_ip_header").map(ConfigToken::text).orElse("X-Real-IP");
+    }
+
+    private void replaceAddress(Level level, RuleCondition guard) throws InvalidLineException {
+        String header = header(level);
         if (header.equals("proxy_protocol")) {
             trustProxyHeader(level, guard, rules, List.of("http-request"));
         } else {

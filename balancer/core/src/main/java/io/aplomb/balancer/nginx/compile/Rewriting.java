@@ -27,7 +27,7 @@ final class Rewriting {
     static final String OWN_PATH = "var(txn.own_path)";
 
     private static final Set<String> CONTENT_DIRECTIVES =
-            Set.of("add_header", "expires", "proxy_pass", "root");
+            Set.of("add_header", "expires", "proxy_pass", "fastcgi_pass", "grpc_pass", "root");
     private static final List<String> FLAGS = List.of("last", "break", "redirect", "permanent");
 
     private final SectionDraft rules;

@@ -5,6 +5,7 @@ import io.aplomb.balancer.expr.value.Regexes;
 import io.aplomb.balancer.model.NginxGzip;
 import io.aplomb.balancer.model.NginxLog;
 import io.aplomb.balancer.model.NginxScope;
+import io.aplomb.balancer.model.NginxSettings;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
@@ -31,8 +32,9 @@ record ScopeReader(Level level, UnaryOperator<String> absolute, NginxDiagnostics
     private static final Pattern INPUT =
             Pattern.compile(
                     "(?:access|error)_log|limit_req.*|gzip.*|charset.*|.*_in_redirect|absolute_redirect|keepalive_.*|send_timeout"
+                            + "|lingering_.*|reset_timedout_connection|server_tokens|msie_padding|client_header_buffer_size"
                             + "|client_body_.*|chunked_transfer_encoding|large_client_header_buffers|(?:proxy|fastcgi|grpc)_"
-                            + "(?:.*buffer.*|.*temp_.*|http_version|send_timeout|next_upstream_timeout|ignore_headers)");
+                            + "(?:.*buffer.*|.*temp_.*|http_version|send_timeout|next_upstream_timeout|ignore_headers|pass_header)");
 
     /** Unlike /tmp, this directory is rarely kept in memory. */
     private static final String TEMPORARY_DIRECTORY = "/var/tmp";
@@ -92,7 +94,34 @@ record ScopeReader(Level level, UnaryOperator<String> absolute, NginxDiagnostics
                 upstream(protocol(level)),
                 limits,
                 gzip(),
-                charset());
+                charset(),
+                signature());
+    }
+
+    private NginxScope.Signature signature() throws InvalidLineException {
+        boolean versioned = level.choice("server_tokens", Tokens.ON, findings) != Tokens.OFF;
+        return new NginxScope.Signature(
+                versioned ? "nginx/" + NginxSettings.VERSION : "nginx",
+                tokens(protocol(level) + "pass_header").contains("server"),
+                level.isOn("msie_padding", true));
+    }
+
+    /** The values of {@code server_tokens}. */
+    private enum Tokens {
+        OFF,
+        ON,
+        BUILD
+    }
+
+    private NginxScope.Closing closing() throws InvalidLineException {
+        Set<String> browsers = tokens("keepalive_disable");
+        return new NginxScope.Closing(
+                level.choice("lingering_close", NginxScope.Linger.ON, findings),
+                level.timeMs("lingering_time", 30_000, findings),
+                level.timeMs("lingering_timeout", 5_000, findings),
+                level.isOn("reset_timedout_connection", false),
+                browsers.isEmpty() || browsers.contains("msie6"),
+                browsers.contains("safari"));
     }
 
     static NginxScope.Redirects redirects(Level level) {
@@ -107,9 +136,12 @@ record ScopeReader(Level level, UnaryOperator<String> absolute, NginxDiagnostics
         Directive keepAlive = level.one("keepalive_timeout").orElse(null);
         ConfigToken requests = level.value("keepalive_requests").orElse(null);
         return new NginxScope.Client(
-                buffers == null
-                        ? 2 * PAGE_BYTES
-                        : memory(Quantities.bytes(buffers.at(1), findings)),
+                memory(
+                        Math.max(
+                                buffers == null
+                                        ? 2 * PAGE_BYTES
+                                        : Quantities.bytes(buffers.at(1), findings),
+                                level.bytes("client_header_buffer_size", 0, findings))),
                 level.timeMs("client_body_timeout", TIMEOUT_MS, findings),
                 level.timeMs("send_timeout", TIMEOUT_MS, findings),
                 level.timeMs("keepalive_timeout", 75_000, findings),
@@ -121,15 +153,13 @@ record ScopeReader(Level level, UnaryOperator<String> absolute, NginxDiagnostics
                         : Quantities.number(
                                 requests, requests.text(), 0, Integer.MAX_VALUE, findings),
                 level.timeMs("keepalive_time", 3_600_000, findings),
-                level.isOn("chunked_transfer_encoding", true));
+                level.isOn("chunked_transfer_encoding", true),
+                closing());
     }
 
     private NginxScope.Upstream upstream(String prefix) throws InvalidLineException {
         boolean buffers = !prefix.equals("grpc_");
-        ConfigToken version = level.value("proxy_http_version").orElse(null);
-        if (version != null && !version.is("1.0") && !version.is("1.1")) {
-            throw findings.unknown(version, "version", version.text(), List.of("1.0", "1.1"));
-        }
+
         return new NginxScope.Upstream(
                 new NginxScope.Buffering(
                         buffers && level.isOn(prefix + "request_buffering", true),
@@ -142,9 +172,17 @@ record ScopeReader(Level level, UnaryOperator<String> absolute, NginxDiagnostics
                         level.bytes(prefix + "max_temp_file_size", 1 << 30, findings),
                         directory(prefix + "temp_path")),
                 !tokens(prefix + "ignore_headers").contains("x-accel-buffering"),
-                version == null || version.is("1.0"),
+                isHttp10("proxy_http_version", true),
                 level.timeMs(prefix + "send_timeout", TIMEOUT_MS, findings),
                 level.timeMs(prefix + "next_upstream_timeout", 0, findings));
+    }
+
+    private boolean isHttp10(String name, boolean byDefault) throws InvalidLineException {
+        ConfigToken version = level.value(name).orElse(null);
+        if (version != null && !version.is("1.0") && !version.is("1.1")) {
+            throw findings.unknown(version, "version", version.text(), List.of("1.0", "1.1"));
+        }
+        return version == null ? byDefault : version.is("1.0");
     }
 
     private int responseMemory(String prefix) throws InvalidLineException {
@@ -195,7 +233,8 @@ record ScopeReader(Level level, UnaryOperator<String> absolute, NginxDiagnostics
                 level.bytes("gzip_min_length", 20, findings),
                 level.isOn("gzip_vary", false),
                 tokens("gzip_proxied"),
-                agents);
+                agents,
+                isHttp10("gzip_http_version", false));
     }
 
     private NginxScope.@Nullable Charset charset() throws InvalidLineException {

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Collector of the {@link NginxScope}s of a configuration, and writer of the rules that select
@@ -22,6 +23,7 @@ final class Scopes {
     private final List<NginxScope> all = new ArrayList<>();
     private final Map<String, Integer> defaults = new HashMap<>();
     private final Set<String> directories = new HashSet<>();
+    private final Map<String, NginxSettings.Stapling> stapling = new TreeMap<>();
 
     /**
      * Creates a collector.
@@ -38,12 +40,22 @@ final class Scopes {
         directories.add(targets.absolute(directory));
     }
 
+    /** Records certificates to staple. The first settings for a file apply. */
+    void staples(List<NginxSettings.Stapling> certificates) {
+        certificates.forEach(each -> stapling.putIfAbsent(each.certificate(), each));
+    }
+
     /** Returns the settings, given the directives outside all blocks. */
     NginxSettings settings(Level main) {
         List<NginxLog.Errors> errorLogs = new ArrayList<>();
         findings.each(() -> errorLogs.addAll(targets.errorLogs(main)));
         return new NginxSettings(
-                all, defaults, errorLogs, !main.isOn("master_process", true), directories);
+                all,
+                defaults,
+                errorLogs,
+                !main.isOn("master_process", true),
+                directories,
+                List.copyOf(stapling.values()));
     }
 
     /** Starts the scopes of a frontend. The previous frontend must be finished. */

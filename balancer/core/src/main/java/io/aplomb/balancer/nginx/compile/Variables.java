@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import io.aplomb.balancer.model.NginxCache;
 import io.aplomb.balancer.model.NginxLog;
+import io.aplomb.balancer.model.NginxSettings;
 import io.aplomb.balancer.model.SiteAction;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.ConfigToken;
@@ -69,8 +70,7 @@ final class Variables {
                     entry("query_string", "query"),
                     entry("is_args", "query,regsub(.+,?)"),
                     entry("hostname", "hostname"),
-                    // The version whose behaviour is implemented.
-                    entry("nginx_version", "str(1.22.1)"),
+                    entry("nginx_version", "str(" + NginxSettings.VERSION + ")"),
                     entry("pid", "pid"),
                     entry("realip_remote_port", "fc_src_port"),
                     entry("proxy_protocol_port", "var(txn.proxy_protocol_port)"),

@@ -23,6 +23,12 @@ public final class DirectiveCheck {
     private static final Set<String> SWITCHES =
             Set.of(
                     "absolute_redirect",
+                    "msie_padding",
+                    "proxy_cache_background_update",
+                    "proxy_cache_lock",
+                    "reset_timedout_connection",
+                    "ssl_stapling",
+                    "ssl_stapling_verify",
                     "autoindex",
                     "autoindex_exact_size",
                     "autoindex_localtime",
@@ -100,8 +106,7 @@ public final class DirectiveCheck {
 
     private Optional<DirectiveSpec> rule(Directive directive, Set<DirectiveContext> contexts) {
         String name = directive.name().text();
-        List<DirectiveSpec> named =
-                DirectiveTable.ROWS.stream().filter(rule -> rule.name().equals(name)).toList();
+        List<DirectiveSpec> named = DirectiveTable.named(name);
         Optional<DirectiveSpec> found =
                 named.stream()
                         .filter(rule -> rule.contexts().stream().anyMatch(contexts::contains))
@@ -136,6 +141,7 @@ public final class DirectiveCheck {
         return DirectiveTable.ROWS.stream()
                 .filter(rule -> rule.contexts().stream().anyMatch(contexts::contains))
                 .map(DirectiveSpec::name)
+                .filter(name -> !name.endsWith("*"))
                 .toList();
     }
 

@@ -17,6 +17,21 @@ final class DirectiveTable {
 
     private DirectiveTable() {}
 
+    /**
+     * Returns the rows with this name or, if there are none, those whose {@code prefix*} matches.
+     */
+    static List<DirectiveSpec> named(String name) {
+        List<DirectiveSpec> exact = ROWS.stream().filter(row -> row.name().equals(name)).toList();
+        return !exact.isEmpty()
+                ? exact
+                : ROWS.stream()
+                        .filter(
+                                row ->
+                                        row.name().endsWith("*")
+                                                && name.startsWith(row.name().replace("*", "")))
+                        .toList();
+    }
+
     private static List<DirectiveSpec> read() {
         try (InputStream in = DirectiveTable.class.getResourceAsStream(RESOURCE)) {
             String text =

@@ -57,8 +57,7 @@ final class CompatibilityPage {
             - A PROXY header is trusted from any client that can connect to a unix socket.
             - `/x` is redirected even if `location /x/` is `internal`.
             - Header names that a rule sets are lower case.
-            - Responses have no `Server` header. The built-in pages are those of `server_tokens off`, except
-              for malformed requests.
+            - DHE ciphers are not available, so a client needs an ECDHE or RSA cipher from `ssl_ciphers`.
             - A response from `proxy_cache` has no `Age`, even if the server sent one.
             - A request body can go to a second location's servers (`error_page 502 = @fallback`) if it was
               buffered or fits in one buffer, and `proxy_cache` did not handle it. Otherwise the client gets 502.
@@ -68,15 +67,15 @@ final class CompatibilityPage {
             ## Files, PHP and subrequests
 
             `root`, `alias`, `index`, `try_files`, `error_page`, `autoindex`, ranges and conditional requests work
-            as in nginx, and so do `fastcgi_pass`, `auth_request` and `X-Accel-Redirect`. The tests compare thirty
-            configurations of common applications, from WordPress and Nextcloud to oauth2-proxy, with nginx. Two of
-            them are refused, because they need `uwsgi_pass` and `ssi`. `fastcgi_cache` is refused too.
+            as in nginx, and so do `fastcgi_pass`, `auth_request` and `X-Accel-Redirect`. The tests compare forty
+            configurations of common applications, from WordPress and Nextcloud to oauth2-proxy, with nginx. Three of
+            them are refused, because they need `uwsgi_pass`, `ssi` and `limit_rate`. `fastcgi_cache` is refused too.
 
             - The serving user must be able to read the files. Under [`aplomb daemon`](service.md) that is `aplomb`,
               unless the file has a `user`.
             - A request never leaves the `root` or `alias` by a `..` segment. nginx permits that with
               `location /img { alias /srv/img/; }` or with a variable in a file name; here the response is 404.
-              Symbolic links are followed.
+              That includes `SCRIPT_FILENAME`. Symbolic links are followed.
             - Other threads open and read what the kernel has not cached, and all files on NFS or GlusterFS, so a slow
               disk delays only the requests that need it.
             - A FastCGI application's standard error is not logged.

@@ -20,6 +20,7 @@ import io.aplomb.balancer.routing.stream.Termination;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.transport.Addresses;
 import io.aplomb.balancer.transport.Splicer;
+import io.aplomb.balancer.transport.TcpSockets;
 import io.aplomb.base.Check;
 import io.aplomb.http.BodyKind;
 import io.aplomb.http.Framing;
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 final class CachedDownload implements CacheClient {
     /** Up to this many body bytes are copied into the head's buffer, which saves a write. */
     private static final int COPY_LIMIT_BYTES = 4096;
+
+    /** The most that is sent before other connections get a turn; nginx's sendfile_max_chunk. */
+    private static final int TURN_BYTES = 2 << 20;
 
     private static final int NO_CONTENT = 204;
     private static final int NOT_MODIFIED = 304;
@@ -64,6 +68,9 @@ final class CachedDownload implements CacheClient {
     private boolean fetched;
     private boolean compressing;
     private boolean keepClient;
+
+    /** Whether the socket holds partial packets back, so that the head shares one with the file. */
+    private boolean corked;
 
     /** Whether the head is sent, the exchange has not ended, and {@link #pump} is not running. */
     private boolean mayPump;
@@ -217,11 +224,15 @@ final class CachedDownload implements CacheClient {
         declareFraming(head, source.lengthBytes());
         stream.responseArrived();
         stream.metrics().countHead(head);
-        first = source.read(onReadable);
-        if (compression != null && framing != BodyKind.UNTIL_CLOSE) {
+        first = source instanceof FileBody file && file.isLarge() ? null : source.read(onReadable);
+        if (compression != null && mayCompress()) {
             compression.decide(head, framing);
         }
         return ResponsePhases.response(stream);
+    }
+
+    private boolean mayCompress() {
+        return framing != BodyKind.UNTIL_CLOSE || stream.nginx() != null;
     }
 
     private void declareFraming(HttpHead head, long lengthBytes) {
@@ -246,8 +257,12 @@ final class CachedDownload implements CacheClient {
         declareFraming(head, source.lengthBytes());
         compressing =
                 compression != null
-                        && (framing == BodyKind.LENGTH || framing == BodyKind.CHUNKED)
+                        && mayCompress()
+                        && framing != BodyKind.NONE
                         && compression.begin(head);
+        if (compressing && !compressor().isChunked()) {
+            framing = BodyKind.UNTIL_CLOSE;
+        }
         stream.metrics().status(head.status());
         keepClient =
                 exchange.keepsClient()
@@ -272,6 +287,12 @@ final class CachedDownload implements CacheClient {
             out.writeBytes(first);
             releaseFirst();
         }
+        if (copies
+                && source instanceof FileBody file
+                && file.isLarge()
+                && Splicer.isPlainTcp(exchange.client().channel())) {
+            cork(true);
+        }
         exchange.writeToClient(out);
         if (framing == BodyKind.NONE) {
             exchange.responseDone(false, keepClient);
@@ -279,6 +300,11 @@ final class CachedDownload implements CacheClient {
             mayPump = true;
             pump();
         }
+    }
+
+    private void cork(boolean on) {
+        corked = on;
+        TcpSockets.cork(exchange.client().channel(), on);
     }
 
     boolean isTruncationDetectable() {
@@ -309,7 +335,12 @@ final class CachedDownload implements CacheClient {
     }
 
     private BodySource.State sendAvailable(BodySource source, ClientConnection client) {
+        long startBytes = remainingBytes;
         while (body != null && remainingBytes != 0 && client.isWritable()) {
+            if (startBytes - remainingBytes >= TURN_BYTES) {
+                Runnable _ = schedule(0, onReadable);
+                return BodySource.State.OPEN;
+            }
             if (first == null && source instanceof FileBody file && sendDirectly(file, client)) {
                 continue;
             }
@@ -326,15 +357,18 @@ final class CachedDownload implements CacheClient {
             remainingBytes -= piece.readableBytes();
             send(piece);
         }
-        return remainingBytes == 0 ? BodySource.State.ENDED : BodySource.State.OPEN;
+        // The timeout of an idle connection cannot tell whether sendfile makes progress.
+        boolean sent = remainingBytes == 0 && (!corked || client.isWritable());
+        return sent ? BodySource.State.ENDED : BodySource.State.OPEN;
     }
 
     /** Sends the next part of a file with sendfile. Returns false if that is not possible. */
     private boolean sendDirectly(FileBody file, ClientConnection client) {
         FileRegion region =
-                compressing || !Splicer.isPlainTcp(client.channel())
-                        ? null
-                        : file.takeRegion(Addresses.descriptorOf(client.channel()));
+                corked
+                        ? file.takeRegion(
+                                Addresses.descriptorOf(client.channel()), this::regionProgressed)
+                        : null;
         if (region == null) {
             return false;
         }
@@ -343,6 +377,12 @@ final class CachedDownload implements CacheClient {
         stream.metrics().written((int) region.count());
         Splicer.send(region, client.output());
         return true;
+    }
+
+    private void regionProgressed() {
+        if (mayPump) {
+            exchange.armTimers();
+        }
     }
 
     private void send(ByteBuf piece) {
@@ -370,6 +410,9 @@ final class CachedDownload implements CacheClient {
     /** Releases resources when the exchange ends, successfully or not. */
     void release() {
         mayPump = false;
+        if (corked) {
+            cork(false);
+        }
         releaseFirst();
         if (body != null) {
             body.close();

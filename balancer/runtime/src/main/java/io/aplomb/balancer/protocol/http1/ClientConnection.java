@@ -88,6 +88,7 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
     /** Whether the handshakes that precede HTTP are complete. */
     private boolean handshakeDone;
 
+    private @Nullable NginxClose nginxClose;
     private @Nullable MinimumRate minimumRate;
     private final PrivateConnections privateConnections = new PrivateConnections();
 
@@ -212,6 +213,10 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
         ByteBuf bytes = (ByteBuf) message;
         if (phase == Phase.CLOSING || phase == Phase.CLOSED) {
             bytes.release();
+            long waitMs = nginxClose == null ? 0 : nginxClose.waitMs(loop.nowMs());
+            if (phase == Phase.CLOSING && waitMs > 0) {
+                loop.armIn(deadline, waitMs);
+            }
             return;
         }
         count(Counter.H1_BYTES_IN, bytes);
@@ -450,6 +455,9 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
         boolean lastOne = !keep || (inputEnded() && bufferedBytes() == 0) || output().isRemoved();
         NginxRequest nginx = stream().nginx();
         long idleMs = nginx == null ? 0 : nginx.scope().client().keepAliveMs();
+        if (lastOne) {
+            prepareClose();
+        }
         loan.requestEnded(lastOne);
         if (lastOne) {
             closeAfterFlush();
@@ -584,15 +592,30 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
 
     // ---- closing
 
+    /** Saves the settings of nginx.conf for closing, while the request's block is still known. */
+    private void prepareClose() {
+        NginxRequest nginx = stream().nginx();
+        if (nginx != null && parentConnection == null) {
+            nginxClose = new NginxClose(nginx, loop.nowMs());
+        }
+    }
+
     /**
      * Closes after pending writes. If the client may still be sending, drains its input for a
      * while, because closing with unread input makes the kernel send a reset.
      */
     private void closeAfterFlush() {
-        boolean maySend = !inputEnded() && (bufferedBytes() > 0 || !loan.hasClientFinished());
+        if (nginxClose != null && nginxClose.resets()) {
+            reset();
+            return;
+        }
+        boolean unfinished = bufferedBytes() > 0 || !loan.hasClientFinished();
+        boolean maySend =
+                !inputEnded() && (nginxClose == null ? unfinished : nginxClose.lingers(unfinished));
         dropInput();
         phase = Phase.CLOSING;
-        long timeoutMs = maySend ? LINGER_MS : timeouts().clientMs();
+        long lingerMs = nginxClose == null ? LINGER_MS : nginxClose.waitMs(loop.nowMs());
+        long timeoutMs = maySend ? lingerMs : timeouts().clientMs();
         loop.armIn(deadline, timeoutMs > 0 ? timeoutMs : LINGER_MS);
         if (parentConnection != null) {
             EndOfOutput.send(channel());
@@ -689,6 +712,7 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
      * client.
      */
     void closeTruncated() {
+        prepareClose();
         closeAfterFlush();
     }
 

@@ -41,7 +41,7 @@ final class ResponseDownload implements SplicedBody.Source {
     private boolean headDone;
     private boolean ended;
 
-    /** Whether chunked framing is removed, for an HTTP/1.0 client. */
+    /** Whether a body of unknown length is sent without chunks, as to an HTTP/1.0 client. */
     private boolean unchunking;
 
     /** Present only if the proxy compresses and the client accepts compression. */
@@ -151,8 +151,7 @@ final class ResponseDownload implements SplicedBody.Source {
         return cached != null
                 ? cached.isTruncationDetectable()
                 : switch (body.kind()) {
-                    case LENGTH -> true;
-                    case CHUNKED -> !unchunking;
+                    case LENGTH, CHUNKED -> !unchunking;
                     case NONE, UNTIL_CLOSE, TUNNEL -> false;
                 };
     }
@@ -351,6 +350,7 @@ final class ResponseDownload implements SplicedBody.Source {
         if (compression != null && !discarding && compression.begin(head)) {
             compressing = true;
             body.keepTrailers();
+            unchunking = !compression.isChunked();
         }
         keepClient =
                 exchange.keepsClient()

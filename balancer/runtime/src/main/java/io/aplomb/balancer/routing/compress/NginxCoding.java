@@ -32,14 +32,12 @@ final class NginxCoding {
         NginxScope scope = nginx.scope();
         HttpHead request = stream.requestBuffer();
         boolean http2 = request.majorVersion() == 2;
-        if (framing == BodyKind.NONE
-                || framing == BodyKind.TUNNEL
-                || request.minorVersion() == 0
-                || (!http2 && !scope.client().chunks())) {
+        if (framing == BodyKind.NONE || framing == BodyKind.TUNNEL) {
             return null;
         }
         NginxGzip gzip = scope.gzip();
         if (gzip != null
+                && (request.minorVersion() > 0 || gzip.http10())
                 && gzip.appliesTo(response)
                 && ACCEPTS_GZIP.matcher(nginx.acceptedCodings()).find()
                 && (!nginx.isProxied()
@@ -50,7 +48,17 @@ final class NginxCoding {
                 && !isDisabled(gzip, request)) {
             return Algorithm.GZIP;
         }
-        return framing == BodyKind.UNTIL_CLOSE && !http2 ? Algorithm.IDENTITY : null;
+        return framing == BodyKind.UNTIL_CLOSE && !http2 && allowsChunks(request, nginx)
+                ? Algorithm.IDENTITY
+                : null;
+    }
+
+    /**
+     * Returns whether a body of unknown length is sent in chunks, or else ends with the connection.
+     */
+    static boolean allowsChunks(HttpHead request, NginxRequest nginx) {
+        return request.majorVersion() == 2
+                || (request.minorVersion() > 0 && nginx.scope().client().chunks());
     }
 
     private static boolean isDisabled(NginxGzip gzip, HttpHead request) {
@@ -69,7 +77,7 @@ final class NginxCoding {
     /**
      * Rewrites the head for the coding. Returns false, with nothing changed, if it has no space.
      */
-    static boolean rewrite(HttpHead head, Algorithm algorithm) {
+    static boolean rewrite(HttpHead head, Algorithm algorithm, boolean chunked) {
         if (algorithm == Algorithm.GZIP) {
             if (!head.add(FieldName.CONTENT_ENCODING, algorithm.coding())) {
                 return false;
@@ -80,7 +88,7 @@ final class NginxCoding {
             }
         }
         head.remove(FieldName.CONTENT_LENGTH);
-        Framing.restore(head, FieldName.TRANSFER_ENCODING, "chunked");
+        Framing.restore(head, FieldName.TRANSFER_ENCODING, chunked ? "chunked" : "");
         return true;
     }
 }

@@ -42,12 +42,19 @@ public final class PageCompression {
             compression.compress(
                     Unpooled.wrappedBuffer(page.bytes(), page.bytes().length - length, length),
                     length);
+            if (!compression.isChunked()) {
+                head.set(FieldName.CONNECTION, "close");
+                head.remove(FieldName.KEEP_ALIVE);
+            }
             ByteBuf out = Unpooled.buffer();
             head.encodeTo(out);
             ByteBuf chunks = compression.finish("");
             out.writeBytes(chunks);
             chunks.release();
-            return new PreparedReply(ByteBufUtil.getBytes(out), page.status(), page.close());
+            return new PreparedReply(
+                    ByteBufUtil.getBytes(out),
+                    page.status(),
+                    page.close() || !compression.isChunked());
         } finally {
             compression.close();
         }

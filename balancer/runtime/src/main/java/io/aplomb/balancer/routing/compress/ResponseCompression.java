@@ -37,6 +37,7 @@ public final class ResponseCompression {
     private BodyKind framing = BodyKind.NONE;
     private final CompressorPool compressors;
     private boolean admitted;
+    private boolean chunked = true;
     private @Nullable Compressor compressor;
     private @Nullable Encoder encoder;
     private @Nullable ByteBuf chunk;
@@ -151,17 +152,23 @@ public final class ResponseCompression {
             Algorithm chosen = NginxCoding.choose(response, framing, stream, nginx);
             admitted = chosen != null && compressors.admit(limits(), session.proxies());
             algorithm = chosen == null ? algorithm : chosen;
+            chunked = NginxCoding.allowsChunks(stream.requestBuffer(), nginx);
         }
         if (!admitted
                 || !(nginx == null
                         ? CompressibleResponse.rewrite(response, algorithm)
-                        : NginxCoding.rewrite(response, algorithm))) {
+                        : NginxCoding.rewrite(response, algorithm, chunked))) {
             return false;
         }
         Compressor borrowed = compressors.borrow(limits());
         compressor = borrowed;
         encoder = new Encoder(algorithm, borrowed);
         return true;
+    }
+
+    /** Returns whether the output has chunks. If not, the connection must close after it. */
+    public boolean isChunked() {
+        return chunked;
     }
 
     /** Compresses {@code count} body bytes, which must not include framing. */
@@ -204,7 +211,9 @@ public final class ResponseCompression {
         frame(out);
         chunk = null;
         stream.count(Counter.COMPRESSED_RESPONSES);
-        out.writeCharSequence("0\r\n" + trailers + "\r\n", StandardCharsets.ISO_8859_1);
+        if (chunked) {
+            out.writeCharSequence("0\r\n" + trailers + "\r\n", StandardCharsets.ISO_8859_1);
+        }
         return out;
     }
 
@@ -229,12 +238,12 @@ public final class ResponseCompression {
      */
     private void frame(ByteBuf out) {
         int size = out.writerIndex() - SIZE_BYTES;
-        if (size == 0) {
-            out.readerIndex(SIZE_BYTES);
-            return;
-        }
         if (algorithm != Algorithm.IDENTITY) {
             stream.count(Counter.COMPRESSOR_OUT, size);
+        }
+        if (size == 0 || !chunked) {
+            out.readerIndex(SIZE_BYTES);
+            return;
         }
         String line = Integer.toHexString(size).toUpperCase(Locale.ROOT) + "\r\n";
         int start = SIZE_BYTES - line.length();

@@ -18,13 +18,10 @@ public final class FileBody implements BodySource {
     /** Up to this size, one copy and one write are cheaper than a write and a sendfile. */
     private static final int SMALL_BYTES = 16 << 10;
 
-    /** The first piece of a larger file, which is sent with the head. */
-    private static final int FIRST_PIECE_BYTES = 1 << 10;
-
     private static final int PIECE_BYTES = 64 << 10;
 
-    /** The most that is sent after one test of the page cache, and within one client timeout. */
-    private static final int REGION_BYTES = 512 << 10;
+    /** The most that is sent after one test of the page cache. */
+    private static final int REGION_BYTES = 2 << 20;
 
     private final FileContent content;
     private final OpenFile file;
@@ -33,7 +30,7 @@ public final class FileBody implements BodySource {
     private int nextPart;
     private long position;
     private long end;
-    private boolean started;
+
     private boolean reading;
     private boolean closed;
     private @Nullable ByteBuf ready;
@@ -63,21 +60,29 @@ public final class FileBody implements BodySource {
                 state = State.ENDED;
                 return null;
             }
-            FileContent.Part part = content.parts().get(nextPart++);
-            position = part.range().start();
-            end = part.range().end();
-            if (!part.prefix().isEmpty()) {
-                return Unpooled.wrappedBuffer(ByteStrings.of(part.prefix()));
+            String prefix = startPart();
+            if (!prefix.isEmpty()) {
+                return Unpooled.wrappedBuffer(ByteStrings.of(prefix));
             }
         }
         return readPiece(onReadable);
     }
 
+    /** Moves to the next part, and returns the text that precedes its range. */
+    private String startPart() {
+        FileContent.Part part = content.parts().get(nextPart++);
+        position = part.range().start();
+        end = part.range().end();
+        return part.prefix();
+    }
+
+    /** Returns whether {@link #takeRegion} is cheaper than {@link #read}. */
+    public boolean isLarge() {
+        return !content.parts().isEmpty() && content.lengthBytes() > SMALL_BYTES;
+    }
+
     private @Nullable ByteBuf readPiece(Runnable onReadable) {
-        long leftBytes = end - position;
-        int limitBytes = started || leftBytes <= SMALL_BYTES ? PIECE_BYTES : FIRST_PIECE_BYTES;
-        int sizeBytes = (int) Math.min(leftBytes, limitBytes);
-        started = true;
+        int sizeBytes = (int) Math.min(end - position, PIECE_BYTES);
         ByteBuf piece = allocator.directBuffer(sizeBytes);
         MemorySegment memory = MemorySegment.ofBuffer(piece.nioBuffer(0, sizeBytes));
         int count = file.readCached(position, memory);
@@ -118,8 +123,12 @@ public final class FileBody implements BodySource {
      * or not in the page cache; {@link #read} then provides them.
      *
      * @param socket the descriptor of the channel to which the message is written
+     * @param onProgress runs whenever the socket takes some of the bytes
      */
-    public @Nullable FileRegion takeRegion(int socket) {
+    public @Nullable FileRegion takeRegion(int socket, Runnable onProgress) {
+        if (nextPart == 0 && content.parts().getFirst().prefix().isEmpty()) {
+            String _ = startPart();
+        }
         int countBytes = (int) Math.min(end - position, REGION_BYTES);
         if (reading
                 || ready != null
@@ -128,7 +137,7 @@ public final class FileBody implements BodySource {
                 || !file.isCached(position, countBytes)) {
             return null;
         }
-        FileRegion region = new SentRange(file.retain(), position, countBytes, socket);
+        FileRegion region = new SentRange(file.retain(), position, countBytes, socket, onProgress);
         position += countBytes;
         return region;
     }

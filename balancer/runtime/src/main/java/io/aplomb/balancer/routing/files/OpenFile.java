@@ -9,6 +9,8 @@ import java.lang.foreign.MemorySegment;
  * have all released it. Confined to one event loop, except for {@link #readWaiting}.
  */
 public final class OpenFile {
+    private static final int SAMPLE_DISTANCE_BYTES = 512 << 10;
+
     private final int descriptor;
     private final Storage storage;
     private int references = 1;
@@ -30,16 +32,19 @@ public final class OpenFile {
         return FileThreads.calls().read(descriptor, position, target, false);
     }
 
-    /** Returns whether both ends of a range are in the page cache. */
+    /** Returns whether the ends of a range, and samples between them, are in the page cache. */
     boolean isCached(long position, int countBytes) {
+        if (storage != Storage.LOCAL) {
+            return storage == Storage.MEMORY;
+        }
         FileCalls calls = FileThreads.calls();
-        return switch (storage) {
-            case MEMORY -> true;
-            case LOCAL ->
-                    calls.isCached(descriptor, position + countBytes - 1)
-                            && calls.isCached(descriptor, position);
-            case REMOTE -> false;
-        };
+        long last = position + countBytes - 1;
+        for (long at = position; at < last; at += SAMPLE_DISTANCE_BYTES) {
+            if (!calls.isCached(descriptor, at)) {
+                return false;
+            }
+        }
+        return calls.isCached(descriptor, last);
     }
 
     int send(long position, int countBytes, int socket) {

@@ -10,13 +10,15 @@ final class SentRange extends DescriptorRegion {
     private final OpenFile file;
     private final long start;
     private final int socket;
+    private final Runnable onProgress;
     private int sentBytes;
 
-    SentRange(OpenFile file, long start, int countBytes, int socket) {
+    SentRange(OpenFile file, long start, int countBytes, int socket, Runnable onProgress) {
         super(countBytes);
         this.file = file;
         this.start = start;
         this.socket = socket;
+        this.onProgress = onProgress;
     }
 
     @Override
@@ -30,6 +32,7 @@ final class SentRange extends DescriptorRegion {
                     sent == 0 ? "the file was truncated" : "sendfile: errno " + -sent);
         }
         sentBytes += sent;
+        onProgress.run();
         return sent;
     }
 

@@ -1,11 +1,11 @@
 package io.aplomb.balancer.routing.reply;
 
-import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.ErrorReplies.ErrorReply;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.Reply;
 import io.aplomb.balancer.routing.rules.Verdict;
+import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.names.ConfiguredNames;
 import io.aplomb.base.Bytes;
@@ -74,6 +74,10 @@ public final class Replies {
         ErrorReply configured = configured(status, stream);
         return switch (configured) {
             case null -> {
+                NginxRequest nginx = stream.nginx();
+                if (nginx != null) {
+                    yield NginxErrors.of(status, stream, nginx, mayKeep);
+                }
                 builtIn(status, stream);
                 yield ReplyEncoder.finish(stream, bodyOf(status), mayKeep);
             }
@@ -102,13 +106,11 @@ public final class Replies {
         if (configured instanceof ErrorReply.Raw(Bytes message)) {
             return new PreparedReply(message.toArray(), status, true);
         }
-        BuiltInErrors.BuiltInError error = BuiltInErrors.of(status);
-        if (error == null && status > 0 && stream.nginx() != null) {
-            String head =
-                    "HTTP/1.1 %d %s\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
-                            .formatted(status, StatusText.of(status));
-            return new PreparedReply(ByteStrings.of(head), status, true);
+        NginxRequest nginx = stream.nginx();
+        if (nginx != null && status > 0) {
+            return NginxErrors.beforeRequest(status, stream, nginx);
         }
+        BuiltInErrors.BuiltInError error = BuiltInErrors.of(status);
         return error == null
                 ? PreparedReply.SILENT_CLOSE
                 : new PreparedReply(error.raw(), status, true);

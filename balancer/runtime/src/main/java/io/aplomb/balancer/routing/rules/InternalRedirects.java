@@ -70,7 +70,7 @@ public final class InternalRedirects {
         }
         int query = target.indexOf('?');
         String path = PathText.decode(query < 0 ? target : target.substring(0, query));
-        if (path == null || path.isEmpty() || ("/" + path + "/").contains("/../")) {
+        if (path == null || !path.startsWith("/") || ("/" + path + "/").contains("/../")) {
             return request.fail(404);
         }
         Verdict verdict = request.redirect(path, query < 0 ? "" : target.substring(query + 1));

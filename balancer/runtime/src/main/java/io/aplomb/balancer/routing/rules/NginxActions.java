@@ -10,6 +10,7 @@ import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.NginxServices;
 import io.aplomb.balancer.routing.stream.RequestRates;
 import io.aplomb.balancer.routing.stream.RulePause;
+import io.aplomb.balancer.routing.stream.SiteState;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.StreamConnection;
 import io.aplomb.balancer.state.names.ConfiguredNames;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class NginxActions {
     private static final VariableName REJECTED = variable(NginxScope.RequestLimits.REJECTED);
     private static final VariableName HOST = variable("txn.host");
+    private static final FieldName SERVER = FieldName.of("Server");
     private static final FieldName LOCATION = FieldName.of("Location");
 
     private NginxActions() {}
@@ -86,6 +88,11 @@ final class NginxActions {
     static void beforeResponse(HttpHead head, Stream stream, NginxRequest request) {
         NginxScope scope = request.scope();
         head.setMinorVersion(1);
+        SiteState site = stream.ruleState().site();
+        boolean forwarded = !request.isLocalResponse() && site != null && site.pass() != null;
+        if (!head.contains(SERVER) && !(forwarded && scope.signature().passesServer())) {
+            head.add(SERVER, scope.signature().server());
+        }
         if (!head.contains(FieldName.DATE)) {
             head.add(
                     FieldName.DATE,

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.routing.rules;
 
 import io.aplomb.balancer.expr.value.Value;
+import io.aplomb.balancer.model.DocumentRoot;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Rule;
 import io.aplomb.balancer.model.SiteAction;
@@ -58,6 +59,7 @@ final class SiteActions {
             }
             case SiteAction.Respond(int status, var body, var types) ->
                     request.respond(status, types.of(request.uri()), request.render(body));
+            case SiteAction.Page(int status) -> request.page(status);
             case SiteAction.SearchAgain _ -> request.searchAgain();
             case SiteAction.Authorize authorize -> authorize(authorize, request);
             case SiteAction.SetParameters parameters -> setParameters(parameters, request);
@@ -111,6 +113,9 @@ final class SiteActions {
         Set<String> replaced = new HashSet<>();
         for (SiteAction.Parameter parameter : action.parameters()) {
             String value = request.render(parameter.value());
+            if (DocumentRoot.parentSegments(value) > parameter.maxParents()) {
+                return request.fail(404);
+            }
             if (parameter.name().startsWith(HEADER_PREFIX)) {
                 replaced.add(parameter.name());
             }

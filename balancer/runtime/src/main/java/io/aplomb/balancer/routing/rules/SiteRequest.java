@@ -120,17 +120,22 @@ record SiteRequest(Stream stream, SiteState site) {
                         fields));
     }
 
+    /** Responds with the built-in page for a status. */
+    Verdict page(int status) {
+        return reply(status, "text/html", Check.present(stream.nginx(), "nginx").page(status));
+    }
+
     /** Responds with the location's page for a status, or with the built-in one. */
     Verdict fail(int status) {
         SiteAction.ErrorPage page = site.takePage(status);
         if (page == null) {
-            return reply(status, "text/html", BuiltInPages.of(status));
+            return page(status);
         }
         String target = render(page.target());
         if (!target.startsWith("/") && !target.startsWith("@")) {
             int sent = BuiltInPages.isRedirect(page.sentStatus()) ? page.sentStatus() : 302;
             addField(LOCATION, target);
-            return reply(sent, "text/html", BuiltInPages.of(sent));
+            return page(sent);
         }
         Verdict verdict = redirectAsGet(target);
         if (status == TOO_LARGE) {

@@ -8,9 +8,12 @@ import io.aplomb.balancer.model.NginxLog;
 import io.aplomb.balancer.model.NginxScope;
 import io.aplomb.balancer.model.NginxSettings;
 import io.aplomb.balancer.model.RetryCondition;
+import io.aplomb.balancer.site.Browser;
+import io.aplomb.balancer.site.BuiltInPages;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
+import io.aplomb.http.HttpMethod;
 import java.io.FileNotFoundException;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +126,36 @@ public final class NginxRequest {
         return stream.client().httpMajorVersion() == 2
                 || (client.keepAliveMs() > 0
                         && requestNumber < client.maxRequests()
-                        && ageMs <= client.maxAgeMs());
+                        && ageMs <= client.maxAgeMs()
+                        && !isKeepAliveDisabled(client.closing()));
+    }
+
+    private boolean isKeepAliveDisabled(NginxScope.Closing closing) {
+        return (closing.afterMsie6()
+                        && stream.clientMethod() == HttpMethod.POST
+                        && browser() == Browser.MSIE6)
+                || (closing.afterSafari() && browser() == Browser.SAFARI);
+    }
+
+    private Browser browser() {
+        HttpHead request = stream.requestHead();
+        return request == null
+                ? Browser.OTHER
+                : Browser.of(request.firstValue(FieldName.USER_AGENT));
+    }
+
+    /** Returns the built-in page of a status, or an empty string if it has none. */
+    public String page(int status) {
+        return BuiltInPages.of(status, scope().signature(), browser());
+    }
+
+    /** Returns whether the client has timed out, or {@code return 444} has ended the request. */
+    public boolean isAbandoned() {
+        Termination.Cause cause = stream.termination().cause();
+        return cause == Termination.Cause.CLIENT_TIMEOUT
+                || (cause == Termination.Cause.PROXY
+                        && stream.responseHead() == null
+                        && stream.metrics().status() <= 0);
     }
 
     /** Adds the header for the second argument of {@code keepalive_timeout} to a response. */
