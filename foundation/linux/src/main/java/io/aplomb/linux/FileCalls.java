@@ -31,6 +31,11 @@ public final class FileCalls {
     private static final int RWF_NOWAIT = 8;
     private static final int STATX_BASIC_STATS = 0x7ff;
 
+    /** The years 1 to 9999. The owner of a file can set a time that no date format can express. */
+    private static final long MIN_SECOND = -62_135_596_800L;
+
+    private static final long MAX_SECOND = 253_402_300_799L;
+
     /** Enough for struct statx and struct statfs. */
     private static final int RESULT_BYTES = 256;
 
@@ -143,7 +148,7 @@ public final class FileCalls {
         return new Status(
                 Short.toUnsignedInt(result.get(JAVA_SHORT, 28)),
                 result.get(JAVA_LONG, 40),
-                result.get(JAVA_LONG, 112),
+                Math.clamp(result.get(JAVA_LONG, 112), MIN_SECOND, MAX_SECOND),
                 result.get(JAVA_LONG, 136));
     }
 

@@ -59,7 +59,7 @@ record OcspSource(NginxSettings.Stapling settings, List<X509Certificate> trusted
                         : TlsFileReader.authorities(settings.trustedFile()).certificates());
     }
 
-    /** Returns the reason why a chain cannot be stapled, in nginx's words. */
+    /** Returns nginx's message for a chain that cannot be stapled. */
     Optional<String> obstacle(List<X509Certificate> chain) {
         if (settings.responseFile() != null) {
             return Optional.empty();

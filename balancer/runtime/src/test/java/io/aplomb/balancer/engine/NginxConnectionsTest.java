@@ -182,6 +182,14 @@ class NginxConnectionsTest {
     }
 
     @Test
+    void stubStatus_inAServer_answersWhereNoLocationDoes() throws Exception {
+        try (NginxOrAplomb proxy = start("", "stub_status; location /a { }")) {
+            assertThat(proxy.get("/b")).contains("Active connections");
+            assertThat(proxy.get("/a")).startsWith("HTTP/1.1 404");
+        }
+    }
+
+    @Test
     void limitExcept_withItsOwnLog_logsTheOtherMethods() throws Exception {
         try (NginxOrAplomb proxy =
                 start("", "location / { limit_except GET { access_log HOME/b.log; deny all; } }")) {

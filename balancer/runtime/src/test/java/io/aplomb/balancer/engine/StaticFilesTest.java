@@ -42,6 +42,7 @@ class StaticFilesTest {
                     listen 127.0.0.1:%d; error_log /dev/null;
                     listen 127.0.0.1:%3$d ssl http2; ssl_certificate %4$s;
                     root %2$s/www;
+                    location /d/ { autoindex on; }
                     location /img { alias %2$s/www/; }
                     location ~ ^/capture(.*)$ { alias %2$s/www/$1; }
                     location /arg { try_files /$arg_f =404; }
@@ -142,6 +143,31 @@ class StaticFilesTest {
                                     .body())
                     .isEqualTo(Arrays.copyOfRange(content, 70_000, 100_000));
             Polling.await("the files are closed", () -> openFiles() == 0, directory::toString);
+        }
+    }
+
+    @Test
+    void file_withATimeThatIsNoDate_isSentAndListed() throws Exception {
+        try (ServerUnderTest _ = start()) {
+            // Only a file system with 64-bit times, such as tmpfs, keeps this value.
+            Path file = Files.createTempFile(Path.of("/dev/shm"), "aplomb", "");
+            try {
+                Files.createSymbolicLink(directory.resolve("www/d/far"), file);
+                Process touch =
+                        new ProcessBuilder("touch", "-d", "@99999999999999999", file.toString())
+                                .start();
+                assertThat(touch.waitFor()).isZero();
+                SiteClient client =
+                        new SiteClient(
+                                port,
+                                0,
+                                InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0]);
+
+                assertThat(client.send("GET /d/far")).startsWith("200");
+                assertThat(client.send("GET /d/")).contains("far");
+            } finally {
+                Files.delete(file);
+            }
         }
     }
 

@@ -357,7 +357,7 @@ final class CachedDownload implements CacheClient {
             remainingBytes -= piece.readableBytes();
             send(piece);
         }
-        // The timeout of an idle connection cannot tell whether sendfile makes progress.
+        // The timeout of an idle connection does not detect the progress of sendfile.
         boolean sent = remainingBytes == 0 && (!corked || client.isWritable());
         return sent ? BodySource.State.ENDED : BodySource.State.OPEN;
     }
