@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.aplomb.testkit.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -23,11 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
  * inputs run in every build. To search for new ones, set the environment variable {@code
  * JAZZER_FUZZ=1} and run this class alone.
  */
+@Timeout(600)
 class PathMappingFuzzTest {
     private static final String SITE =
             """
    server {
-       listen 127.0.0.1:%d; error_log /dev/null; root %2$s/www; autoindex on;
+       listen unix:%1$s; error_log /dev/null; root %2$s/www; autoindex on;
        location /internal/ { internal; }
        location /denied/ { deny all; }
        location /password/ { auth_request /no; }
@@ -40,7 +42,7 @@ class PathMappingFuzzTest {
        location /index { alias %2$s/open/; index $arg_f; autoindex off; }
        location /rewrite { rewrite ^/rewrite(.*) /$1$arg_f break; root %2$s/open; }
        location /error { error_page 404 /alias/$arg_f; }
-       location /accel { proxy_pass http://127.0.0.1:%1$d/app; }
+       location /accel { proxy_pass http://unix:%1$s:/app; }
        location /app { add_header X-Accel-Redirect /alias/$arg_f; return 204; }
    }
    """;
@@ -92,7 +94,6 @@ class PathMappingFuzzTest {
                     "fifo",
                     "device");
 
-    private static final int PORT = Ports.free();
     @TempDir private static Path directory;
 
     @SuppressWarnings("NullAway.Init") // set by start
@@ -119,7 +120,7 @@ class PathMappingFuzzTest {
         Files.createSymbolicLink(directory.resolve("open/device"), Path.of("/dev/zero"));
         assertThat(new ProcessBuilder("mkfifo", directory + "/open/fifo").start().waitFor())
                 .isZero();
-        server = ServerUnderTest.ofNginx(SITE.formatted(PORT, directory));
+        server = ServerUnderTest.ofNginx(SITE.formatted(directory.resolve("socket"), directory));
     }
 
     @AfterAll
@@ -174,17 +175,22 @@ class PathMappingFuzzTest {
         }
     }
 
+    /** Uses a Unix socket, because Jazzer reports every TCP connection as a request forgery. */
     private static String check(String target) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), PORT)) {
-            socket.setSoTimeout(60_000);
-            socket.setSoLinger(true, 0); // leaves no port in TIME_WAIT
-            socket.getOutputStream().write(NginxOrAplomb.head("GET", target).getBytes(ISO_8859_1));
-            String response = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+        try (SocketChannel socket =
+                SocketChannel.open(UnixDomainSocketAddress.of(directory.resolve("socket")))) {
+            Channels.newOutputStream(socket)
+                    .write(NginxOrAplomb.head("GET", target).getBytes(ISO_8859_1));
+            String response =
+                    new String(Channels.newInputStream(socket).readAllBytes(), ISO_8859_1);
             assertThat(response)
                     .as(target)
                     .startsWith("HTTP/1.1 ")
-                    .doesNotStartWith("HTTP/1.1 500")
                     .doesNotContain("TOP SECRET", "href=\"secret");
+            // The name of an index file can cause a redirection cycle, as in nginx.
+            if (!target.contains("index")) {
+                assertThat(response).as(target).doesNotStartWith("HTTP/1.1 500");
+            }
             return response;
         }
     }
