@@ -18,6 +18,7 @@ import io.aplomb.host.process.TemporaryDirectory;
 import io.aplomb.monitoring.cli.MonRun;
 import io.aplomb.monitoring.cli.MoncmdRun;
 import io.aplomb.storage.volume.cli.VolumeTool;
+import io.aplomb.storage.rsync.MirrorUsage;
 import io.aplomb.vip.cli.VrrpRun;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /** Entry point of the {@code aplomb} program. */
@@ -128,21 +130,25 @@ public final class Main {
                         return clusterRun(environment, out, err).run("pcs", all);
                     });
         }
-        ToIntFunction<List<String>> db = Objects.requireNonNull(commands.get("db"));
-        commands.put(
-                "db",
-                arguments -> DatabaseUsage.print(arguments, out) ? 0 : db.applyAsInt(arguments));
-        ToIntFunction<List<String>> volume = Objects.requireNonNull(commands.get("volume"));
-        commands.put(
-                "volume",
-                arguments ->
-                        VolumeTool.printUsage(arguments, out) ? 0 : volume.applyAsInt(arguments));
-        ToIntFunction<List<String>> pcsStatus =
+        addLocalUsage(commands, "db", arguments -> DatabaseUsage.print(arguments, out));
+addLocalUsage(commands, "volume", arguments -> VolumeTool.printUsage(arguments, out));
+addLocalUsage(commands, "mirror", arguments -> MirrorUsage.print(arguments, out));
+ToIntFunction<List<String>> pcsStatus =
                 Objects.requireNonNull(commands.get(CommandLineProgram.STATUS));
         commands.put(
                 CommandLineProgram.STATUS,
                 arguments -> new StatusCommand(environment, pcsStatus, out, err).run(arguments));
         return commands;
+    }
+
+    /** Lets a command of the daemon print its usage message without one. */
+    private static void addLocalUsage(
+            Map<String, ToIntFunction<List<String>>> commands,
+            String name,
+            Predicate<List<String>> printsUsage) {
+        ToIntFunction<List<String>> command = Objects.requireNonNull(commands.get(name));
+        commands.put(
+                name, arguments -> printsUsage.test(arguments) ? 0 : command.applyAsInt(arguments));
     }
 
     private static ClusterRun clusterRun(

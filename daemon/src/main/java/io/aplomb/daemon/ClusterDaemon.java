@@ -17,6 +17,7 @@ import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.databases.cli.DatabaseTool;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.control.MachineServices;
+import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.AdminServer;
@@ -24,6 +25,8 @@ import io.aplomb.host.rpc.Caller;
 import io.aplomb.storage.volume.cli.StopGuard;
 import io.aplomb.storage.volume.cli.VolumeTool;
 import io.aplomb.storage.volume.node.ServerClient;
+import io.aplomb.storage.rsync.MirrorClient;
+import io.aplomb.storage.rsync.MirrorTool;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
@@ -89,7 +92,8 @@ final class ClusterDaemon implements AutoCloseable {
         this.programs =
                 own.with("db", new DatabaseTool(peers, own.find("pcs"), state.path()))
                         .with("volume", new VolumeTool(volumeServers(), own.find("pcs")))
-                        .with("pcs", new StopGuard(volumeServers(), own.find("pcs")));
+                        .with("mirror", new MirrorTool(new MirrorClient(this::forward), own.find("pcs")))
+.with("pcs", new StopGuard(volumeServers(), own.find("pcs")));
         this.documents =
                 new ClusterDocuments(
                         settings.name(), state, settings.environment(), lifecycle::node);
@@ -105,7 +109,10 @@ final class ClusterDaemon implements AutoCloseable {
         // Started first, so that other machines can reach this one by the time the admin socket
         // exists.
         this.enrolment =
-                enrolment(settings, tokens, new RemoteRequestHandler(machine, machines, platform));
+                enrolment(
+                        settings,
+                        tokens,
+                        new RemoteRequestHandler(machine, machines, platform, services.streams()));
         try {
             this.server = AdminServer.open(state.socket(), this::execute);
         } catch (IOException refused) {
@@ -161,6 +168,10 @@ final class ClusterDaemon implements AutoCloseable {
             daemon.close();
             throw failed;
         }
+    }
+
+    MachineStreams streams() {
+        return platform;
     }
 
     Peers peers() {

@@ -129,7 +129,7 @@ final class LocalMachine implements EnrolHandler {
                         new EnrolReply.Output(0, EventHistory.lines(environment), "");
                 case EnrolRequest.Forward forward when forward.equals(ClusterShutdown.REQUEST) ->
                         ClusterShutdown.stopResources(lifecycle.node());
-                case EnrolRequest.Forward _, EnrolRequest.Join _ ->
+                case EnrolRequest.Forward _, EnrolRequest.Stream _, EnrolRequest.Join _ ->
                         new EnrolReply.Refused("this request is not supported by " + name);
             };
         } catch (IOException | GeneralSecurityException | IncompatibleVersionException failed) {

@@ -16,6 +16,7 @@ import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.control.RuntimeDirectory;
 import io.aplomb.host.process.ChildEnvironment;
 import io.aplomb.storage.volume.node.Volumes;
+import io.aplomb.storage.rsync.Mirrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -36,6 +37,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     private final CacheReplication caches;
     private final Databases databases;
     private final Volumes volumes = new Volumes();
+    private final Mirrors mirrors;
     private final ClusterDaemon cluster;
     private final ControlSocket socket;
     private final AcmeSharing acme;
@@ -67,13 +69,14 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         // Agents call this executable to reach the cluster.
         Path launcher = Path.of(System.getProperty("aplomb.program", "aplomb"));
         this.databases = new Databases(state);
+        this.mirrors = new Mirrors(state);
         NodeSettings node =
                 NodeSettings.defaults(launcher)
                         .withEventSink(events)
                         .withWatchdog(vrrp.program())
                         .withAgents(
                                 Stream.concat(
-                                                Stream.of(databases.agent()),
+                                                Stream.of(databases.agent(), mirrors.agent()),
                                                 volumes.agents().stream())
                                         .toList());
         this.cluster =
@@ -84,6 +87,8 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         ConsoleRpcServices.of(environment)
                                 .with(Databases.SERVICE, databases::handle)
                                 .with(Volumes.SERVICE, volumes::handle)
+                                .with(Mirrors.SERVICE, mirrors::handle)
+                                .withStream(Mirrors.SERVICE, mirrors::serve)
                                 .with(CacheReplication.SERVICE, caches::handle)
                                 .with(
                                         ComponentStatus.SERVICE,
@@ -97,6 +102,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         caches.start(cluster.peers());
         cluster.lifecycle().followNodes(databases::attach);
         volumes.start(cluster.lifecycle()::node, cluster.volumeServers());
+        cluster.lifecycle().followNodes(started -> mirrors.attach(started, cluster.streams()));
         cluster.documents().host(components);
         this.socket = ControlSocket.openHosted(environment, "cluster", new ClusterDaemonService());
         this.acme = new AcmeSharing(state, cluster.lifecycle()::node, components::acmeBalancer);
@@ -145,6 +151,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         components.detach();
         databases.close();
         volumes.close();
+        mirrors.close();
         cluster.lifecycle().detach();
     }
 

@@ -21,11 +21,13 @@ import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.control.BufferingCaller;
 import io.aplomb.host.control.LocalStatusCache;
 import io.aplomb.host.control.MachineServices;
+import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.rpc.AdminHandler;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.storage.volume.node.VolumeStore;
 import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -46,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * and those that {@link MachineServices} serves. A machine that this one does not know is reached
  * through one that does. Thread-safe.
  */
-final class NodeRpcRouter implements Peers, AutoCloseable {
+final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
 
     /** The program name on the admin socket that selects this router. */
     static final String NAME = "machines";
@@ -303,6 +305,15 @@ final class NodeRpcRouter implements Peers, AutoCloseable {
     @Override
     public Peers.Connection connection(String name) {
         return new MachineConnection(connector(name), PEER_TIMEOUT);
+    }
+
+    @Override
+    public Socket open(String name, List<String> request) throws IOException {
+        try {
+            return others.openStream(name, addresses(name), request);
+        } catch (CommandFailure failure) {
+            throw new IOException(failure.getMessage(), failure);
+        }
     }
 
     private MachineConnection.Connector connector(String name) {

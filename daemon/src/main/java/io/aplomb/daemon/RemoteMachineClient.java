@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -156,6 +157,19 @@ final class RemoteMachineClient {
             return send(channel, request);
         } catch (IOException failed) {
             throw failure(host, failed);
+        }
+    }
+
+    /** Opens a byte stream on a new connection, which the caller must close. */
+    Socket openStream(String host, List<String> addresses, List<String> request)
+            throws CommandFailure, IOException {
+        EnrolChannel channel = connect(host, addresses);
+        try {
+            EnrolReply _ = send(channel, new EnrolRequest.Stream(request));
+            return channel.socket();
+        } catch (CommandFailure refused) {
+            channel.close();
+            throw refused;
         }
     }
 

@@ -5,7 +5,12 @@ import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.join.EnrolHandler;
 import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.host.control.MachineStreams;
 import java.io.IOException;
+import java.net.Socket;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -21,8 +26,14 @@ final class RemoteRequestHandler implements EnrolHandler {
     private final LocalMachine machine;
     private final ClusterMachines cluster;
     private final NodeRpcRouter platform;
+    private final Map<String, MachineStreams.Service> streams;
 
-    RemoteRequestHandler(LocalMachine machine, ClusterMachines cluster, NodeRpcRouter platform) {
+    RemoteRequestHandler(
+            LocalMachine machine,
+            ClusterMachines cluster,
+            NodeRpcRouter platform,
+            Map<String, MachineStreams.Service> streams) {
+        this.streams = streams;
         this.platform = platform;
         this.machine = machine;
         this.cluster = cluster;
@@ -34,6 +45,11 @@ final class RemoteRequestHandler implements EnrolHandler {
                 && !forward.equals(EventsCommand.REQUEST)
                 && !forward.equals(ClusterShutdown.REQUEST)) {
             return platform.handleRemote(forward.arguments());
+        }
+        if (request instanceof EnrolRequest.Stream(List<String> arguments)
+                && !arguments.isEmpty()
+                && streams.containsKey(arguments.getFirst())) {
+            return new EnrolReply.Done();
         }
         if (!(request instanceof EnrolRequest.Join join)) {
             return machine.handle(request, host);
@@ -54,6 +70,13 @@ final class RemoteRequestHandler implements EnrolHandler {
             Thread.currentThread().interrupt();
             throw new IOException("the daemon is shutting down", ended);
         }
+    }
+
+    @Override
+    public void serve(EnrolRequest.Stream stream, Socket socket) throws IOException {
+        List<String> arguments = stream.arguments();
+        Objects.requireNonNull(streams.get(arguments.getFirst()))
+                .serve(arguments.subList(1, arguments.size()), socket);
     }
 
     @Override

@@ -20,14 +20,27 @@ public record Mounts(List<Mount> all) {
 
     private static final int ID_FIELDS = 6;
     private static final int DIRECTORY_FIELD = 4;
+    private static final int OPTIONS_FIELD = 5;
 
     /** Copies the list. */
     public Mounts {
         all = List.copyOf(all);
     }
 
-    /** One entry of the mount table. */
-    public record Mount(Path directory, String type, String source) {}
+    /**
+     * One entry of the mount table.
+     *
+     * @param parent the id of the mount that contains the mount point
+     * @param device the major and minor number of the file system
+     */
+    public record Mount(
+            Path directory,
+            String type,
+            String source,
+            int id,
+            int parent,
+            String device,
+            boolean readOnly) {}
 
     /** Reads the table of this process. */
     public static Mounts read() throws IOException {
@@ -52,7 +65,11 @@ public record Mounts(List<Mount> all) {
                 new Mount(
                         Path.of(unescaped(fields[DIRECTORY_FIELD])),
                         fields[hyphen + 1],
-                        unescaped(fields[hyphen + 2])));
+                        unescaped(fields[hyphen + 2]),
+                        Integer.parseInt(fields[0]),
+                        Integer.parseInt(fields[1]),
+                        fields[2],
+                        fields[OPTIONS_FIELD].startsWith("ro")));
     }
 
     /**
@@ -80,8 +97,21 @@ public record Mounts(List<Mount> all) {
                 .findFirst();
     }
 
+    /** Returns whether a read-only mount covers a directory of its own file system. */
+    public boolean hasReadOnlyBindAt(Path directory) {
+        return at(directory).filter(Mount::readOnly).stream()
+                .anyMatch(
+                        top ->
+                                all.stream()
+                                        .anyMatch(
+                                                each ->
+                                                        each.id() == top.parent()
+                                                                && each.device()
+                                                                        .equals(top.device())));
+    }
+
     /** Returns the mounts on and below a directory, in mount order. */
-    List<Mount> under(Path directory) {
+    public List<Mount> under(Path directory) {
         return all.stream()
                 .filter(mount -> mount.directory().startsWith(directory.normalize()))
                 .toList();

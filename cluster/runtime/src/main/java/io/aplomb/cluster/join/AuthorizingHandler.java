@@ -1,6 +1,7 @@
 package io.aplomb.cluster.join;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
@@ -53,5 +54,10 @@ record AuthorizingHandler(
     @Override
     public void admit(EnrolRequest.Join join, EnrolChannel machine) throws IOException {
         handler.admit(join, machine);
+    }
+
+    @Override
+    public void serve(EnrolRequest.Stream stream, Socket socket) throws IOException {
+        handler.serve(stream, socket);
     }
 }

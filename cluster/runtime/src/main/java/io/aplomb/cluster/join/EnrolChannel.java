@@ -84,6 +84,10 @@ public final class EnrolChannel implements Closeable {
                 handler.admit(join, this);
                 return;
             }
+            if (request instanceof EnrolRequest.Stream stream && reply instanceof EnrolReply.Done) {
+                handler.serve(stream, socket);
+                return;
+            }
         }
     }
 
@@ -91,7 +95,8 @@ public final class EnrolChannel implements Closeable {
         host = name;
     }
 
-    SSLSocket socket() {
+    /** Returns the connection, for use after an {@link EnrolRequest.Stream} was accepted. */
+    public SSLSocket socket() {
         return socket;
     }
 

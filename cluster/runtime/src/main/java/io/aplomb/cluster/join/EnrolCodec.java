@@ -33,6 +33,8 @@ final class EnrolCodec {
             case EnrolRequest.Destroy _ -> out.setDestroy(EMPTY);
             case EnrolRequest.Forward it ->
                     out.setForward(EnrolProto.Forward.newBuilder().addAllArguments(it.arguments()));
+            case EnrolRequest.Stream it ->
+                    out.setStream(EnrolProto.Forward.newBuilder().addAllArguments(it.arguments()));
             case EnrolRequest.Rotate it -> {
                 ByteString authority = ByteString.copyFrom(it.authority());
                 switch (it.step()) {
@@ -74,6 +76,7 @@ final class EnrolCodec {
             case ENABLE -> new EnrolRequest.Enable(it.getEnable());
             case DESTROY -> new EnrolRequest.Destroy();
             case FORWARD -> new EnrolRequest.Forward(it.getForward().getArgumentsList());
+            case STREAM -> new EnrolRequest.Stream(it.getStream().getArgumentsList());
             case TRUST_AUTHORITY ->
                     new EnrolRequest.Rotate(Step.TRUST, it.getTrustAuthority().toByteArray());
             case SWITCH_AUTHORITY ->

@@ -1,6 +1,7 @@
 package io.aplomb.cluster.join;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,6 +27,12 @@ public interface EnrolHandler {
      * @throws IOException if the machine stops responding
      */
     default void admit(EnrolRequest.Join join, EnrolChannel machine) throws IOException {}
+
+    /**
+     * Serves a stream whose request was answered with {@link EnrolReply.Done}. The socket is closed
+     * afterwards.
+     */
+    default void serve(EnrolRequest.Stream stream, Socket socket) throws IOException {}
 
     /**
      * Returns the names of the members of this machine's cluster, or empty if it is in none. The

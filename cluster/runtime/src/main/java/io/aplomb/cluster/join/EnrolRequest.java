@@ -79,6 +79,17 @@ public sealed interface EnrolRequest {
     }
 
     /**
+     * Opens a byte stream to a service. After the reply {@link EnrolReply.Done}, the connection
+     * carries only that stream.
+     */
+    record Stream(List<String> arguments) implements EnrolRequest {
+        /** Makes an immutable copy. */
+        public Stream {
+            arguments = List.copyOf(arguments);
+        }
+    }
+
+    /**
      * Asks to join the receiver's cluster. After the reply {@link EnrolReply.Done}, client and
      * server swap roles.
      *

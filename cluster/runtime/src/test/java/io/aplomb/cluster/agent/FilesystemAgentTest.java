@@ -112,7 +112,9 @@ class FilesystemAgentTest {
                         Mounts.parse(
                                 "36 35 98:0 /mnt1 /mnt\\0402 rw,noatime master:1 - ext3 /dev/a\\011b"
                                         + " rw"))
-                .contains(new Mounts.Mount(Path.of("/mnt 2"), "ext3", "/dev/a\tb"));
+                .contains(
+                        new Mounts.Mount(
+                                Path.of("/mnt 2"), "ext3", "/dev/a\tb", 36, 35, "98:0", false));
         assertThat(Mounts.parse("36 35 98:0 /")).isEmpty();
     }
 }

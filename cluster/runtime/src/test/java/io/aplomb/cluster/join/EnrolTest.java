@@ -316,7 +316,12 @@ class EnrolTest {
 
             members.remove("one");
 
-            for (EnrolRequest request : List.of(command, join, new EnrolRequest.Destroy())) {
+            for (EnrolRequest request :
+                    List.of(
+                            command,
+                            join,
+                            new EnrolRequest.Stream(List.of("mirrors")),
+                            new EnrolRequest.Destroy())) {
                 assertThat(open.call(request, LIMIT)).isInstanceOf(EnrolReply.Refused.class);
                 assertThat(renamed.call(request, LIMIT)).isInstanceOf(EnrolReply.Refused.class);
             }
@@ -390,6 +395,7 @@ class EnrolTest {
                         new EnrolRequest.Enable(true),
                         new EnrolRequest.Destroy(),
                         new EnrolRequest.Forward(List.of("status", "", "a b")),
+                        new EnrolRequest.Stream(List.of("mirrors", "home")),
                         new EnrolRequest.Introduce(Map.of("n2", "ab", "n3", "cd"), List.of("n3")),
                         new EnrolRequest.Join("n", List.of("::1"), 1, 2));
         for (EnrolRequest request : requests) {

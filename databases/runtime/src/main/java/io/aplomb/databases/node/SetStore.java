@@ -8,6 +8,7 @@ import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.controller.ResourceState;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.ResourceStates;
 import io.aplomb.cluster.schedule.ManagedResources;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.failover.Facts;
@@ -17,25 +18,19 @@ import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ReplicaSetCodec;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** The committed state of one replica set, in the cluster's store. Thread-safe. */
 public final class SetStore {
     /** Each refusal means that another node has committed, so few attempts are needed. */
     private static final int MAX_ATTEMPTS = 50;
-
-    /** Longer than the store needs to elect a leader, after which it fails the command itself. */
-    private static final Duration COMMIT_LIMIT = Duration.ofSeconds(30);
 
     private final ClusterNode node;
     private final String name;
@@ -57,13 +52,7 @@ public final class SetStore {
 
     /** Returns the names of the sets that have a resource in the configuration. */
     public static List<String> names(ClusterState state) {
-        return state.configuration().childOrEmpty("resources").children().stream()
-                .flatMap(clone -> clone.children("primitive").stream())
-                .filter(each -> "aplomb".equals(each.attribute("class")))
-                .filter(each -> DatabaseAgent.TYPE.equals(each.attribute("type")))
-                .map(Element::id)
-                .filter(state.resourceStates()::containsKey)
-                .toList();
+        return ResourceStates.names(state, DatabaseAgent.TYPE);
     }
 
     /** Returns the set as this node has last applied it. */
@@ -185,14 +174,6 @@ public final class SetStore {
                         roles.keySet().stream()
                                 .filter(each -> !each.equals(set.primary()))
                                 .toList());
-        try {
-            return node.submit(new Command.SetResourceState(name, state, notices))
-                    .get(COMMIT_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException failed) {
-            throw new IOException(
-                    Objects.requireNonNullElse(failed.getCause(), failed).getMessage(), failed);
-        } catch (TimeoutException late) {
-            throw new IOException("the cluster did not respond in time", late);
-        }
+        return ResourceStates.submit(node, new Command.SetResourceState(name, state, notices));
     }
 }

@@ -114,6 +114,12 @@ public enum EventKind {
     /** The configuration or the membership was changed. */
     CONFIGURATION(Phase.CAUSE, Significance.SIGN),
 
+    /** A mirror is held, or its lag exceeds the limit. The subject is the mirror. */
+    MIRROR_BEHIND(Phase.DETECTION, Significance.TROUBLE),
+    /** A mirror copies again. */
+    MIRROR_RESUMED(null, Significance.ORDINARY),
+    /** The ends of a mirror have changed places. */
+    MIRROR_REVERSED(Phase.TAKEOVER, Significance.MOVE),
     /** Events were dropped because the disk was full or too slow. */
     EVENTS_LOST(null, Significance.ORDINARY);
 
@@ -152,6 +158,7 @@ public enum EventKind {
             case ANSWERS_BACK -> ANSWERS_STOPPED;
             case SERVERS_BACK -> NO_SERVER;
             case SERVICE_BACK -> SERVICE_DOWN;
+            case MIRROR_RESUMED -> MIRROR_BEHIND;
             case SERVER_DOWN, SERVER_UP -> SERVER_FAILING;
             case NODE_LOST -> NODE_SUSPECT;
             case OPERATION_DONE, RESOURCE_FAILED -> OPERATION_BEGUN;

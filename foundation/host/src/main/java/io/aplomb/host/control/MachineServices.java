@@ -23,7 +23,11 @@ public final class MachineServices {
 
     private final Map<String, MachineService> byName;
 
-    private MachineServices(Map<String, MachineService> byName) {
+    private final Map<String, MachineStreams.Service> streams;
+
+    private MachineServices(
+            Map<String, MachineService> byName, Map<String, MachineStreams.Service> streams) {
+        this.streams = Map.copyOf(streams);
         this.byName = new LinkedHashMap<>(byName);
     }
 
@@ -34,14 +38,26 @@ public final class MachineServices {
      */
     public static MachineServices of(Map<String, String> environment) {
         ControlSocketDirectory sockets = new ControlSocketDirectory(environment);
-        return new MachineServices(Map.of(ACT, arguments -> act(sockets, arguments)));
+        return new MachineServices(Map.of(ACT, arguments -> act(sockets, arguments)), Map.of());
     }
 
     /** Returns a copy with one more service. */
     public MachineServices with(String name, MachineService service) {
         Map<String, MachineService> more = new LinkedHashMap<>(byName);
         more.put(name, service);
-        return new MachineServices(more);
+        return new MachineServices(more, streams);
+    }
+
+    /** Returns a copy with one more service for byte streams. */
+    public MachineServices withStream(String name, MachineStreams.Service service) {
+        Map<String, MachineStreams.Service> more = new LinkedHashMap<>(streams);
+        more.put(name, service);
+        return new MachineServices(byName, more);
+    }
+
+    /** Returns the services for byte streams, by name. */
+    public Map<String, MachineStreams.Service> streams() {
+        return streams;
     }
 
     private static String act(ControlSocketDirectory sockets, List<String> arguments)

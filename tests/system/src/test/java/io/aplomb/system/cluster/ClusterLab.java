@@ -135,6 +135,19 @@ public final class ClusterLab implements AutoCloseable {
                 List.of());
     }
 
+    /** Starts the daemons, and makes all machines a cluster that starts at boot. */
+    public void form(String name) throws Exception {
+        startDaemons(machines());
+        LabMachine first = machines().getFirst();
+        StringBuilder setup = new StringBuilder("cluster setup " + name);
+        machines()
+                .forEach(
+                        each -> setup.append(" %s addr=%s".formatted(each.name(), each.address())));
+        pcs(first, setup.toString());
+        pcs(first, "cluster start --all --wait=60");
+        pcs(first, "cluster enable --all");
+    }
+
     public List<LabMachine> machines() {
         return lab.machines().stream().filter(each -> !each.name().equals(CLIENT)).toList();
     }

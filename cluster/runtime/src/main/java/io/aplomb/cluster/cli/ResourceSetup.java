@@ -1,0 +1,87 @@
+package io.aplomb.cluster.cli;
+
+import io.aplomb.base.Suggestions;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.model.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The steps shared by the commands that create a resource of a built-in agent. Not thread-safe.
+ *
+ * @param pcs the program that changes the cluster's configuration
+ */
+public record ResourceSetup(ToolCall call, Tool pcs) {
+
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,23}");
+
+    /** Requires a name to be valid, and to be unused for a resource and its clone. */
+    public void requireFreeName(String name) throws CommandFailure, InterruptedException {
+        if (!NAME.matcher(name).matches()) {
+            throw CommandFailure.because(
+                    "a name has up to 24 lower-case letters, digits, '_' and '-', and begins with a letter");
+        }
+        if (hasId(call.cluster().committedState().configuration(), Set.of(name, name + "-clone"))) {
+            throw CommandFailure.because("the name '%s' is in use".formatted(name));
+        }
+    }
+
+    private static boolean hasId(Element element, Set<String> ids) {
+        return ids.contains(element.attribute("id", ""))
+                || element.children().stream().anyMatch(child -> hasId(child, ids));
+    }
+
+    /** Requires the nodes to be online, and to be able to run resources. */
+    public void requireOnline(List<String> nodes) throws CommandFailure, InterruptedException {
+        ClusterState cluster = call.cluster().committedState();
+        List<String> usable =
+                cluster.membership().members().stream()
+                        .filter(each -> each.runsResources())
+                        .map(each -> each.name())
+                        .toList();
+        for (String name : nodes) {
+            if (!usable.contains(name)) {
+                throw CommandFailure.because(
+                        "'%s' is not a node that can run resources".formatted(name),
+                        "  " + Suggestions.advice(name, usable));
+            }
+            if (!cluster.isUp(name)) {
+                throw CommandFailure.because(name + " is offline");
+            }
+        }
+    }
+
+    /**
+     * Creates a clone with one instance on each of the nodes.
+     *
+     * @param definition the arguments of {@code pcs resource create} after the name, up to {@code
+     *     clone} or {@code promotable}
+     */
+    public void createClone(String name, List<String> nodes, String... definition)
+            throws CommandFailure, InterruptedException {
+        List<String> create = new ArrayList<>(List.of("resource", "create", name));
+        create.addAll(List.of(definition));
+        create.addAll(List.of("clone-max=" + nodes.size(), "--disabled"));
+        run(create.toArray(String[]::new));
+        String others =
+                nodes.stream()
+                        .map(node -> "#uname ne " + node)
+                        .collect(Collectors.joining(" and "));
+        run(
+                "constraint location %s-clone rule resource-discovery=never score=-INFINITY %s"
+                        .formatted(name, others)
+                        .split(" "));
+        run("resource", "enable", name + "-clone");
+    }
+
+    /** Runs a pcs command, which prints its own messages. */
+    public void run(String... arguments) throws CommandFailure, InterruptedException {
+        int code = pcs.run(new ToolCall(call.caller(), List.of(arguments), call.cluster()));
+        if (code != 0) {
+            throw new CommandFailure(code, List.of());
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.aplomb.storage.mirror;
+
+import java.util.Map;
+
+/** A change to a {@link Mirror}, which {@link MirrorTransitions} applies. */
+public sealed interface MirrorChange {
+
+    /** A node of the target becomes the receiver, if there is none. */
+    record Claim(Mirror.Receiver receiver) implements MirrorChange {}
+
+    /** A node has no run in progress, and is no longer the receiver. */
+    record Release(String node) implements MirrorChange {}
+
+    /**
+     * A run has made the target equal to the source.
+     *
+     * @param repaired the files that differed although their size and time were equal
+     * @param diverged the files that were set aside in this epoch
+     */
+    record Completed(Run run, long repaired, long diverged) implements MirrorChange {}
+
+    /** A run has found more deletions than it may make. */
+    record Hold(Run run, long deletions) implements MirrorChange {}
+
+    /** The lag has exceeded its limit. */
+    record Lagging(String reason) implements MirrorChange {}
+
+    /** The lag is within its limit. */
+    record CaughtUp() implements MirrorChange {}
+
+    /** The source is read-only on a node, and no process there can write to it. */
+    record Frozen(String node, long attempt) implements MirrorChange {}
+
+    /** A switchover has timed out. */
+    record Cancel(long attempt, String reason) implements MirrorChange {}
+
+    /** No change but those that follow from the nodes' sessions. */
+    record Check() implements MirrorChange {}
+
+    /** An administrator sets options, by label. */
+    record Configure(Map<String, String> options) implements MirrorChange {}
+
+    /** An administrator ends a hold, and allows a number of deletions. */
+    record Resume(long allowedDeletions) implements MirrorChange {}
+
+    /** An administrator has marked a new directory as the target. */
+    record TargetReplaced() implements MirrorChange {}
+
+    /** An administrator reverses the direction, without loss. */
+    record Switchover(long timeoutSeconds) implements MirrorChange {}
+
+    /** An administrator reverses the direction of an epoch, without waiting for the source. */
+    record Failover(long epoch) implements MirrorChange {}
+}

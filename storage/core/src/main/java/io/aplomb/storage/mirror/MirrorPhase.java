@@ -1,0 +1,53 @@
+package io.aplomb.storage.mirror;
+
+import java.util.List;
+
+/**
+ * The phase of a mirror. The epoch rises, and the ends change places, on the arrows marked with *.
+ *
+ * <pre>
+ * Rejoining --a run has completed--&gt; Following &lt;--resume-- Held &lt;--too many deletions-- Following
+ * Following --switchover--&gt; SwitchingOver --*a run of the frozen source has completed--&gt; Following
+ *                           SwitchingOver --timeout--&gt; Following
+ * any --failover--&gt; FailingOver --*no node is receiving--&gt; Rejoining
+ * </pre>
+ */
+public sealed interface MirrorPhase {
+
+    /** The target is a copy of the source, and is brought up to date. */
+    record Following() implements MirrorPhase {}
+
+    /** The target may have data of its own, which the next run sets aside. */
+    record Rejoining() implements MirrorPhase {}
+
+    /** Copying has stopped until an administrator decides about a mass deletion. */
+    record Held(long deletions) implements MirrorPhase {}
+
+    /**
+     * The source is being made read-only, for a last run.
+     *
+     * @param attempt distinguishes this switchover from cancelled ones
+     * @param frozen the nodes on which the source is read-only and has no writer
+     */
+    record SwitchingOver(long attempt, long timeoutSeconds, List<String> frozen)
+            implements MirrorPhase {
+        /** Copies the list. */
+        public SwitchingOver {
+            frozen = List.copyOf(frozen);
+        }
+    }
+
+    /** The target becomes the source as it is, once its receiver has stopped. */
+    record FailingOver() implements MirrorPhase {}
+
+    /** Returns the name that status output shows. */
+    default String label() {
+        return switch (this) {
+            case Following _ -> "following";
+            case Rejoining _ -> "rejoining";
+            case Held _ -> "held";
+            case SwitchingOver _ -> "switching-over";
+            case FailingOver _ -> "failing-over";
+        };
+    }
+}

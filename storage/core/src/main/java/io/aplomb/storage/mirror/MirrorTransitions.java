@@ -1,0 +1,236 @@
+package io.aplomb.storage.mirror;
+
+import io.aplomb.storage.mirror.MirrorEvent.Kind;
+import io.aplomb.storage.mirror.MirrorPhase.FailingOver;
+import io.aplomb.storage.mirror.MirrorPhase.Following;
+import io.aplomb.storage.mirror.MirrorPhase.Held;
+import io.aplomb.storage.mirror.MirrorPhase.Rejoining;
+import io.aplomb.storage.mirror.MirrorPhase.SwitchingOver;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The transition function of a {@link Mirror}. A node's report that is out of date changes nothing;
+ * an administrator's request that does not fit the phase is refused.
+ */
+public final class MirrorTransitions {
+
+    /** The history is part of every commit, so it is short. */
+    private static final int MAX_HISTORY = 50;
+
+    private final Map<String, Long> sessions;
+    private final long nowMs;
+    private final List<MirrorEvent> history;
+    private MirrorSettings settings;
+    private long epoch;
+    private End source;
+    private End target;
+    private MirrorPhase phase;
+    private Optional<Mirror.Receiver> receiver;
+    private long allowedDeletions;
+    private boolean lagging;
+
+    private MirrorTransitions(Mirror mirror, Map<String, Long> sessions, long nowMs) {
+        this.sessions = sessions;
+        this.nowMs = nowMs;
+        this.history = new ArrayList<>(mirror.history());
+        this.settings = mirror.settings();
+        this.epoch = mirror.epoch();
+        this.source = mirror.source();
+        this.target = mirror.target();
+        this.phase = mirror.phase();
+        this.receiver = mirror.receiver();
+        this.allowedDeletions = mirror.allowedDeletions();
+        this.lagging = mirror.lagging();
+    }
+
+    /**
+     * Returns the state after a change and its consequences.
+     *
+     * @param sessions the sessions of the online nodes, by name
+     * @param nowMs the time for the history, in milliseconds since 1970
+     */
+    public static Mirror apply(
+            Mirror mirror, MirrorChange change, Map<String, Long> sessions, long nowMs)
+            throws MirrorRefusedException {
+        MirrorTransitions next = new MirrorTransitions(mirror, sessions, nowMs);
+        next.apply(change);
+        if (next.phase instanceof FailingOver && !next.hasReceiver()) {
+            next.reverse(new Rejoining(), Kind.FAILOVER);
+        }
+        return next.state();
+    }
+
+    private void apply(MirrorChange change) throws MirrorRefusedException {
+        switch (change) {
+            case MirrorChange.Claim(Mirror.Receiver candidate) -> claim(candidate);
+            case MirrorChange.Release(String node) ->
+                    receiver = receiver.filter(each -> !each.node().equals(node));
+            case MirrorChange.Completed completed -> complete(completed);
+            case MirrorChange.Hold(Run run, long deletions) -> hold(run, deletions);
+            case MirrorChange.Lagging(String reason) -> setLagging(true, Kind.LAGGING, reason);
+            case MirrorChange.CaughtUp() ->
+                    setLagging(false, Kind.CAUGHT_UP, "the copy is up to date again");
+            case MirrorChange.Frozen(String node, long attempt) -> freeze(node, attempt);
+            case MirrorChange.Cancel(long attempt, String reason) -> cancel(attempt, reason);
+            case MirrorChange.Check() -> {}
+            case MirrorChange.Configure(Map<String, String> options) ->
+                    settings = settings.with(options);
+            case MirrorChange.Resume(long allowed) -> resume(allowed);
+            case MirrorChange.TargetReplaced() -> replaceTarget();
+            case MirrorChange.Switchover(long timeoutSeconds) -> switchOver(timeoutSeconds);
+            case MirrorChange.Failover(long known) -> failOver(known);
+        }
+    }
+
+    private void claim(Mirror.Receiver candidate) {
+        if (!hasReceiver()
+                && !(phase instanceof FailingOver)
+                && target.nodes().contains(candidate.node())
+                && Objects.equals(sessions.get(candidate.node()), candidate.session())) {
+            receiver = Optional.of(candidate);
+        }
+    }
+
+    private void complete(MirrorChange.Completed report) {
+        if (!isDue(report.run())) {
+            return;
+        }
+        allowedDeletions = 0;
+        if (report.repaired() > 0) {
+            record(
+                    Kind.REPAIRED,
+                    "%d files of the copy had other contents than the source, and were copied again"
+                            .formatted(report.repaired()));
+        }
+        if (report.run().attempt() != 0) {
+            reverse(new Following(), Kind.SWITCHOVER);
+        } else if (report.run().setsAside()) {
+            phase = new Following();
+            if (report.diverged() > 0) {
+                record(
+                        Kind.DIVERGED,
+                        "%d files of %s were set aside; see: aplomb mirror kept %s"
+                                .formatted(report.diverged(), target.label(), settings.name()));
+            }
+            record(Kind.REJOINED, target.label() + " is a complete copy");
+        }
+    }
+
+    private void hold(Run run, long deletions) {
+        if (isDue(run)) {
+            cancel(run.attempt(), "the source has lost too many files");
+            // A run from before the freeze leaves the decision to the one that follows it.
+            if (phase instanceof Following) {
+                phase = new Held(deletions);
+                allowedDeletions = 0;
+                record(
+                        Kind.HELD,
+                        "copying has stopped, because %d files have disappeared from %s"
+                                .formatted(deletions, source.label()));
+            }
+        }
+    }
+
+    private void setLagging(boolean now, Kind kind, String text) {
+        if (lagging != now) {
+            lagging = now;
+            record(kind, text);
+        }
+    }
+
+    private void freeze(String node, long attempt) {
+        if (phase instanceof SwitchingOver it
+                && it.attempt() == attempt
+                && !it.frozen().contains(node)) {
+            List<String> frozen = new ArrayList<>(it.frozen());
+            frozen.add(node);
+            phase = new SwitchingOver(attempt, it.timeoutSeconds(), frozen);
+        }
+    }
+
+    private void cancel(long attempt, String reason) {
+        if (phase instanceof SwitchingOver it && it.attempt() == attempt) {
+            phase = new Following();
+            record(Kind.SWITCHOVER_CANCELLED, reason);
+        }
+    }
+
+    private void resume(long allowed) throws MirrorRefusedException {
+        require(phase instanceof Held, "the mirror is not held");
+        phase = new Following();
+        allowedDeletions = allowed;
+        record(
+                Kind.RESUMED,
+                allowed == 0
+                        ? "no deletions are allowed beyond the limit"
+                        : allowed + " deletions are allowed");
+    }
+
+    private void replaceTarget() throws MirrorRefusedException {
+        require(!state().isReversing(), "the direction is being changed");
+        phase = new Rejoining();
+    }
+
+    private void switchOver(long timeoutSeconds) throws MirrorRefusedException {
+        require(
+                phase instanceof Following,
+                "the mirror is %s; it must be following".formatted(phase.label()));
+        require(hasReceiver(), "no node is receiving at " + target.label());
+        record(Kind.SWITCHOVER_STARTED, "to " + target.label());
+        phase = new SwitchingOver(history.getLast().number(), timeoutSeconds, List.of());
+    }
+
+    private void failOver(long known) throws MirrorRefusedException {
+        require(known == epoch, "the direction has changed meanwhile");
+        phase = new FailingOver();
+    }
+
+    private void reverse(MirrorPhase next, Kind kind) {
+        End former = source;
+        source = target;
+        target = former;
+        epoch++;
+        phase = next;
+        receiver = Optional.empty();
+        allowedDeletions = 0;
+        record(kind, "%s is the source of epoch %d".formatted(source.label(), epoch));
+    }
+
+    private boolean hasReceiver() {
+        return state().activeReceiver(sessions).isPresent();
+    }
+
+    private boolean isDue(Run run) {
+        return Run.due(state(), run.receiver().node(), sessions).equals(Optional.of(run));
+    }
+
+    private void record(Kind kind, String text) {
+        history.add(new MirrorEvent(history.getLast().number() + 1, nowMs, kind, text));
+        if (history.size() > MAX_HISTORY) {
+            history.removeFirst();
+        }
+    }
+
+    private static void require(boolean condition, String message) throws MirrorRefusedException {
+        if (!condition) {
+            throw new MirrorRefusedException(message);
+        }
+    }
+
+    private Mirror state() {
+        return new Mirror(
+                settings,
+                epoch,
+                source,
+                target,
+                phase,
+                receiver,
+                allowedDeletions,
+                lagging,
+                history);
+    }
+}

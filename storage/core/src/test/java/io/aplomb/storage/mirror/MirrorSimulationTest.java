@@ -1,0 +1,129 @@
+package io.aplomb.storage.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs the transitions with nodes that see the state late, and whose reports are delayed and
+ * reordered. A directory is modelled by the number of writes that it has.
+ */
+class MirrorSimulationTest {
+    private static final int SEEDS = 500;
+    private static final int STEPS = 400;
+
+    @Test
+    void switchover_neverLosesAWrite() {
+        int switchovers = IntStream.range(0, SEEDS).map(seed -> new Simulation(seed).run()).sum();
+        assertThat(switchovers).isGreaterThan(SEEDS / 4);
+    }
+
+    private static final class Simulation {
+        private final int seed;
+        private final Random random;
+        private final Map<String, Long> sessions = new HashMap<>();
+        private final Map<String, Mirror> views = new HashMap<>();
+        private final Set<String> readOnly = new HashSet<>();
+        private final List<Report> delayed = new ArrayList<>();
+        private final long[] writes = new long[3];
+        private Mirror mirror = MirrorTransitionsTest.created();
+        private int switchovers;
+
+        /** A change on its way to the store, and the writes that its run had seen. */
+        private record Report(MirrorChange change, long copied) {}
+
+        Simulation(int seed) {
+            this.seed = seed;
+            this.random = new Random(seed);
+            mirror.nodes().forEach(node -> sessions.put(node, 1L));
+            mirror.nodes().forEach(node -> views.put(node, mirror));
+            readOnly.addAll(mirror.target().nodes());
+        }
+
+        int run() {
+            for (int step = 0; step < STEPS; step++) {
+                String node = mirror.nodes().get(random.nextInt(4));
+                switch (random.nextInt(40)) {
+                    case 0 -> sessions.merge(node, 1L, Long::sum);
+                    case 1, 2, 3 -> commit(new Report(new MirrorChange.Switchover(60), 0));
+                    case 4 -> cancel();
+                    case 5, 6, 7, 8, 9, 10 -> write(node);
+                    default -> act(node);
+                }
+                while (!delayed.isEmpty() && random.nextBoolean()) {
+                    commit(delayed.remove(random.nextInt(delayed.size())));
+                }
+            }
+            return switchovers;
+        }
+
+        private void cancel() {
+            if (mirror.phase() instanceof MirrorPhase.SwitchingOver it) {
+                delayed.add(new Report(new MirrorChange.Cancel(it.attempt(), ""), 0));
+            }
+        }
+
+        private void write(String node) {
+            if (!readOnly.contains(node)) {
+                assertThat(mirror.source().nodes()).as("seed %d", seed).contains(node);
+                writes[mirror.source().number()]++;
+            }
+        }
+
+        private void act(String node) {
+            if (random.nextBoolean()) {
+                views.put(node, mirror);
+            }
+            Mirror view = views.getOrDefault(node, mirror);
+            if (view.target().nodes().contains(node)) {
+                readOnly.add(node);
+                delayed.add(
+                        Run.due(view, node, sessions)
+                                .map(
+                                        run ->
+                                                new Report(
+                                                        new MirrorChange.Completed(run, 0, 0),
+                                                        writes[view.source().number()]))
+                                .orElse(
+                                        new Report(
+                                                new MirrorChange.Claim(
+                                                        new Mirror.Receiver(
+                                                                node,
+                                                                sessions.getOrDefault(node, 0L))),
+                                                0)));
+            } else if (view.phase() instanceof MirrorPhase.SwitchingOver it) {
+                readOnly.add(node);
+                delayed.add(new Report(new MirrorChange.Frozen(node, it.attempt()), 0));
+            } else {
+                readOnly.remove(node);
+            }
+        }
+
+        private void commit(Report report) {
+            Mirror before = mirror;
+            try {
+                mirror = MirrorTransitions.apply(before, report.change(), sessions, 0);
+            } catch (MirrorRefusedException _) {
+                return;
+            }
+            if (!mirror.equals(before)) {
+                assertThat(MirrorCodec.decode(MirrorCodec.encode(mirror))).isEqualTo(mirror);
+            }
+            if (mirror.epoch() != before.epoch()) {
+                assertThat(report.copied())
+                        .as("seed %d", seed)
+                        .isEqualTo(writes[before.source().number()]);
+                writes[mirror.source().number()] = report.copied();
+                switchovers++;
+            }
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.aplomb.storage.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.storage.mirror.MirrorChange.Cancel;
+import io.aplomb.storage.mirror.MirrorChange.Claim;
+import io.aplomb.storage.mirror.MirrorChange.Completed;
+import io.aplomb.storage.mirror.MirrorChange.Frozen;
+import io.aplomb.storage.mirror.MirrorChange.Switchover;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MirrorTransitionsTest {
+    private final Map<String, Long> sessions =
+            new HashMap<>(Map.of("a1", 1L, "a2", 1L, "b1", 1L, "b2", 1L));
+    private Mirror mirror = created();
+
+    static Mirror created() {
+        return Mirror.create(
+                new MirrorSettings("home", "id", Map.of("exclude", "*.tmp")),
+                End.parse(1, "a1,a2:/srv/home").orElseThrow(),
+                End.parse(2, "b1,b2:/srv/copy/").orElseThrow(),
+                0);
+    }
+
+    @BeforeEach
+    void follow() throws MirrorRefusedException {
+        apply(new Claim(new Mirror.Receiver("b1", 1)));
+        apply(new Completed(due(), 0, 0));
+    }
+
+    private void apply(MirrorChange change) throws MirrorRefusedException {
+        mirror = MirrorTransitions.apply(mirror, change, sessions, 0);
+    }
+
+    private Run due() {
+        return Run.due(mirror, "b1", sessions).orElseThrow();
+    }
+
+    private long startSwitchover() throws MirrorRefusedException {
+        apply(new Switchover(60));
+        return ((MirrorPhase.SwitchingOver) mirror.phase()).attempt();
+    }
+
+    @Test
+    void switchover_endsOnlyWithARunThatBeganAfterTheFreeze() throws MirrorRefusedException {
+        long attempt = startSwitchover();
+        apply(new Frozen("a1", attempt));
+        Run early = due();
+        apply(new Frozen("a2", attempt));
+
+        apply(new Completed(early, 0, 0));
+        assertThat(mirror.epoch()).isEqualTo(1);
+        apply(new Completed(due(), 0, 0));
+
+        assertThat(mirror.epoch()).isEqualTo(2);
+        assertThat(mirror.source().label()).isEqualTo("b1,b2:/srv/copy");
+        assertThat(mirror.phase()).isEqualTo(new MirrorPhase.Following());
+    }
+
+    @Test
+    void switchover_withALostSource_isCancelledWithoutReversal() throws MirrorRefusedException {
+        long attempt = startSwitchover();
+        sessions.keySet().removeAll(List.of("a1", "a2"));
+        apply(new Completed(due(), 0, 0));
+        apply(new Cancel(attempt, "timeout"));
+
+        assertThat(mirror.epoch()).isEqualTo(1);
+        assertThat(mirror.phase()).isEqualTo(new MirrorPhase.Following());
+    }
+
+    @Test
+    void failover_waitsUntilTheReceiverHasStopped() throws MirrorRefusedException {
+        apply(new MirrorChange.Failover(1));
+        assertThat(Run.due(mirror, "b1", sessions)).isEmpty();
+        apply(new MirrorChange.Release("b2"));
+        assertThat(mirror.epoch()).isEqualTo(1);
+
+        apply(new MirrorChange.Release("b1"));
+
+        assertThat(mirror.epoch()).isEqualTo(2);
+        assertThat(mirror.phase()).isEqualTo(new MirrorPhase.Rejoining());
+        assertThatThrownBy(() -> apply(new MirrorChange.Failover(1)))
+                .hasMessageContaining("changed");
+        assertThatThrownBy(() -> apply(new Switchover(60))).hasMessageContaining("rejoining");
+    }
+
+    @Test
+    void receiver_isReplacedOnlyAfterItsSession() throws MirrorRefusedException {
+        apply(new Claim(new Mirror.Receiver("b2", 1)));
+        assertThat(mirror.activeReceiver(sessions)).contains("b1");
+        sessions.put("b1", 2L);
+        apply(new Claim(new Mirror.Receiver("a1", 1)));
+        apply(new Claim(new Mirror.Receiver("b1", 1)));
+        apply(new Claim(new Mirror.Receiver("b2", 1)));
+        assertThat(mirror.activeReceiver(sessions)).contains("b2");
+    }
+
+    @Test
+    void allowedDeletions_applyToOneRun() throws MirrorRefusedException {
+        apply(new MirrorChange.Hold(due(), 5000));
+        assertThat(Run.due(mirror, "b1", sessions)).isEmpty();
+        apply(new MirrorChange.Resume(5000));
+        assertThat(Run.deletionLimit(mirror, 0)).isEqualTo(5000);
+        apply(new Completed(due(), 0, 0));
+        assertThat(Run.deletionLimit(mirror, 0)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "1, 10", "40, 40", "1000000, 1000"})
+    void deletionLimit_dependsOnWhatRemains(long remaining, long limit) {
+        assertThat(Run.deletionLimit(mirror, remaining)).isEqualTo(limit);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a:/",
+                "a:srv",
+                "/srv",
+                "a,:/srv",
+                "a:/srv/..",
+                "a:/./b",
+                "a://b",
+                "a:/%HOME%",
+                "a:/b\npath=/",
+                "a:/b "
+            })
+    void end_withAnUnsafePath_isRefused(String text) {
+        assertThat(End.parse(1, text)).isEmpty();
+    }
+
+    @Test
+    void mark_ofAnotherMirrorEndOrALaterEpoch_isRefused() {
+        assertThat(Mark.of(mirror, mirror.target()).problem(mirror, mirror.target())).isEmpty();
+        assertThat(Mark.of(mirror, mirror.source()).problem(mirror, mirror.target())).isPresent();
+        assertThat(new Mark("other", 2, 1, 0, 0).problem(mirror, mirror.target())).isPresent();
+        assertThat(new Mark("id", 2, 2, 0, 0).problem(mirror, mirror.target())).isPresent();
+    }
+}

@@ -1,0 +1,270 @@
+package io.aplomb.storage.rsync;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.host.control.MachineStreams;
+import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.storage.mirror.Mark;
+import io.aplomb.storage.mirror.Mirror;
+import io.aplomb.storage.mirror.MirrorChange;
+import io.aplomb.storage.mirror.MirrorOption;
+import io.aplomb.storage.mirror.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The threads that keep a target up to date under the conditions of one {@link Run}. One copies.
+ * The other compares all contents, which may take hours and so must not delay the first.
+ * Thread-safe.
+ */
+final class Copier {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Copier.class);
+    private static final int POLL_MS = 200;
+    private static final int SYNC_LIMIT_S = 3600;
+    private static final Duration VERIFY_RETRY = Duration.ofMinutes(1);
+
+    private final MirrorStore store;
+    private final Run run;
+    private final MirrorDirectory directory;
+    private final KeptFiles kept;
+    private final AgentPaths paths;
+    private final RsyncClient copying;
+    private final RsyncClient comparing;
+    private final List<Thread> threads;
+
+    private volatile String problem = "";
+    private volatile long verifiedMs;
+    private volatile long verifyAfterMs;
+
+    /** The start of a comparison that has found differences which are not repaired yet, or 0. */
+    private volatile long damageFoundMs;
+
+    /** Creates the threads, for a directory that the daemon can write to. */
+    Copier(
+            MirrorStore store,
+            Run run,
+            MirrorDirectory directory,
+            MachineStreams streams,
+            AgentPaths paths) {
+        this.store = store;
+        this.run = run;
+        this.directory = directory;
+        this.kept = new KeptFiles(directory.metadata());
+        this.paths = paths;
+        this.copying = new RsyncClient(streams, paths);
+        this.comparing = new RsyncClient(streams, paths);
+        Thread.Builder builder = Thread.ofPlatform().daemon().name("mirror-" + store.name());
+        this.threads =
+                List.of(
+                        builder.unstarted(this::copyRepeatedly),
+                        builder.unstarted(this::compareRepeatedly));
+    }
+
+    void start() {
+        threads.forEach(Thread::start);
+    }
+
+    /** Returns once no rsync is running. */
+    void stop() throws InterruptedException {
+        threads.forEach(Thread::interrupt);
+        for (Thread each : threads) {
+            each.join();
+        }
+    }
+
+    /**
+     * Returns whether the threads may go on. A connection to a dead node would hang for minutes.
+     */
+    boolean fits(Optional<Run> due, Map<String, Long> sessions) {
+        return due.equals(Optional.of(run))
+                && threads.getFirst().isAlive()
+                && Stream.of(copying, comparing)
+                        .flatMap(each -> each.sender().stream())
+                        .allMatch(sessions::containsKey);
+    }
+
+    /** Returns why the last run failed, or empty. */
+    String problem() {
+        return problem;
+    }
+
+    String progress() {
+        String copy = copying.progress();
+        return copy.isEmpty() && comparing.sender().isPresent() ? "comparing the contents" : copy;
+    }
+
+    /** Has the contents be compared, unless a comparison has begun since the given time. */
+    void verifyAfter(long timeMs) {
+        verifyAfterMs = timeMs;
+    }
+
+    private void copyRepeatedly() {
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                try {
+                    copy();
+                    problem = "";
+                } catch (IOException failed) {
+                    report(failed);
+                }
+                awaitNextRun();
+            }
+        } catch (InterruptedException _) {
+            LOG.debug("{}: copying has stopped", store.name());
+        }
+    }
+
+    private void report(IOException failed) {
+        String text = Objects.requireNonNullElse(failed.getMessage(), failed.toString());
+        if (!text.equals(problem) && !Thread.currentThread().isInterrupted()) {
+            LOG.warn("{}: {}", store.name(), text);
+            problem = text;
+        }
+    }
+
+    private void awaitNextRun() throws InterruptedException {
+        long startNs = System.nanoTime();
+        long verified = verifiedMs;
+        long damage = damageFoundMs;
+        do {
+            Thread.sleep(POLL_MS);
+        } while (run.attempt() == 0
+                && verified == verifiedMs
+                && damage == damageFoundMs
+                && TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs)
+                        < store.mirror().settings().number(MirrorOption.INTERVAL));
+    }
+
+    private void copy() throws IOException, InterruptedException {
+        Instant start = Instant.now();
+        MirrorStore.View view = store.view();
+        long repairing = damageFoundMs;
+        List<String> options = new ArrayList<>(repairing == 0 ? List.of() : List.of("--checksum"));
+        // The first pass deletes nothing, and counts what it would delete.
+        options.add(run.setsAside() ? "--delete-before" : "--max-delete=0");
+        RsyncReport report = pass(view, options);
+        long deletions = report.skippedDeletions();
+        if (deletions > 0 && !delete(view, report)) {
+            return;
+        }
+        if (report.changes() + deletions > 0) {
+            sync();
+        }
+        if (repairing != 0) {
+            verifiedMs = repairing;
+            damageFoundMs = 0;
+        }
+        directory.write(mark().copied(run.epoch(), start.toEpochMilli(), verifiedMs));
+        long diverged = run.setsAside() ? kept.countDiverged(run.epoch()) : 0;
+        Mirror _ = store.commit(new MirrorChange.Completed(run, report.corrupt(), diverged));
+    }
+
+    /**
+     * Makes the deletions that the first pass has counted, or holds the mirror and returns false.
+     */
+    private boolean delete(MirrorStore.View view, RsyncReport first)
+            throws IOException, InterruptedException {
+        long limit = Math.min(Integer.MAX_VALUE, Run.deletionLimit(view.mirror(), first.files()));
+        if (first.skippedDeletions() > limit) {
+            Mirror _ = store.commit(new MirrorChange.Hold(run, first.skippedDeletions()));
+            return false;
+        }
+        if (pass(view, List.of("--max-delete=" + limit)).skippedDeletions() > 0) {
+            throw new IOException("more files have disappeared from the source during the run");
+        }
+        return true;
+    }
+
+    private RsyncReport pass(MirrorStore.View view, List<String> more)
+            throws IOException, InterruptedException {
+        long keepDays = view.mirror().settings().number(MirrorOption.KEEP_DAYS);
+        kept.rotate(Instant.now(), keepDays);
+        Path temporary = directory.metadata().resolve("temporary");
+        Path partial = directory.metadata().resolve("partial");
+        FileTrees.delete(temporary);
+        List<String> options = new ArrayList<>(more);
+        options.addAll(
+                List.of(
+                        "--delete",
+                        "--backup",
+                        "--backup-dir=" + kept.backupDirectory(run, Instant.now()),
+                        "--temp-dir=" + Files.createDirectory(temporary),
+                        "--partial-dir=" + Files.createDirectories(partial)));
+        RsyncReport report = copying.pull(view, run, options, directory.path());
+        FileTrees.delete(partial);
+        kept.rotate(Instant.now(), keepDays);
+        return report;
+    }
+
+    /** The lag may count only what a loss of power would not remove. */
+    private void sync() throws IOException, InterruptedException {
+        List<String> command =
+                List.of("/bin/sh", "-c", "exec sync -f \"$0\"", directory.path().toString());
+        if (new ProcessRunner(command)
+                        .addEnvironment(Map.of("PATH", paths.searchPath()))
+                        .run(SYNC_LIMIT_S, TimeUnit.SECONDS)
+                        .status()
+                != 0) {
+            throw new IOException("the copy cannot be written to disk");
+        }
+    }
+
+    private Mark mark() throws IOException {
+        return directory.mark().orElseThrow(() -> new IOException("the mark has disappeared"));
+    }
+
+    private void compareRepeatedly() {
+        try {
+            while (!run.setsAside() && run.attempt() == 0) {
+                Thread.sleep(POLL_MS);
+                try {
+                    compareIfDue();
+                } catch (IOException failed) {
+                    report(failed);
+                    Thread.sleep(VERIFY_RETRY);
+                }
+            }
+        } catch (InterruptedException _) {
+            LOG.debug("{}: comparing has stopped", store.name());
+        }
+    }
+
+    private void compareIfDue() throws IOException, InterruptedException {
+        if (verifiedMs == 0) {
+            verifiedMs = mark().verifiedMs();
+        }
+        long startMs = System.currentTimeMillis();
+        MirrorStore.View view = store.view();
+        long ageS = TimeUnit.MILLISECONDS.toSeconds(startMs - verifiedMs);
+        boolean due =
+                verifiedMs < verifyAfterMs
+                        || (verifiedMs != 0
+                                && ageS
+                                        >= view.mirror()
+                                                .settings()
+                                                .number(MirrorOption.VERIFY_INTERVAL));
+        if (!due || damageFoundMs != 0) {
+            return;
+        }
+        if (comparing
+                        .pull(view, run, List.of("--dry-run", "--checksum"), directory.path())
+                        .corrupt()
+                == 0) {
+            verifiedMs = startMs;
+        } else {
+            damageFoundMs = startMs;
+        }
+    }
+}

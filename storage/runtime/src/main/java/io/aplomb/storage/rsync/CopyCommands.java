@@ -1,0 +1,146 @@
+package io.aplomb.storage.rsync;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.storage.mirror.End;
+import io.aplomb.storage.mirror.Mark;
+import io.aplomb.storage.mirror.Mirror;
+import io.aplomb.storage.mirror.MirrorChange;
+import io.aplomb.storage.mirror.MirrorEvent;
+import io.aplomb.storage.mirror.MirrorPhase;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** The subcommands that act on a running mirror. */
+final class CopyCommands {
+
+    private static final int SWITCHOVER_TIMEOUT_S = 60;
+
+    private CopyCommands() {}
+
+    static int verify(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
+        MirrorStore store = it.store();
+        Mirror before = store.mirror();
+        String receiver = store.view().receiver().orElse("");
+        if (receiver.isEmpty() || !(before.phase() instanceof MirrorPhase.Following)) {
+            throw CommandFailure.because(
+                    "the mirror is not following; see: aplomb mirror status " + store.name());
+        }
+        long startMs = it.peers().verify(receiver, store.name(), 0);
+        // The request is repeated, because the receiver forgets it when it starts again.
+        it.await(
+                store,
+                () ->
+                        it.peers().status(receiver, store.name()).verifiedMs()
+                                >= it.peers().verify(receiver, store.name(), startMs));
+        Optional<MirrorEvent> repair =
+                MirrorCall.eventSince(before, it.store().mirror(), MirrorEvent.Kind.REPAIRED);
+        it.call().warn(List.of(repair.map(MirrorEvent::text).orElse("the contents are equal")));
+        return it.finish(store);
+    }
+
+    static int resume(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
+        MirrorStore store = it.store();
+        long startNs = System.nanoTime();
+        Mirror _ = store.commit(new MirrorChange.Resume(it.number("--allow-deletions", 0)));
+        it.await(store, () -> isHeld(store) || hasRunSince(it, store, startNs));
+        int _ = it.finish(store);
+        return isHeld(store) ? 1 : 0;
+    }
+
+    private static boolean isHeld(MirrorStore store) {
+        return store.mirror().phase() instanceof MirrorPhase.Held;
+    }
+
+    private static boolean hasRunSince(MirrorCall it, MirrorStore store, long startNs)
+            throws IOException {
+        long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        Optional<String> receiver = store.view().receiver();
+        long lagMs =
+                receiver.isEmpty() ? -1 : it.peers().status(receiver.get(), store.name()).lagMs();
+        return lagMs >= 0 && lagMs <= elapsedMs;
+    }
+
+    static int switchover(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
+        MirrorStore store = it.store();
+        List<String> problems = MirrorStatuses.collect(store, it.peers()).problems();
+        if (!problems.isEmpty()) {
+            throw CommandFailure.because(
+                    String.join("; ", problems),
+                    "  if the source is lost: aplomb mirror failover " + store.name());
+        }
+        Mirror started =
+                store.commit(
+                        new MirrorChange.Switchover(it.number("--timeout", SWITCHOVER_TIMEOUT_S)));
+        it.await(store, () -> !store.mirror().isReversing());
+        Optional<MirrorEvent> cancelled =
+                MirrorCall.eventSince(
+                        started, store.mirror(), MirrorEvent.Kind.SWITCHOVER_CANCELLED);
+        if (cancelled.isPresent()) {
+            throw CommandFailure.because("the switchover was cancelled: " + cancelled.get().text());
+        }
+        return finishReversal(it, store);
+    }
+
+    static int failover(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
+        MirrorStore store = it.store();
+        MirrorStore.View view = store.view();
+        Mirror mirror = view.mirror();
+        String loss = loss(it, view);
+        if (!it.arguments().has("--force")) {
+            boolean sourceUp =
+                    mirror.source().nodes().stream().anyMatch(view.sessions()::containsKey);
+            throw CommandFailure.because(
+                    loss,
+                    sourceUp
+                            ? "  the source is online; if it is intact, this loses nothing: aplomb mirror switchover "
+                                    + store.name()
+                            : "  when the source returns, the files that only it has are set aside",
+                    "  to go on, add: --force");
+        }
+        it.call().warn(List.of(loss));
+        Mirror _ = store.commit(new MirrorChange.Failover(mirror.epoch()));
+        it.await(store, () -> !store.mirror().isReversing());
+        return finishReversal(it, store);
+    }
+
+    /** Says what the target lacks. Fails if no node has a usable target. */
+    private static String loss(MirrorCall it, MirrorStore.View view) throws CommandFailure {
+        End target = view.mirror().target();
+        String problem = "it is offline";
+        for (String node : target.nodes().stream().filter(view.sessions()::containsKey).toList()) {
+            try {
+                long lagMs = it.peers().status(node, view.mirror().name()).lagMs();
+                Mark mark = it.peers().inspect(node, target).mark();
+                if (mark != null && mark.problem(view.mirror(), target).isEmpty()) {
+                    return lagMs < 0
+                            ? "%s has received no complete copy in epoch %d"
+                                    .formatted(target.label(), view.mirror().epoch())
+                            : "%s may lack what was written in the last %d s, since %s"
+                                    .formatted(
+                                            target.label(),
+                                            Math.ceilDiv(lagMs, 1000),
+                                            ReportCommands.time(mark.copiedMs()));
+                }
+                problem = "it has no mark of the mirror";
+            } catch (IOException failed) {
+                problem = String.valueOf(failed.getMessage());
+            }
+        }
+        throw CommandFailure.because(
+                "%s cannot become the source: %s".formatted(target.label(), problem));
+    }
+
+    /** Returns once the new source can be written to on its online nodes. */
+    private static int finishReversal(MirrorCall it, MirrorStore store)
+            throws CommandFailure, IOException, InterruptedException {
+        MirrorStore.View view = store.view();
+        for (String node : view.mirror().source().nodes()) {
+            if (view.sessions().containsKey(node)) {
+                it.await(store, () -> !it.peers().isProtected(node, store.name()));
+            }
+        }
+        return it.finish(store);
+    }
+}

@@ -1,0 +1,29 @@
+package io.aplomb.storage.rsync;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.storage.mirror.Mirror;
+import java.nio.file.Path;
+
+/** The files of a mirror in a node's run directory, which outlive the daemon. Immutable. */
+record MirrorFiles(AgentPaths paths, String name) {
+
+    /** Returns the directory of these files and of the mount points, which only root can enter. */
+    Path staging() {
+        return paths.run().toAbsolutePath().resolve("aplomb-mirror-" + name);
+    }
+
+    /** Returns the file that exists while the resource is started. */
+    Path started() {
+        return staging().resolve("started");
+    }
+
+    /** Returns the file that exists while the resource is promoted. */
+    Path promoted() {
+        return staging().resolve("promoted");
+    }
+
+    WriteProtection protection(Mirror mirror) {
+        return new WriteProtection(
+                Path.of(mirror.endOf(paths.node()).orElseThrow().directory()), staging(), paths);
+    }
+}

@@ -1,0 +1,263 @@
+package io.aplomb.storage.rsync;
+
+import io.aplomb.host.control.MachineStreams;
+import io.aplomb.storage.mirror.Mark;
+import io.aplomb.storage.mirror.Mirror;
+import io.aplomb.storage.mirror.MirrorChange;
+import io.aplomb.storage.mirror.MirrorPhase;
+import io.aplomb.storage.mirror.Run;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One node's part in a mirror. Its thread makes the directory agree with the committed state: a
+ * target is read-only and may be received into, and a source is writable except in a switchover.
+ * Thread-safe.
+ */
+final class MirrorMember {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorMember.class);
+    private static final int POLL_MS = 1000;
+    private static final int REVERSING_POLL_MS = 100;
+
+    private final MirrorStore store;
+    private final MirrorFiles files;
+    private final MachineStreams streams;
+    private final String self;
+    private final MirrorDirectory directory;
+    private final WriteProtection protection;
+    private final MirrorTimers timers;
+    private final Semaphore wakeUp = new Semaphore(0);
+    private final Thread thread;
+
+    private volatile @Nullable Copier copier;
+    private volatile @Nullable Mark mark;
+    private volatile String problem = "";
+    private volatile String awaited = "";
+
+    MirrorMember(MirrorStore store, MirrorFiles files, MachineStreams streams) {
+        this.store = store;
+        this.files = files;
+        this.streams = streams;
+        this.self = store.node().self();
+        this.protection = files.protection(store.mirror());
+        this.directory = new MirrorDirectory(protection.directory());
+        this.timers = new MirrorTimers(store, this::status);
+        this.thread =
+                Thread.ofPlatform().daemon().name("mirror-" + store.name()).unstarted(this::run);
+    }
+
+    void start() {
+        thread.start();
+        timers.start();
+    }
+
+    void wake() {
+        wakeUp.release();
+    }
+
+    /** Ends the threads and rsync, and leaves the directory as it is. */
+    void close() throws InterruptedException {
+        timers.stop();
+        thread.interrupt();
+        thread.join();
+        stopCopier();
+    }
+
+    private void run() {
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                MirrorStore.View view = store.view();
+                try {
+                    reconcile(view);
+                    problem = "";
+                } catch (IOException failed) {
+                    fail(failed);
+                }
+                boolean _ =
+                        wakeUp.tryAcquire(
+                                view.mirror().isReversing() ? REVERSING_POLL_MS : POLL_MS,
+                                TimeUnit.MILLISECONDS);
+                int _ = wakeUp.drainPermits();
+            }
+        } catch (InterruptedException _) {
+            LOG.debug("{}: the member has stopped", store.name());
+        }
+    }
+
+    /** Leaves the receiving to another node, which may see the directory. */
+    private void fail(IOException failed) throws InterruptedException {
+        String text = Objects.requireNonNullElse(failed.getMessage(), failed.toString());
+        if (!text.equals(problem) && !Thread.currentThread().isInterrupted()) {
+            LOG.warn("{}: {}", store.name(), text);
+            problem = text;
+        }
+        stopCopier();
+        try {
+            commit(new MirrorChange.Release(self));
+        } catch (IOException unavailable) {
+            LOG.debug("{}: {}", store.name(), unavailable.getMessage());
+        }
+    }
+
+    private void reconcile(MirrorStore.View view) throws IOException, InterruptedException {
+        Mirror mirror = view.mirror();
+        Optional<Mark> found = directory.mark();
+        mark = found.orElse(null);
+        if (found.isEmpty()) {
+            stopCopier();
+            protection.disable();
+        }
+        Mark valid = validMark(mirror, found);
+        if (mirror.source().nodes().contains(self)) {
+            stopCopier();
+            reconcileSource(mirror, valid);
+        } else {
+            awaited = "";
+            reconcileTarget(view);
+        }
+    }
+
+    private Mark validMark(Mirror mirror, Optional<Mark> found) throws IOException {
+        if (found.isEmpty()) {
+            throw new IOException(
+                    "%s has no mark of the mirror: its disk is not mounted, or was replaced"
+                            .formatted(directory.path()));
+        }
+        Optional<String> mismatch = found.get().problem(mirror, mirror.endOf(self).orElseThrow());
+        if (mismatch.isPresent()) {
+            throw new IOException(directory.path() + " " + mismatch.get());
+        }
+        return found.get();
+    }
+
+    private void reconcileSource(Mirror mirror, Mark current)
+            throws IOException, InterruptedException {
+        if (mirror.phase() instanceof MirrorPhase.SwitchingOver switching) {
+            freeze(switching);
+        } else if (!mirror.isReversing()) {
+            awaited = "";
+            protection.disable();
+            if (current.epoch() < mirror.epoch()) {
+                directory.write(Mark.of(mirror, mirror.source()));
+            }
+        }
+    }
+
+    /** The demotion comes first, so that the resources that depend on the source stop in order. */
+    private void freeze(MirrorPhase.SwitchingOver switching)
+            throws IOException, InterruptedException {
+        if (Files.exists(files.promoted())) {
+            awaited = "the resources that use the source have not stopped";
+        } else if (!switching.frozen().contains(self)) {
+            protection.enable();
+            awaited = String.join("; ", Writers.of(directory.path()));
+            if (awaited.isEmpty()) {
+                commit(new MirrorChange.Frozen(self, switching.attempt()));
+            }
+        }
+    }
+
+    private void reconcileTarget(MirrorStore.View view) throws IOException, InterruptedException {
+        Optional<Run> due = Run.due(view.mirror(), self, view.sessions());
+        Copier running = copier;
+        if (running != null && !(running.fits(due, view.sessions()) && protection.isOn())) {
+            stopCopier();
+        }
+        protection.enable();
+        if (view.mirror().phase() instanceof MirrorPhase.FailingOver) {
+            commit(new MirrorChange.Release(self));
+        } else if (view.receiver().isEmpty() && view.sessions().containsKey(self)) {
+            String _ = RsyncClient.program(files.paths());
+            commit(new MirrorChange.Claim(new Mirror.Receiver(self, view.sessions().get(self))));
+        } else if (due.isPresent() && copier == null) {
+            Copier fresh =
+                    new Copier(
+                            store,
+                            due.get(),
+                            new MirrorDirectory(protection.writable()),
+                            streams,
+                            files.paths());
+            copier = fresh;
+            fresh.start();
+        }
+    }
+
+    private void stopCopier() throws InterruptedException {
+        Copier running = copier;
+        if (running != null) {
+            running.stop();
+            copier = null;
+        }
+    }
+
+    private void commit(MirrorChange change) throws IOException, InterruptedException {
+        Mirror _ = store.commit(change);
+    }
+
+    /** Does not touch the directory, which may hang. */
+    MemberStatus status() {
+        Mirror mirror = store.mirror();
+        Mark known = mark;
+        Copier running = copier;
+        boolean isCopy =
+                known != null
+                        && known.copiedMs() != 0
+                        && known.epoch() == mirror.epoch()
+                        && mirror.target().nodes().contains(self);
+        return new MemberStatus(
+                known != null && isCopy
+                        ? Math.max(0, System.currentTimeMillis() - known.copiedMs())
+                        : -1,
+                known == null ? 0 : known.verifiedMs(),
+                running == null ? awaited : running.progress(),
+                running == null || !problem.isEmpty() ? problem : running.problem());
+    }
+
+    /**
+     * Returns whether this node has the source, but the write protection is still to be removed.
+     */
+    boolean isBecomingWritable() throws IOException {
+        Mirror mirror = store.mirror();
+        return mirror.source().nodes().contains(self) && !mirror.isReversing() && protection.isOn();
+    }
+
+    /** Implements {@link MirrorClient#verify}. */
+    long verify(long afterMs) {
+        long timeMs = afterMs == 0 ? System.currentTimeMillis() : afterMs;
+        Copier running = copier;
+        if (running != null) {
+            running.verifyAfter(timeMs);
+        }
+        return timeMs;
+    }
+
+    /** Serves a run, if this node is a source. */
+    void serve(Socket socket, boolean frozen) throws IOException, InterruptedException {
+        Mirror mirror = store.mirror();
+        String refusal = "";
+        try {
+            Mark _ = validMark(mirror, directory.mark());
+            String _ = RsyncClient.program(files.paths());
+            if (!mirror.source().nodes().contains(self)) {
+                refusal = "it is not the source of epoch " + mirror.epoch();
+            } else if (frozen && !protection.isOn()) {
+                refusal = "the source is not read-only";
+            }
+        } catch (IOException unusable) {
+            refusal = String.valueOf(unusable.getMessage());
+        }
+        new RsyncServer.Greeting(mirror.epoch(), refusal).send(socket);
+        if (refusal.isEmpty()) {
+            RsyncServer.serve(socket, directory.path(), files.staging(), files.paths());
+        }
+    }
+}

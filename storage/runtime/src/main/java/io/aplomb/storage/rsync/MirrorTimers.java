@@ -1,0 +1,136 @@
+package io.aplomb.storage.rsync;
+
+import io.aplomb.storage.mirror.Mirror;
+import io.aplomb.storage.mirror.MirrorChange;
+import io.aplomb.storage.mirror.MirrorOption;
+import io.aplomb.storage.mirror.MirrorPhase;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread that enforces the time limits of a mirror: the lag, and the duration of a switchover.
+ * It never touches the directory, so a hung disk cannot keep it from reporting. Thread-safe.
+ */
+final class MirrorTimers {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorTimers.class);
+    private static final int POLL_MS = 500;
+
+    /** A source knows best why it is not frozen, so the other nodes leave it time to say so. */
+    private static final int CANCEL_DELAY_S = 3;
+
+    private final MirrorStore store;
+    private final Supplier<MemberStatus> status;
+    private final Thread thread;
+
+    // The following fields belong to the thread.
+    private final Age switchover = new Age();
+    private final Age epoch = new Age();
+    private final Age receiver = new Age();
+
+    /** The time for which a value has been the same. */
+    private static final class Age {
+        private Object value = "";
+        private long sinceNs;
+
+        long seconds(Object now) {
+            if (!now.equals(value)) {
+                value = now;
+                sinceNs = System.nanoTime();
+            }
+            return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - sinceNs);
+        }
+    }
+
+    MirrorTimers(MirrorStore store, Supplier<MemberStatus> status) {
+        this.store = store;
+        this.status = status;
+        this.thread = Thread.ofVirtual().name("mirror-timers").unstarted(this::run);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    void stop() throws InterruptedException {
+        thread.interrupt();
+        thread.join();
+    }
+
+    private void run() {
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                Thread.sleep(POLL_MS);
+                MirrorStore.View view = store.view();
+                try {
+                    Mirror _ =
+                            store.commit(
+                                    cancellation(view)
+                                            .or(() -> lag(view))
+                                            .orElseGet(MirrorChange.Check::new));
+                } catch (IOException unavailable) {
+                    LOG.debug("{}: {}", store.name(), unavailable.getMessage());
+                }
+            }
+        } catch (InterruptedException _) {
+            LOG.debug("{}: the timers have stopped", store.name());
+        }
+    }
+
+    private Optional<MirrorChange> cancellation(MirrorStore.View view) {
+        if (!(view.mirror().phase() instanceof MirrorPhase.SwitchingOver it)) {
+            return Optional.empty();
+        }
+        String self = store.node().self();
+        boolean frozen = view.mirror().isFrozen(view.sessions());
+        boolean awaited =
+                frozen
+                        ? view.receiver().equals(Optional.of(self))
+                        : view.mirror().source().nodes().contains(self)
+                                && !it.frozen().contains(self);
+        if (switchover.seconds(it.attempt())
+                < it.timeoutSeconds() + (awaited ? 0 : CANCEL_DELAY_S)) {
+            return Optional.empty();
+        }
+        String step = frozen ? "the last run has not ended" : "the source is not read-only";
+        return Optional.of(
+                new MirrorChange.Cancel(
+                        it.attempt(),
+                        "%s after %d s%s"
+                                .formatted(step, it.timeoutSeconds(), awaited ? detail() : "")));
+    }
+
+    private Optional<MirrorChange> lag(MirrorStore.View view) {
+        long limitS = view.mirror().settings().number(MirrorOption.MAX_LAG);
+        long epochS = epoch.seconds(view.mirror().epoch());
+        long receiverS = receiver.seconds(view.receiver());
+        String target = view.mirror().target().label();
+        if (view.receiver().isEmpty() && receiverS > limitS) {
+            return Optional.of(
+                    new MirrorChange.Lagging(
+                            "no node has received at %s for %d s".formatted(target, receiverS)));
+        }
+        if (!view.receiver().equals(Optional.of(store.node().self()))) {
+            return Optional.empty();
+        }
+        long lagMs = status.get().lagMs();
+        long lagS = lagMs < 0 ? epochS : TimeUnit.MILLISECONDS.toSeconds(lagMs);
+        if (lagS > limitS) {
+            return Optional.of(
+                    new MirrorChange.Lagging(
+                            "no run to %s has completed for %d s%s"
+                                    .formatted(target, lagS, detail())));
+        }
+        return lagMs < 0 ? Optional.empty() : Optional.of(new MirrorChange.CaughtUp());
+    }
+
+    private String detail() {
+        MemberStatus now = status.get();
+        String text = now.problem().isEmpty() ? now.progress() : now.problem();
+        return text.isEmpty() ? "" : ": " + text;
+    }
+}

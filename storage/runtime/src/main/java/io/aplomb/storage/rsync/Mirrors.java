@@ -1,0 +1,225 @@
+package io.aplomb.storage.rsync;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.host.control.MachineStreams;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.storage.mirror.Mark;
+import io.aplomb.storage.mirror.Mirror;
+import io.aplomb.storage.mirror.MirrorChange;
+import io.aplomb.storage.mirror.MirrorPhase;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The members of mirrors on this machine. A member runs while its cluster resource is started.
+ * Thread-safe.
+ */
+public final class Mirrors implements AutoCloseable {
+
+    /** The name under which other machines call {@link #handle} and {@link #serve}. */
+    public static final String SERVICE = "mirrors";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Mirrors.class);
+
+    private final Path state;
+    private final Map<String, MirrorMember> members = new ConcurrentHashMap<>();
+    private volatile @Nullable Attachment attachment;
+
+    private record Attachment(ClusterNode node, MachineStreams streams) {}
+
+    /** Creates the object for a state directory, without touching it. */
+    public Mirrors(Path state) {
+        this.state = state;
+    }
+
+    /** Returns the resource agent that starts and stops the members. */
+    public ResourceAgent agent() {
+        return new MirrorAgent(this);
+    }
+
+    /** Follows a node that has just started, and resumes the members of an earlier daemon. */
+    public void attach(ClusterNode node, MachineStreams streams) {
+        close();
+        attachment = new Attachment(node, streams);
+        AtomicBoolean resumed = new AtomicBoolean();
+        var _ =
+                node.subscribeState(
+                        now -> {
+                            members.values().forEach(MirrorMember::wake);
+                            if (!resumed.getAndSet(true)) {
+                                Thread _ =
+                                        Thread.ofVirtual()
+                                                .start(
+                                                        () ->
+                                                                MirrorStore.names(now)
+                                                                        .forEach(this::resume));
+                            }
+                        });
+    }
+
+    private void resume(String name) {
+        try {
+            boolean _ = monitor(name);
+        } catch (IOException failed) {
+            LOG.error("{}: {}", name, failed.getMessage());
+        }
+    }
+
+    boolean isAttached() {
+        return attachment != null;
+    }
+
+    private Attachment attachment() throws IOException {
+        Attachment known = attachment;
+        if (known == null) {
+            throw new IOException("the cluster is not running on this node");
+        }
+        return known;
+    }
+
+    MirrorFiles files(String name) throws IOException {
+        return new MirrorFiles(AgentPaths.of(attachment().node().self(), state), name);
+    }
+
+    private MirrorStore store(String name) throws IOException {
+        return new MirrorStore(attachment().node(), name);
+    }
+
+    boolean hasMember(String name) throws IOException {
+        ClusterNode node = attachment().node();
+        return node.state().resourceStates().containsKey(name)
+                && store(name).mirror().endOf(node.self()).isPresent();
+    }
+
+    /** Returns whether the resource is started, and runs its member if so. */
+    synchronized boolean monitor(String name) throws IOException {
+        boolean started = Files.exists(files(name).started());
+        if (started && hasMember(name)) {
+            start(name);
+        }
+        return started;
+    }
+
+    synchronized void start(String name) throws IOException {
+        if (!members.containsKey(name)) {
+            MirrorFiles files = files(name);
+            Files.createDirectories(files.paths().run());
+            Files.createDirectories(
+                    files.staging(),
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
+            Files.writeString(files.started(), "");
+            MirrorMember member = new MirrorMember(store(name), files, attachment().streams());
+            members.put(name, member);
+            member.start();
+        }
+    }
+
+    /** Stops a member and removes its mounts, so that the file system can be unmounted. */
+    synchronized void stop(String name) throws IOException, InterruptedException {
+        MirrorMember member = members.get(name);
+        if (member != null) {
+            member.close();
+            members.remove(name);
+        }
+        MirrorFiles files = files(name);
+        if (Files.exists(files.started()) && hasMember(name)) {
+            leave(store(name));
+            files.protection(store(name).mirror()).disable();
+        }
+        boolean _ = Files.deleteIfExists(files.promoted());
+        boolean _ = Files.deleteIfExists(files.started());
+    }
+
+    /** If these commits fail, the node has lost its quorum, and its session is about to end. */
+    private static void leave(MirrorStore store) throws InterruptedException {
+        String self = store.node().self();
+        try {
+            if (store.mirror().phase() instanceof MirrorPhase.SwitchingOver switching) {
+                Mirror _ =
+                        store.commit(
+                                new MirrorChange.Cancel(
+                                        switching.attempt(),
+                                        "the resource was stopped on " + self));
+            }
+            Mirror _ = store.commit(new MirrorChange.Release(self));
+        } catch (IOException unavailable) {
+            LOG.warn("{}: {}", store.name(), unavailable.getMessage());
+        }
+    }
+
+    MirrorMember member(String name) throws IOException {
+        MirrorMember member = members.get(name);
+        if (member == null) {
+            throw new IOException("the resource " + name + " is not started");
+        }
+        return member;
+    }
+
+    /**
+     * Serves a request of {@link MirrorClient}.
+     *
+     * @throws IOException with a message for the administrator
+     */
+    public String handle(List<String> request) throws IOException {
+        String subject = request.get(1);
+        return PlatformJson.write(
+                switch (request.getFirst()) {
+                    case MirrorClient.STATUS -> member(subject).status();
+                    case MirrorClient.VERIFY ->
+                            member(subject).verify(Long.parseLong(request.get(2)));
+                    case MirrorClient.PROTECTED ->
+                            files(subject).protection(store(subject).mirror()).isOn();
+                    case MirrorClient.INSPECT ->
+                            DirectoryInspection.of(Path.of(subject), files("").paths());
+                    case MirrorClient.MARK -> {
+                        new MirrorDirectory(Path.of(subject))
+                                .initialize(PlatformJson.read(request.get(2), Mark.class));
+                        yield true;
+                    }
+                    case MirrorClient.KEPT ->
+                            new KeptFiles(new MirrorDirectory(Path.of(subject)).metadata())
+                                    .list(request.get(2));
+                    default -> throw new IOException("unknown request: " + request.getFirst());
+                });
+    }
+
+    /** Serves the stream of a run. The arguments are the mirror's name and the run's attempt. */
+    public void serve(List<String> arguments, Socket socket) throws IOException {
+        MirrorMember member = members.get(arguments.getFirst());
+        try {
+            if (member == null) {
+                new RsyncServer.Greeting(0, "the resource is not started").send(socket);
+            } else {
+                member.serve(socket, !arguments.get(1).equals("0"));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Ends the members' threads, and leaves the directories as they are. */
+    @Override
+    public synchronized void close() {
+        try {
+            for (MirrorMember member : members.values()) {
+                member.close();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        members.clear();
+    }
+}

@@ -1,0 +1,229 @@
+package io.aplomb.storage.rsync;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.host.control.MachineStreams;
+import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.storage.mirror.MirrorOption;
+import io.aplomb.storage.mirror.MirrorSettings;
+import io.aplomb.storage.mirror.Run;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The target's side of a run: an rsync that pulls from the source through a stream between the
+ * daemons. It runs one rsync at a time; {@link #progress} may be called from any thread.
+ */
+final class RsyncClient {
+
+    /** Exit statuses of rsync(1) that do not make a run fail. */
+    private static final int FILES_VANISHED = 24;
+
+    private static final int DELETIONS_LIMITED = 25;
+
+    private static final int GREETING_TIMEOUT_MS = 30_000;
+    private static final double MIB = 1 << 20;
+
+    /**
+     * Moves the stream to descriptors 3 and 4, where the remote shell finds it, and rsync's own
+     * output to standard error.
+     */
+    private static final List<String> WRAPPER =
+            List.of("/bin/sh", "-c", "exec 3<&0 4>&1 </dev/null >&2; exec \"$@\"", "sh");
+
+    /** Like ssh, it exits when the other side has closed the stream. rsync waits for that. */
+    private static final String REMOTE_SHELL =
+            "sh -c 'exec 2>/dev/null 5<&0; cat <&5 >&4 & exec cat <&3' sh";
+
+    /**
+     * The times are compared in nanoseconds, or a second change within a second would be missed.
+     */
+    private static final List<String> OPTIONS =
+            List.of(
+                    "--archive",
+                    "--hard-links",
+                    "--acls",
+                    "--xattrs",
+                    "--sparse",
+                    "--numeric-ids",
+                    "--one-file-system",
+                    "--compress",
+                    "--blocking-io",
+                    "--modify-window=-1",
+                    "--no-human-readable",
+                    "--stats",
+                    "--out-format=%i",
+                    "--outbuf=line",
+                    "--timeout=" + RsyncServer.TIMEOUT_S,
+                    "--exclude=/" + MirrorDirectory.METADATA,
+                    "--exclude=/lost+found");
+
+    private final MachineStreams streams;
+    private final AgentPaths paths;
+    private volatile @Nullable Transfer transfer;
+
+    private record Transfer(String sender, Tunnel tunnel, RsyncReport report, long startNs) {}
+
+    RsyncClient(MachineStreams streams, AgentPaths paths) {
+        this.streams = streams;
+        this.paths = paths;
+    }
+
+    /** Returns the path of rsync. */
+    static String program(AgentPaths paths) throws IOException {
+        return ProcessRunner.find("rsync", paths.searchPath())
+                .map(Path::toString)
+                .orElseThrow(
+                        () -> new IOException("rsync is not installed; install the package rsync"));
+    }
+
+    /**
+     * Runs rsync with the first node of the source that serves the run's epoch.
+     *
+     * @throws IOException if none does, or rsync fails
+     */
+    RsyncReport pull(MirrorStore.View view, Run run, List<String> options, Path destination)
+            throws IOException, InterruptedException {
+        List<String> command = command(view.mirror().settings(), options, destination);
+        List<String> problems = new ArrayList<>();
+        for (String node : view.mirror().source().nodes()) {
+            Socket socket;
+            try {
+                socket = connectInterruptibly(view, node, run);
+            } catch (IOException refused) {
+                problems.add(node + ": " + refused.getMessage());
+                continue;
+            }
+            try (socket;
+                    Tunnel tunnel = new Tunnel(socket, command, paths)) {
+                return await(new Transfer(node, tunnel, new RsyncReport(), System.nanoTime()));
+            }
+        }
+        throw new IOException(String.join("; ", problems));
+    }
+
+    private List<String> command(MirrorSettings settings, List<String> options, Path destination)
+            throws IOException {
+        List<String> command = new ArrayList<>(WRAPPER);
+        command.addAll(List.of(program(paths), "--rsh=" + REMOTE_SHELL));
+        command.addAll(OPTIONS);
+        settings.excluded().forEach(pattern -> command.add("--filter=exclude " + pattern));
+        if (settings.number(MirrorOption.BANDWIDTH) != Long.MAX_VALUE) {
+            command.add("--bwlimit=" + settings.number(MirrorOption.BANDWIDTH));
+        }
+        command.addAll(options);
+        command.addAll(List.of("source::" + RsyncServer.MODULE + "/", destination + "/"));
+        return command;
+    }
+
+    /** Only on a virtual thread does an interrupt end the wait for a dead node. */
+    private Socket connectInterruptibly(MirrorStore.View view, String node, Run run)
+            throws IOException, InterruptedException {
+        CompletableFuture<Socket> opened = new CompletableFuture<>();
+        Thread connecting =
+                Thread.ofVirtual()
+                        .start(
+                                () -> {
+                                    try {
+                                        Socket socket = connect(view, node, run);
+                                        if (!opened.complete(socket)) {
+                                            socket.close();
+                                        }
+                                    } catch (IOException | RuntimeException failed) {
+                                        opened.completeExceptionally(failed);
+                                    }
+                                });
+        try {
+            return opened.get();
+        } catch (ExecutionException failed) {
+            throw new IOException(opened.exceptionNow().getMessage(), failed);
+        } catch (InterruptedException interrupted) {
+            connecting.interrupt();
+            if (!opened.cancel(false) && opened.state() == Future.State.SUCCESS) {
+                opened.resultNow().close();
+            }
+            throw interrupted;
+        }
+    }
+
+    private Socket connect(MirrorStore.View view, String node, Run run) throws IOException {
+        if (!view.sessions().containsKey(node)) {
+            throw new IOException("the node is offline");
+        }
+        Socket socket =
+                streams.open(
+                        node,
+                        List.of(
+                                Mirrors.SERVICE,
+                                view.mirror().name(),
+                                Long.toString(run.attempt())));
+        try {
+            socket.setSoTimeout(GREETING_TIMEOUT_MS);
+            RsyncServer.Greeting greeting = RsyncServer.Greeting.receive(socket);
+            if (!greeting.problem().isEmpty()) {
+                throw new IOException(greeting.problem());
+            }
+            if (greeting.epoch() != run.epoch()) {
+                throw new IOException(
+                        "it is the source of epoch %d, not %d"
+                                .formatted(greeting.epoch(), run.epoch()));
+            }
+            return socket;
+        } catch (IOException failed) {
+            socket.close();
+            throw failed;
+        }
+    }
+
+    private RsyncReport await(Transfer started) throws IOException, InterruptedException {
+        transfer = started;
+        try {
+            RsyncReport report = started.report();
+            int status = started.tunnel().await(report::add);
+            if (status != 0
+                    && status != FILES_VANISHED
+                    && status != DELETIONS_LIMITED
+                    && report.skippedDeletions() == 0) {
+                throw new IOException(
+                        report.firstError().isEmpty()
+                                ? "rsync has exited with status " + status
+                                : report.firstError());
+            }
+            return report;
+        } finally {
+            transfer = null;
+        }
+    }
+
+    /** Returns the node from which rsync is reading. */
+    Optional<String> sender() {
+        return Optional.ofNullable(transfer).map(Transfer::sender);
+    }
+
+    /** Describes the running rsync, or returns empty if there is none or it has just begun. */
+    String progress() {
+        Transfer now = transfer;
+        long seconds =
+                now == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - now.startNs());
+        if (now == null || seconds == 0) {
+            return "";
+        }
+        double mib = now.tunnel().receivedBytes() / MIB;
+        return String.format(
+                Locale.ROOT,
+                "%d files, %.1f MiB received in %d s, %.1f MiB/s",
+                now.report().changes(),
+                mib,
+                seconds,
+                mib / seconds);
+    }
+}

@@ -1,0 +1,92 @@
+package io.aplomb.storage.rsync;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.linux.ProcessTable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The source's side of a run: a read-only rsync daemon for one connection, confined to the
+ * directory by chroot (rsyncd.conf(5)). The peer cannot choose its command line.
+ */
+final class RsyncServer {
+
+    static final String MODULE = "files";
+
+    /** Seconds without traffic. Checksums of large files cause long pauses. */
+    static final int TIMEOUT_S = 900;
+
+    private static final Logger LOG = LoggerFactory.getLogger(RsyncServer.class);
+    private static final String CONFIGURATION = "aplomb-mirror.conf";
+
+    private RsyncServer() {}
+
+    /**
+     * The first message of a stream, from the source.
+     *
+     * @param epoch the epoch that the source knows
+     * @param problem why it does not serve, or empty if rsync's protocol follows
+     */
+    record Greeting(long epoch, String problem) {
+
+        void send(Socket socket) throws IOException {
+            new DataOutputStream(socket.getOutputStream()).writeUTF(PlatformJson.write(this));
+        }
+
+        static Greeting receive(Socket socket) throws IOException {
+            return PlatformJson.read(
+                    new DataInputStream(socket.getInputStream()).readUTF(), Greeting.class);
+        }
+    }
+
+    /** Serves a directory until the peer has finished, with a configuration file in staging. */
+    static void serve(Socket socket, Path directory, Path staging, AgentPaths paths)
+            throws IOException, InterruptedException {
+        String text =
+                """
+                log file = /dev/null
+                reverse lookup = no
+                [%s]
+                path = %s
+                read only = yes
+                use chroot = yes
+                uid = 0
+                gid = 0
+                numeric ids = yes
+                munge symlinks = no
+                timeout = %d
+                """
+                        .formatted(MODULE, directory, TIMEOUT_S);
+        Path file = staging.resolve(CONFIGURATION);
+        AtomicFile.write(
+                file,
+                text.getBytes(StandardCharsets.UTF_8),
+                AtomicFile.Mode.PRIVATE,
+                AtomicFile.Option.NO_SYNC);
+        List<String> command =
+                List.of(
+                        RsyncClient.program(paths),
+                        "--server",
+                        "--daemon",
+                        "--config=" + file,
+                        ".");
+        try (Tunnel tunnel = new Tunnel(socket, command, paths)) {
+            int _ = tunnel.await(line -> LOG.debug("{}", line));
+        }
+    }
+
+    static boolean isServer(int pid) {
+        return ProcessTable.find(pid).stream()
+                .flatMap(process -> process.commandLine().stream())
+                .anyMatch(argument -> argument.endsWith("/" + CONFIGURATION));
+    }
+}

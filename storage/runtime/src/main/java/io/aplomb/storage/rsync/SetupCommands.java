@@ -1,0 +1,231 @@
+package io.aplomb.storage.rsync;
+
+import io.aplomb.base.Suggestions;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.storage.mirror.End;
+import io.aplomb.storage.mirror.Mark;
+import io.aplomb.storage.mirror.Mirror;
+import io.aplomb.storage.mirror.MirrorChange;
+import io.aplomb.storage.mirror.MirrorEvent;
+import io.aplomb.storage.mirror.MirrorOption;
+import io.aplomb.storage.mirror.MirrorPhase;
+import io.aplomb.storage.mirror.MirrorSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** The subcommands that define a mirror. They examine every node before they change anything. */
+final class SetupCommands {
+
+    private SetupCommands() {}
+
+    static int create(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
+        String name = it.operand(0);
+        it.resources().requireFreeName(name);
+        Map<String, String> options = new HashMap<>();
+        for (MirrorOption option : MirrorOption.values()) {
+            it.arguments()
+                    .value("--" + option.label())
+                    .ifPresent(value -> options.put(option.label(), value));
+        }
+        MirrorSettings settings = new MirrorSettings(name, UUID.randomUUID().toString(), options);
+        check(settings);
+        Mirror mirror =
+                Mirror.create(
+                        settings,
+                        end(1, it.operand(1)),
+                        end(2, it.operand(2)),
+                        System.currentTimeMillis());
+        if (!Collections.disjoint(mirror.source().nodes(), mirror.target().nodes())) {
+            throw CommandFailure.because("a node cannot be part of both the source and the target");
+        }
+        it.resources().requireOnline(mirror.nodes());
+        requireNoOverlap(it, mirror);
+        boolean _ = hasFiles(it, mirror.source());
+        confirmIfNotEmpty(it, mirror.target());
+        writeMark(it, mirror, mirror.source());
+        writeMark(it, mirror, mirror.target());
+        if (!seesMark(it, mirror.source().nodes().getFirst(), mirror, mirror.source())) {
+            throw CommandFailure.because("the source and the target are the same directory");
+        }
+        MirrorStore store = new MirrorStore(it.call().cluster().node(), name);
+        store.create(mirror);
+        it.resources()
+                .createClone(name, mirror.nodes(), "aplomb:" + MirrorAgent.TYPE, "promotable");
+        return awaitCopy(it, store);
+    }
+
+    private static int awaitCopy(MirrorCall it, MirrorStore store)
+            throws CommandFailure, IOException, InterruptedException {
+        Mirror before = store.mirror();
+        it.await(store, () -> !(store.mirror().phase() instanceof MirrorPhase.Rejoining));
+        MirrorCall.eventSince(before, store.mirror(), MirrorEvent.Kind.DIVERGED)
+                .ifPresent(event -> it.call().warn(List.of(event.text())));
+        return it.finish(store);
+    }
+
+    private static End end(int number, String text) throws CommandFailure {
+        return End.parse(number, text)
+                .orElseThrow(
+                        () ->
+                                CommandFailure.because(
+                                        "'%s' is not of the form NODE[,NODE...]:DIRECTORY"
+                                                .formatted(text),
+                                        "  the directory is an absolute path other than /, without '..', '%' or '\\'"));
+    }
+
+    private static void check(MirrorSettings settings) throws CommandFailure {
+        for (Map.Entry<String, String> each : settings.options().entrySet()) {
+            Optional<MirrorOption> option = MirrorOption.of(each.getKey());
+            if (option.isEmpty()) {
+                List<String> labels =
+                        Arrays.stream(MirrorOption.values()).map(MirrorOption::label).toList();
+                throw CommandFailure.because(
+                        "there is no option '%s'".formatted(each.getKey()),
+                        "  " + Suggestions.advice(each.getKey(), labels));
+            }
+            Optional<String> problem = option.get().problem(each.getValue());
+            if (problem.isPresent()) {
+                throw CommandFailure.because(problem.get());
+            }
+        }
+        if (settings.number(MirrorOption.MAX_LAG) <= settings.number(MirrorOption.INTERVAL)) {
+            throw CommandFailure.because("max-lag must be greater than interval");
+        }
+    }
+
+    private static void requireNoOverlap(MirrorCall it, Mirror planned)
+            throws CommandFailure, InterruptedException {
+        for (MirrorStore other : it.stores()) {
+            for (String node : planned.nodes()) {
+                Path wanted = Path.of(planned.endOf(node).orElseThrow().directory());
+                Optional<Path> used =
+                        other.mirror().endOf(node).map(end -> Path.of(end.directory()));
+                if (used.filter(path -> path.startsWith(wanted) || wanted.startsWith(path))
+                        .isPresent()) {
+                    throw CommandFailure.because(
+                            "the mirror '%s' already uses %s:%s"
+                                    .formatted(other.name(), node, used.get()));
+                }
+            }
+        }
+    }
+
+    private static boolean hasFiles(MirrorCall it, End end) throws CommandFailure {
+        boolean found = false;
+        for (String node : end.nodes()) {
+            found |= inspect(it, node, end).hasFiles();
+        }
+        return found;
+    }
+
+    private static DirectoryInspection inspect(MirrorCall it, String node, End end)
+            throws CommandFailure {
+        try {
+            return it.peers().inspect(node, end);
+        } catch (IOException unsuitable) {
+            throw CommandFailure.because(node + ": " + unsuitable.getMessage());
+        }
+    }
+
+    private static void confirmIfNotEmpty(MirrorCall it, End target) throws CommandFailure {
+        Optional<End> confirmed =
+                it.arguments()
+                        .value("--overwrite")
+                        .flatMap(text -> End.parse(target.number(), text));
+        if (hasFiles(it, target) && !confirmed.equals(Optional.of(target))) {
+            throw CommandFailure.because(
+                    "%s is not empty; it would become read-only, and the files that differ from the source would be set aside"
+                            .formatted(target.label()),
+                    "  to go on, add: --overwrite " + target.label());
+        }
+    }
+
+    private static void writeMark(MirrorCall it, Mirror mirror, End end)
+            throws CommandFailure, IOException {
+        it.peers().mark(end.nodes().getFirst(), end, Mark.of(mirror, end));
+        for (String node : end.nodes()) {
+            if (!seesMark(it, node, mirror, end)) {
+                throw CommandFailure.because(
+                        "%s and %s do not see the same %s"
+                                .formatted(end.nodes().getFirst(), node, end.directory()),
+                        "  several nodes can form one end only on a shared volume");
+            }
+        }
+    }
+
+    private static boolean seesMark(MirrorCall it, String node, Mirror mirror, End end)
+            throws CommandFailure {
+        Mark found = inspect(it, node, end).mark();
+        return found != null && found.problem(mirror, end).isEmpty();
+    }
+
+    static int mark(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
+        MirrorStore store = it.store();
+        Mirror mirror = store.mirror();
+        End end =
+                Stream.of(mirror.source(), mirror.target())
+                        .filter(
+                                each ->
+                                        End.parse(each.number(), it.operand(1))
+                                                .equals(Optional.of(each)))
+                        .findFirst()
+                        .orElseThrow(
+                                () ->
+                                        CommandFailure.because(
+                                                "the ends of the mirror are %s and %s"
+                                                        .formatted(
+                                                                mirror.source().label(),
+                                                                mirror.target().label())));
+        it.resources().requireOnline(end.nodes());
+        if (seesMark(it, end.nodes().getFirst(), mirror, end)) {
+            throw CommandFailure.because(end.label() + " already has its mark");
+        }
+        if (end.equals(mirror.target())) {
+            confirmIfNotEmpty(it, end);
+            Mirror _ = store.commit(new MirrorChange.TargetReplaced());
+        } else if (!hasFiles(it, end)) {
+            throw CommandFailure.because(
+                    "the source %s is empty".formatted(end.label()),
+                    "  to go on with the copy instead: aplomb mirror failover " + mirror.name());
+        }
+        writeMark(it, mirror, end);
+        return awaitCopy(it, store);
+    }
+
+    static int set(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
+        MirrorStore store = it.store();
+        Map<String, String> options = new HashMap<>();
+        for (String assignment : it.arguments().operands().stream().skip(1).toList()) {
+            String[] parts = assignment.split("=", 2);
+            if (parts.length < 2) {
+                throw CommandFailure.because(
+                        "'%s' is not of the form OPTION=VALUE".formatted(assignment));
+            }
+            options.put(parts[0], parts[1]);
+        }
+        check(store.mirror().settings().with(options));
+        Mirror _ = store.commit(new MirrorChange.Configure(options));
+        return it.finish(store);
+    }
+
+    static int remove(MirrorCall it) throws CommandFailure, InterruptedException {
+        Mirror mirror = it.store().mirror();
+        it.resources().run("resource", "delete", mirror.name() + "-clone");
+        it.call()
+                .warn(
+                        List.of(
+                                "No file was deleted. The marks and the kept files remain in %s/%s."
+                                        .formatted(
+                                                mirror.target().label(),
+                                                MirrorDirectory.METADATA)));
+        return 0;
+    }
+}

@@ -1,0 +1,127 @@
+package io.aplomb.storage.rsync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.storage.mirror.End;
+import io.aplomb.storage.mirror.Mirror;
+import io.aplomb.storage.mirror.MirrorSettings;
+import io.aplomb.storage.mirror.Run;
+import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs both sides of a run with the real rsync, over a loopback connection. */
+@SystemTest
+@Timeout(120)
+class RsyncTest {
+    private static final Mirror MIRROR =
+            Mirror.create(
+                    new MirrorSettings("home", "id", Map.of("exclude", "*.tmp")),
+                    End.parse(1, "a:/a").orElseThrow(),
+                    End.parse(2, "b:/b").orElseThrow(),
+                    0);
+
+    @TempDir private Path source;
+    @TempDir private Path target;
+    @TempDir private Path staging;
+    private long sourceEpoch = 1;
+
+    @BeforeEach
+    void fill() throws IOException {
+        RequiredPrivileges.root();
+        Path _ = RequiredTool.path("rsync");
+        Files.writeString(Files.createDirectory(source.resolve("sub")).resolve("one"), "1");
+    }
+
+    private RsyncReport pull(String... options) throws Exception {
+        AgentPaths paths = AgentPaths.of("a", staging);
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Thread _ =
+                    Thread.ofVirtual()
+                            .start(
+                                    new FutureTask<>(
+                                            () -> {
+                                                try (Socket socket = listener.accept()) {
+                                                    new RsyncServer.Greeting(sourceEpoch, "")
+                                                            .send(socket);
+                                                    RsyncServer.serve(
+                                                            socket, source, staging, paths);
+                                                }
+                                                return null;
+                                            }));
+            return new RsyncClient(
+                            (_, _) ->
+                                    new Socket(listener.getInetAddress(), listener.getLocalPort()),
+                            paths)
+                    .pull(
+                            new MirrorStore.View(1, MIRROR, Map.of("a", 1L)),
+                            new Run(new Mirror.Receiver("b", 1), 1, 0, false),
+                            List.of(options),
+                            target);
+        }
+    }
+
+    @Test
+    void largeFile_arrives_andExcludedFilesDoNot() throws Exception {
+        byte[] content = new byte[8 << 20];
+        new Random(1).nextBytes(content);
+        Files.write(source.resolve("large"), content);
+        Files.writeString(source.resolve("a.tmp"), "");
+        Files.createDirectory(source.resolve(MirrorDirectory.METADATA));
+
+        assertThat(pull().files()).isEqualTo(3);
+
+        assertThat(Files.mismatch(source.resolve("large"), target.resolve("large"))).isEqualTo(-1);
+        assertThat(FileTrees.children(target)).hasSize(2);
+        assertThat(pull().changes()).isZero();
+    }
+
+    @Test
+    void firstPass_countsDeletions_andMakesNone() throws Exception {
+        pull();
+        Files.writeString(source.resolve("sub/two"), "2");
+        pull();
+        FileTrees.delete(source.resolve("sub"));
+
+        RsyncReport report = pull("--delete", "--max-delete=0");
+
+        assertThat(report.skippedDeletions()).isBetween(2L, 3L);
+        assertThat(report.files()).isZero();
+        assertThat(target.resolve("sub/one")).hasContent("1");
+    }
+
+    @Test
+    void damage_withTheSameSizeAndTime_isFoundByChecksum() throws Exception {
+        pull();
+        Path copy = Files.writeString(target.resolve("sub/one"), "x");
+        Files.setLastModifiedTime(copy, Files.getLastModifiedTime(source.resolve("sub/one")));
+
+        assertThat(pull().corrupt()).isZero();
+        assertThat(pull("--dry-run", "--checksum").corrupt()).isEqualTo(1);
+        assertThat(pull("--checksum").corrupt()).isEqualTo(1);
+        assertThat(copy).hasContent("1");
+    }
+
+    @Test
+    void source_ofAnOlderEpoch_isRefused() {
+        sourceEpoch = 0;
+        assertThatThrownBy(this::pull).hasMessage("a: it is the source of epoch 0, not 1");
+        assertThat(target).isEmptyDirectory();
+    }
+}

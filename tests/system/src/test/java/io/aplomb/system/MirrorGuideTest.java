@@ -1,0 +1,28 @@
+package io.aplomb.system;
+
+import io.aplomb.system.cluster.ClusterLab;
+import io.aplomb.system.cluster.ConsoleSession;
+import io.aplomb.testkit.RequiredTool;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the examples of docs/guides/mirrors.md. */
+@RunsClusters
+class MirrorGuideTest {
+
+    @Test
+    void examples_workAsDocumented(@TempDir Path directory) throws Exception {
+        Path _ = RequiredTool.path("rsync");
+        try (ClusterLab lab =
+                ClusterLab.boot(
+                        directory,
+                        Launcher.built(),
+                        List.of("master", "slave", "third"),
+                        List.of("192.168.1."))) {
+            lab.form("files");
+            ConsoleSession.run(lab, "docs/guides/mirrors.md");
+        }
+    }
+}

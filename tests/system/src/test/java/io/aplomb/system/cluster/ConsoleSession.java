@@ -1,0 +1,73 @@
+package io.aplomb.system.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.testkit.ProjectDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The {@code console} blocks of a guide. A line {@code MACHINE# COMMAND} is run in a lab, and the
+ * lines that follow it must appear in its output. The command must succeed, unless it ends with
+ * {@code || true}.
+ */
+public final class ConsoleSession {
+
+    private static final Pattern BLOCK = Pattern.compile("```console\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern PROMPT = Pattern.compile("(\\w+)# (.*)");
+    private static final String MAY_FAIL = " || true";
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    private ConsoleSession() {}
+
+    /** Runs the blocks of a page, whose path is relative to the project. */
+    public static void run(ClusterLab lab, String page) throws IOException {
+        List<String> lines =
+                BLOCK.matcher(Files.readString(ProjectDirectory.root().resolve(page)))
+                        .results()
+                        .flatMap(block -> block.group(1).lines())
+                        .toList();
+        assertThat(lines).isNotEmpty();
+        String output = "";
+        for (String line : lines) {
+            Matcher prompt = PROMPT.matcher(line);
+            if (prompt.matches()) {
+                output = execute(lab, lab.machine(prompt.group(1)), prompt.group(2));
+            } else {
+                assertThat(output).as(lab::logs).contains(line);
+            }
+        }
+    }
+
+    private static String execute(ClusterLab lab, LabMachine machine, String command)
+            throws IOException {
+        if (command.equals("(the machine loses power)")) {
+            machine.powerOff();
+            return "";
+        }
+        if (!command.startsWith("aplomb ")) {
+            return machine.runChecked(
+                    "timeout",
+                    Long.toString(LIMIT.toSeconds()),
+                    "sh",
+                    "-c",
+                    "exec 2>&1; " + command);
+        }
+        String arguments = command.replace(MAY_FAIL, "").substring("aplomb ".length());
+        AdminSocket.Result result;
+        try {
+            result = AdminSocket.of(machine).within(LIMIT).ask(arguments.split(" "));
+        } catch (IOException silent) {
+            throw new AssertionError(command + "\n" + lab.logs(), silent);
+        }
+        assertThat(result.succeeded())
+                .as(() -> "%s: %s%n%s".formatted(command, result.text(), lab.logs()))
+                .isEqualTo(!command.endsWith(MAY_FAIL));
+        return result.text();
+    }
+}
