@@ -134,7 +134,9 @@ class MirrorSoak {
         assertThat(refused("create NAME a:/srv/NAME b:/srv/none")).contains("not a directory");
         assertThat(refused("create NAME a:/srv/NAME bb:/srv/NAME")).contains("'b'");
         assertThat(refused("create NAME a:/srv/NAME b:/srv/NAME --interval x")).contains("number");
-        assertThat(sh(a, "ls -A $D") + sh(b, "ls -A $D")).isEqualTo("sub\nown\n");
+        sh(a, "install -d -o nobody $D.user $D.user/d");
+assertThat(refused("create NAME a:/srv/NAME.user/d b:/srv/NAME")).contains("can rename");
+assertThat(sh(a, "ls -A $D") + sh(b, "ls -A $D")).isEqualTo("sub\nown\n");
 
         create(" --overwrite b:/srv/NAME");
 
@@ -155,6 +157,10 @@ class MirrorSoak {
 
         sh(a, "umount $D");
         awaitAlert("caught up");
+sh(a, "mount -t tmpfs none $D/sub");
+awaitStatus("another file system is mounted");
+sh(a, "umount $D/sub");
+assertThat(contents(b)).isEqualTo(before);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.aplomb.cluster.agent;
 
+import java.nio.file.InvalidPathException;
+import java.nio.charset.StandardCharsets;
 import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -45,10 +47,15 @@ public record Mounts(List<Mount> all) {
     /** Reads the table of this process. */
     public static Mounts read() throws IOException {
         List<Mount> mounts = new ArrayList<>();
-        for (String line : Files.readAllLines(Path.of("/proc/self/mountinfo"))) {
-            parse(line).ifPresent(mounts::add);
-        }
-        return new Mounts(mounts);
+        byte[] table = Files.readAllBytes(Path.of("/proc/self/mountinfo"));
+for (String line : new String(table, StandardCharsets.UTF_8).split("\n", -1)) {
+try {
+parse(line).ifPresent(mounts::add);
+} catch (InvalidPathException _) {
+// Any user can mount FUSE on a name that cannot be decoded. No resource has such a name.
+}
+}
+return new Mounts(mounts);
     }
 
     /** Parses a line: six fixed fields, optional fields, a hyphen, the type and the source. */

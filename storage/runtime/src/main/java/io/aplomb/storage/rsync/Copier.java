@@ -44,7 +44,10 @@ final class Copier {
     private final RsyncClient comparing;
     private final List<Thread> threads;
 
-    private volatile String problem = "";
+    /** Whether the target may have changes that are not on disk, also from an aborted run. */
+private boolean dirty = true;
+
+private volatile String problem = "";
     private volatile long verifiedMs;
     private volatile long verifyAfterMs;
 
@@ -76,13 +79,11 @@ final class Copier {
         threads.forEach(Thread::start);
     }
 
-    /** Returns once no rsync is running. */
-    void stop() throws InterruptedException {
-        threads.forEach(Thread::interrupt);
-        for (Thread each : threads) {
-            each.join();
-        }
-    }
+/** Returns whether the threads, and so rsync, have ended within a limit for each. */
+boolean stop(Duration limit) throws InterruptedException {
+threads.forEach(Thread::interrupt);
+return threads.getFirst().join(limit) && threads.getLast().join(limit);
+}
 
     /**
      * Returns whether the threads may go on. A connection to a dead node would hang for minutes.
@@ -154,14 +155,17 @@ final class Copier {
         List<String> options = new ArrayList<>(repairing == 0 ? List.of() : List.of("--checksum"));
         // The first pass deletes nothing, and counts what it would delete.
         options.add(run.setsAside() ? "--delete-before" : "--max-delete=0");
-        RsyncReport report = pass(view, options);
+        boolean wasDirty = dirty;
+dirty = true;
+RsyncReport report = pass(view, options);
         long deletions = report.skippedDeletions();
         if (deletions > 0 && !delete(view, report)) {
             return;
         }
-        if (report.changes() + deletions > 0) {
-            sync();
-        }
+        if (wasDirty || report.changes() + deletions > 0) {
+sync();
+}
+dirty = false;
         if (repairing != 0) {
             verifiedMs = repairing;
             damageFoundMs = 0;
@@ -189,7 +193,12 @@ final class Copier {
 
     private RsyncReport pass(MirrorStore.View view, List<String> more)
             throws IOException, InterruptedException {
-        long keepDays = view.mirror().settings().number(MirrorOption.KEEP_DAYS);
+        // The member has checked the public path, which may since have led elsewhere.
+Optional<String> mismatch = mark().problem(view.mirror(), view.mirror().target());
+if (mismatch.isPresent()) {
+throw new IOException("the target " + mismatch.get());
+}
+long keepDays = view.mirror().settings().number(MirrorOption.KEEP_DAYS);
         kept.rotate(Instant.now(), keepDays);
         Path temporary = directory.metadata().resolve("temporary");
         Path partial = directory.metadata().resolve("partial");

@@ -1,5 +1,9 @@
 package io.aplomb.storage.rsync;
 
+import java.util.concurrent.TimeUnit;
+import io.aplomb.host.process.ProcessRunner;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.FileSystemException;
 import io.aplomb.storage.mirror.Run;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,19 +69,25 @@ record KeptFiles(Path metadata) {
     /**
      * Files what the last run has replaced, even if it was interrupted, and removes the old days.
      */
-    void rotate(Instant now, long keepDays) throws IOException {
+    void rotate(Instant now, long keepDays) throws IOException, InterruptedException {
         LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
         Path incoming = metadata.resolve("incoming");
         Path kept = metadata.resolve("kept");
         for (String version : List.of("first", "last")) {
             if (Files.exists(incoming)) {
                 Path day = Files.createDirectories(kept.resolve(today.toString()));
-                FileTrees.merge(incoming, day.resolve(version), version.equals("last"));
+                try {
+FileTrees.merge(incoming, day.resolve(version), version.equals("last"));
+} catch (FileSystemException _) {
+// A path has become too long.
+Files.move(incoming, day.resolve(now.toString()), StandardCopyOption.ATOMIC_MOVE);
+}
             }
         }
         for (Path day : FileTrees.children(kept)) {
             if (isBefore(day, today.minusDays(keepDays))) {
-                FileTrees.delete(day);
+                // Unlike Java, rm copes with paths beyond PATH_MAX. A failure must not stop the copying.
+var _ = new ProcessRunner(List.of("rm", "-rf", "--one-file-system", day.toString())).run(1, TimeUnit.HOURS);
             }
         }
     }
@@ -105,7 +115,8 @@ record KeptFiles(Path metadata) {
                     });
         }
         List<Entry> files = new ArrayList<>();
-        for (Path file : first) {
+        first.removeIf(file -> !Files.exists(file, LinkOption.NOFOLLOW_LINKS));
+for (Path file : first) {
             BasicFileAttributes found =
                     Files.readAttributes(
                             file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);

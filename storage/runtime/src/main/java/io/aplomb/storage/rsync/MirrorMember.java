@@ -1,5 +1,7 @@
 package io.aplomb.storage.rsync;
 
+import java.time.Duration;
+import java.util.List;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.storage.mirror.Mark;
 import io.aplomb.storage.mirror.Mirror;
@@ -25,7 +27,10 @@ import org.slf4j.LoggerFactory;
 final class MirrorMember {
 
     private static final Logger LOG = LoggerFactory.getLogger(MirrorMember.class);
-    private static final int POLL_MS = 1000;
+    /** A hung disk must not hold up the other mirrors, or the daemon's shutdown. */
+private static final Duration CLOSE_LIMIT = Duration.ofSeconds(10);
+
+private static final int POLL_MS = 1000;
     private static final int REVERSING_POLL_MS = 100;
 
     private final MirrorStore store;
@@ -68,9 +73,12 @@ final class MirrorMember {
     void close() throws InterruptedException {
         timers.stop();
         thread.interrupt();
-        thread.join();
-        stopCopier();
-    }
+boolean ended = thread.join(CLOSE_LIMIT);
+Copier running = copier;
+if ((running != null && !running.stop(CLOSE_LIMIT)) || !ended) {
+LOG.warn("{}: {} does not respond", store.name(), directory.path());
+}
+}
 
     private void run() {
         try {
@@ -177,7 +185,8 @@ final class MirrorMember {
             commit(new MirrorChange.Release(self));
         } else if (view.receiver().isEmpty() && view.sessions().containsKey(self)) {
             String _ = RsyncClient.program(files.paths());
-            commit(new MirrorChange.Claim(new Mirror.Receiver(self, view.sessions().get(self))));
+requireNoWriters(view.mirror());
+commit(new MirrorChange.Claim(new Mirror.Receiver(self, view.sessions().get(self))));
         } else if (due.isPresent() && copier == null) {
             Copier fresh =
                     new Copier(
@@ -186,17 +195,25 @@ final class MirrorMember {
                             new MirrorDirectory(protection.writable()),
                             streams,
                             files.paths());
-            copier = fresh;
             fresh.start();
+copier = fresh;
         }
     }
 
-    private void stopCopier() throws InterruptedException {
+    /** What a former source's processes write after the first run would not be set aside. */
+private void requireNoWriters(Mirror mirror) throws IOException {
+List<String> writers = mirror.phase() instanceof MirrorPhase.Rejoining ? Writers.of(directory.path()) : List.of();
+if (!writers.isEmpty()) {
+throw new IOException(String.join("; ", writers));
+}
+}
+
+private void stopCopier() throws InterruptedException {
         Copier running = copier;
-        if (running != null) {
-            running.stop();
-            copier = null;
-        }
+        while (running != null && !running.stop(CLOSE_LIMIT)) {
+problem = directory.path() + " does not respond";
+}
+copier = null;
     }
 
     private void commit(MirrorChange change) throws IOException, InterruptedException {
@@ -246,6 +263,7 @@ final class MirrorMember {
         String refusal = "";
         try {
             Mark _ = validMark(mirror, directory.mark());
+DirectoryInspection.requireOneFileSystem(directory.path());
             String _ = RsyncClient.program(files.paths());
             if (!mirror.source().nodes().contains(self)) {
                 refusal = "it is not the source of epoch " + mirror.epoch();

@@ -55,7 +55,7 @@ final class RsyncClient {
                     "--xattrs",
                     "--sparse",
                     "--numeric-ids",
-                    "--one-file-system",
+                    
                     "--compress",
                     "--blocking-io",
                     "--modify-window=-1",

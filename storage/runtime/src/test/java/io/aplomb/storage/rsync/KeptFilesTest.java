@@ -19,7 +19,7 @@ class KeptFilesTest {
     @TempDir private Path metadata;
     @TempDir private Path outside;
 
-    private void replace(String file, String content, Instant now) throws IOException {
+    private void replace(String file, String content, Instant now) throws Exception {
         Path path = metadata.resolve("incoming").resolve(file);
         Files.createDirectories(path.getParent());
         Files.writeString(path, content);
@@ -27,7 +27,7 @@ class KeptFilesTest {
     }
 
     @Test
-    void fileThatKeepsChanging_leavesTheFirstAndLastVersionOfTheDay() throws IOException {
+    void fileThatKeepsChanging_leavesTheFirstAndLastVersionOfTheDay() throws Exception {
         for (String version : List.of("1", "2", "3")) {
             replace("a/log", version, NOW);
         }
@@ -40,7 +40,7 @@ class KeptFilesTest {
     }
 
     @Test
-    void oldDays_areRemoved_butDivergedFilesStay() throws IOException {
+    void oldDays_areRemoved_butDivergedFilesStay() throws Exception {
         KeptFiles kept = new KeptFiles(metadata);
         Path diverged = kept.backupDirectory(new Run(new Mirror.Receiver("b", 1), 2, 0, true), NOW);
         Files.writeString(Files.createDirectory(diverged).resolve("own"), "");
@@ -57,7 +57,7 @@ class KeptFilesTest {
     }
 
     @Test
-    void keptLink_isNeverFollowed() throws IOException {
+    void keptLink_isNeverFollowed() throws Exception {
         Files.writeString(outside.resolve("passwd"), "precious");
         for (int version = 0; version < 2; version++) {
             Files.createSymbolicLink(
