@@ -17,8 +17,8 @@ import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.process.TemporaryDirectory;
 import io.aplomb.monitoring.cli.MonRun;
 import io.aplomb.monitoring.cli.MoncmdRun;
-import io.aplomb.storage.volume.cli.VolumeTool;
 import io.aplomb.storage.rsync.MirrorUsage;
+import io.aplomb.storage.volume.cli.VolumeTool;
 import io.aplomb.vip.cli.VrrpRun;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -131,9 +131,9 @@ public final class Main {
                     });
         }
         addLocalUsage(commands, "db", arguments -> DatabaseUsage.print(arguments, out));
-addLocalUsage(commands, "volume", arguments -> VolumeTool.printUsage(arguments, out));
-addLocalUsage(commands, "mirror", arguments -> MirrorUsage.print(arguments, out));
-ToIntFunction<List<String>> pcsStatus =
+        addLocalUsage(commands, "volume", arguments -> VolumeTool.printUsage(arguments, out));
+        addLocalUsage(commands, "mirror", arguments -> MirrorUsage.print(arguments, out));
+        ToIntFunction<List<String>> pcsStatus =
                 Objects.requireNonNull(commands.get(CommandLineProgram.STATUS));
         commands.put(
                 CommandLineProgram.STATUS,

@@ -22,11 +22,11 @@ import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Caller;
+import io.aplomb.storage.rsync.MirrorClient;
+import io.aplomb.storage.rsync.MirrorTool;
 import io.aplomb.storage.volume.cli.StopGuard;
 import io.aplomb.storage.volume.cli.VolumeTool;
 import io.aplomb.storage.volume.node.ServerClient;
-import io.aplomb.storage.rsync.MirrorClient;
-import io.aplomb.storage.rsync.MirrorTool;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
@@ -92,8 +92,10 @@ final class ClusterDaemon implements AutoCloseable {
         this.programs =
                 own.with("db", new DatabaseTool(peers, own.find("pcs"), state.path()))
                         .with("volume", new VolumeTool(volumeServers(), own.find("pcs")))
-                        .with("mirror", new MirrorTool(new MirrorClient(this::forward), own.find("pcs")))
-.with("pcs", new StopGuard(volumeServers(), own.find("pcs")));
+                        .with(
+                                "mirror",
+                                new MirrorTool(new MirrorClient(this::forward), own.find("pcs")))
+                        .with("pcs", new StopGuard(volumeServers(), own.find("pcs")));
         this.documents =
                 new ClusterDocuments(
                         settings.name(), state, settings.environment(), lifecycle::node);

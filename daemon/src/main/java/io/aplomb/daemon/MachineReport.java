@@ -4,6 +4,7 @@ import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.LinkStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.MirrorStatus;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -16,17 +17,20 @@ import org.jspecify.annotations.Nullable;
  *     requested
  * @param databases the replica sets as its node sees them, with the live state of its own servers
  *     only
+ * @param mirrors likewise, with the live state of its own members only
  */
 record MachineReport(
         MachineStatus machine,
         List<LinkStatus> links,
         @Nullable ClusterOverview cluster,
-        List<DatabaseStatus> databases) {
+        List<DatabaseStatus> databases,
+        List<MirrorStatus> mirrors) {
     /** Makes an immutable copy of the lists. */
     MachineReport {
         links = List.copyOf(links);
-        // A machine with an earlier version sends no databases.
+        // A machine with an earlier version sends no databases or mirrors.
         databases = List.copyOf(Objects.requireNonNullElse(databases, List.of()));
+        mirrors = List.copyOf(Objects.requireNonNullElse(mirrors, List.of()));
     }
 
     /** Returns the status of a machine that has never responded. */
@@ -36,11 +40,12 @@ record MachineReport(
                         name, false, "", 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of()),
                 List.of(),
                 null,
+                List.of(),
                 List.of());
     }
 
     /** Returns this status marked as unreachable. */
     MachineReport asUnreachable() {
-        return new MachineReport(machine.asUnreachable(), List.of(), null, List.of());
+        return new MachineReport(machine.asUnreachable(), List.of(), null, List.of(), List.of());
     }
 }

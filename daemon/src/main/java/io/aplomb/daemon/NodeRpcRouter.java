@@ -5,6 +5,7 @@ import io.aplomb.api.platform.ClusterOverview.LinkStatus;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.status.ClusterStatusMapper;
@@ -25,6 +26,8 @@ import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.rpc.AdminHandler;
 import io.aplomb.host.rpc.Caller;
+import io.aplomb.storage.rsync.MirrorClient;
+import io.aplomb.storage.rsync.MirrorStatuses;
 import io.aplomb.storage.volume.node.VolumeStore;
 import java.io.IOException;
 import java.net.Socket;
@@ -231,7 +234,13 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
                 machine.status(),
                 links,
                 withCluster ? node.map(this::cluster).orElse(null) : null,
-                node.map(this::databases).orElse(List.of()));
+                node.map(this::databases).orElse(List.of()),
+                node.map(this::mirrors).orElse(List.of()));
+    }
+
+    private List<MirrorStatus> mirrors(ClusterNode node) {
+        return MirrorStatuses.ofNode(
+                node, new MirrorClient((_, request) -> services.handle(request)));
     }
 
     private List<DatabaseStatus> databases(ClusterNode node) {

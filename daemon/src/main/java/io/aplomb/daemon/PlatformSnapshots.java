@@ -5,6 +5,7 @@ import io.aplomb.api.platform.ClusterOverview.LinkStatus;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
+import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.cli.status.ClusterStatusMapper;
 import io.aplomb.cluster.controller.Member;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,8 @@ final class PlatformSnapshots {
                 membership == null
                         ? null
                         : withLinks(cluster(self, membership, reports), reports)
-                                .withDatabases(databases(reports)),
+                                .withDatabases(databases(reports))
+                                .withMirrors(mirrors(reports)),
                 reports.stream().map(MachineReport::machine).toList());
     }
 
@@ -89,7 +92,16 @@ final class PlatformSnapshots {
                         .toList(),
                 cluster.resources(),
                 cluster.databases(),
-                cluster.volumes());
+                cluster.volumes(),
+                cluster.mirrors());
+    }
+
+    private static List<MirrorStatus> mirrors(List<MachineReport> reports) {
+        Map<String, MirrorStatus> byName = new TreeMap<>();
+        reports.stream()
+                .flatMap(report -> report.mirrors().stream())
+                .forEach(each -> byName.merge(each.name(), each, MirrorStatus::merge));
+        return List.copyOf(byName.values());
     }
 
     /**

@@ -7,6 +7,7 @@ import io.aplomb.doctor.check.CheckRunner;
 import io.aplomb.doctor.check.DatabaseChecks;
 import io.aplomb.doctor.check.DetectedProblem;
 import io.aplomb.doctor.check.HeartbeatChecks;
+import io.aplomb.doctor.check.MirrorChecks;
 import io.aplomb.doctor.check.PlatformChecks;
 import io.aplomb.doctor.check.Problem;
 import io.aplomb.doctor.check.VolumeChecks;
@@ -81,6 +82,7 @@ public final class Doctor {
         found.addAll(HeartbeatChecks.of(heartbeats));
         found.addAll(DatabaseChecks.of(data.databases()));
         found.addAll(VolumeChecks.of(data.volumes()));
+        found.addAll(MirrorChecks.of(data.mirrors()));
         found.sort(Comparator.comparing(DetectedProblem::severity));
         return new Report(facts.card(), findings(facts.card().machine(), found));
     }

@@ -1,6 +1,7 @@
 package io.aplomb.doctor;
 
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
 import io.aplomb.base.net.IpAddress;
@@ -13,6 +14,7 @@ import io.aplomb.doctor.check.DatabaseChecks;
 import io.aplomb.doctor.check.DetectedProblem;
 import io.aplomb.doctor.check.HeartbeatChecks;
 import io.aplomb.doctor.check.MachineChecks;
+import io.aplomb.doctor.check.MirrorChecks;
 import io.aplomb.doctor.check.NetworkChecks;
 import io.aplomb.doctor.check.PlatformChecks;
 import io.aplomb.doctor.check.Problem;
@@ -437,6 +439,21 @@ final class ProblemCases {
                                 List.of(problems))));
     }
 
+    private static List<DetectedProblem> mirror(String... problems) {
+        return MirrorChecks.of(
+                List.of(
+                        new MirrorStatus(
+                                "home",
+                                1,
+                                "following",
+                                "a:/srv",
+                                "b:/srv",
+                                "b",
+                                0,
+                                "",
+                                List.of(problems))));
+    }
+
     private void clusters() {
         add(
                 Problem.VOLUME_FAILING,
@@ -446,6 +463,7 @@ final class ProblemCases {
                 Problem.VOLUME_AT_RISK,
                 volume(new VolumeProblem("no-disk", false, "a disk is missing", "mount it")),
                 volume());
+        add(Problem.MIRROR_BEHIND, mirror("b:/srv is offline"), mirror());
         List<DetectedProblem> serving = database("serving", true, "");
         add(Problem.DATABASE_NO_PRIMARY, database("electing", true, ""), serving);
         add(Problem.DATABASE_NO_FAILOVER, database("serving", false, ""), serving);

@@ -3,6 +3,7 @@
 
 import {html, nothing} from './lib/lit-html.js';
 import {databases} from './databases.js';
+import {mirrors} from './mirrors.js';
 import {volumes} from './volumes.js';
 import {bytes, count, duration, number} from './format.js';
 import {mark, statusLabel, tag, when} from './parts.js';
@@ -33,6 +34,7 @@ export function platformPage() {
     </section>
     ${databases(state.snapshot.cluster?.databases ?? [])}
     ${volumes(state.snapshot.cluster?.volumes ?? [])}
+    ${mirrors(state.snapshot.cluster?.mirrors ?? [])}
     ${monitoredServices(overview.monitors)}
     ${machines(overview.hosts)}`;
 }

@@ -193,6 +193,9 @@ function problems(overview) {
     else if (!resource.managed) add(1, 'resource.unmanaged', [resource.id], sheet);
   }
   cluster?.databases?.forEach(database => checkDatabase(database, add));
+  for (const mirror of cluster?.mirrors ?? []) {
+    mirror.problems.forEach(problem => add(2, 'mirror.problem', [mirror.name, problem], null));
+  }
   for (const volume of cluster?.volumes ?? []) {
     volume.problems.forEach(problem => add(problem.severe ? 3 : 2, 'volume.problem', [volume.name, problem.text], null));
   }

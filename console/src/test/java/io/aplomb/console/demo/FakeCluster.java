@@ -10,6 +10,7 @@ import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
+import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.BrickStatus;
 import java.util.ArrayList;
@@ -116,7 +117,18 @@ final class FakeCluster {
                 statuses,
                 resources,
                 List.of(database()),
-                List.of(volume()));
+                List.of(volume()),
+                List.of(
+                        new MirrorStatus(
+                                "documents",
+                                1,
+                                "following",
+                                "app1:/srv/documents",
+                                "dr1:/srv/documents",
+                                "dr1",
+                                3000,
+                                "",
+                                List.of())));
     }
 
     private VolumeStatus volume() {

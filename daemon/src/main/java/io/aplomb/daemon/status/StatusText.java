@@ -4,6 +4,7 @@ import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.daemon.service.ComponentStatus;
@@ -55,6 +56,7 @@ final class StatusText {
         table("RESOURCE AGENT ROLE NODES", resources().map(StatusText::resource));
         table("DATABASE NODE ROLE STATE POSITION LAG", databases().flatMap(StatusText::members));
         table("VOLUME STATE NODE BRICK BRICK-STATE HEALS", volumes().flatMap(StatusText::bricks));
+        table("MIRROR PHASE SOURCE TARGET LAG", mirrors().map(StatusText::mirror));
         table("PROBE MACHINE STATE SUMMARY", ofMachines(StatusText::probes));
         List<String> problems = problems();
         if (!problems.isEmpty()) {
@@ -187,6 +189,14 @@ final class StatusText {
                                         Long.toString(each.pendingHeals())));
     }
 
+    private Stream<MirrorStatus> mirrors() {
+        return cluster == null ? Stream.empty() : cluster.mirrors().stream();
+    }
+
+    private static List<String> mirror(MirrorStatus it) {
+        return List.of(it.name(), it.phase(), it.source(), it.target(), it.lagText());
+    }
+
     private Stream<DatabaseStatus> databases() {
         return cluster == null ? Stream.empty() : cluster.databases().stream();
     }
@@ -262,6 +272,12 @@ final class StatusText {
                 .distinct()
                 .forEach(problems::add);
         databases().flatMap(StatusText::problems).forEach(problems::add);
+        mirrors()
+                .forEach(
+                        mirror ->
+                                mirror.problems()
+                                        .forEach(
+                                                each -> problems.add(mirror.name() + ": " + each)));
         volumes()
                 .forEach(
                         volume ->

@@ -6,6 +6,7 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
@@ -67,6 +68,17 @@ public final class RunningCluster {
     public static List<VolumeStatus> volumes(Map<String, String> environment) {
         return run(environment, "volume", "status", "--json")
                 .map(json -> List.of(new Gson().fromJson(json, VolumeStatus[].class)))
+                .orElse(List.of());
+    }
+
+    /**
+     * Returns the mirrors; empty if no node runs here.
+     *
+     * @param environment locates the daemon
+     */
+    public static List<MirrorStatus> mirrors(Map<String, String> environment) {
+        return run(environment, "mirror", "status", "--json")
+                .map(json -> List.of(new Gson().fromJson(json, MirrorStatus[].class)))
                 .orElse(List.of());
     }
 

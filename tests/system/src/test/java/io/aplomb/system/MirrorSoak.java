@@ -135,8 +135,8 @@ class MirrorSoak {
         assertThat(refused("create NAME a:/srv/NAME bb:/srv/NAME")).contains("'b'");
         assertThat(refused("create NAME a:/srv/NAME b:/srv/NAME --interval x")).contains("number");
         sh(a, "install -d -o nobody $D.user $D.user/d");
-assertThat(refused("create NAME a:/srv/NAME.user/d b:/srv/NAME")).contains("can rename");
-assertThat(sh(a, "ls -A $D") + sh(b, "ls -A $D")).isEqualTo("sub\nown\n");
+        assertThat(refused("create NAME a:/srv/NAME.user/d b:/srv/NAME")).contains("can rename");
+        assertThat(sh(a, "ls -A $D") + sh(b, "ls -A $D")).isEqualTo("sub\nown\n");
 
         create(" --overwrite b:/srv/NAME");
 
@@ -157,10 +157,10 @@ assertThat(sh(a, "ls -A $D") + sh(b, "ls -A $D")).isEqualTo("sub\nown\n");
 
         sh(a, "umount $D");
         awaitAlert("caught up");
-sh(a, "mount -t tmpfs none $D/sub");
-awaitStatus("another file system is mounted");
-sh(a, "umount $D/sub");
-assertThat(contents(b)).isEqualTo(before);
+        sh(a, "mount -t tmpfs none $D/sub");
+        awaitStatus("another file system is mounted");
+        sh(a, "umount $D/sub");
+        assertThat(contents(b)).isEqualTo(before);
     }
 
     @Test

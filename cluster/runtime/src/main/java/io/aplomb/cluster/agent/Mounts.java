@@ -1,11 +1,11 @@
 package io.aplomb.cluster.agent;
 
-import java.nio.file.InvalidPathException;
-import java.nio.charset.StandardCharsets;
 import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -48,14 +48,15 @@ public record Mounts(List<Mount> all) {
     public static Mounts read() throws IOException {
         List<Mount> mounts = new ArrayList<>();
         byte[] table = Files.readAllBytes(Path.of("/proc/self/mountinfo"));
-for (String line : new String(table, StandardCharsets.UTF_8).split("\n", -1)) {
-try {
-parse(line).ifPresent(mounts::add);
-} catch (InvalidPathException _) {
-// Any user can mount FUSE on a name that cannot be decoded. No resource has such a name.
-}
-}
-return new Mounts(mounts);
+        for (String line : new String(table, StandardCharsets.UTF_8).split("\n", -1)) {
+            try {
+                parse(line).ifPresent(mounts::add);
+            } catch (InvalidPathException _) {
+                // Any user can mount FUSE on a name that cannot be decoded. No resource has such a
+                // name.
+            }
+        }
+        return new Mounts(mounts);
     }
 
     /** Parses a line: six fixed fields, optional fields, a hyphen, the type and the source. */

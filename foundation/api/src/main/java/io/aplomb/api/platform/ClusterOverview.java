@@ -19,17 +19,19 @@ public record ClusterOverview(
         List<NodeStatus> nodes,
         List<ResourceStatus> resources,
         List<DatabaseStatus> databases,
-        List<VolumeStatus> volumes) {
+        List<VolumeStatus> volumes,
+        List<MirrorStatus> mirrors) {
 
     public ClusterOverview {
         nodes = List.copyOf(nodes);
         resources = List.copyOf(resources);
-        // A machine with an earlier version sends no databases or volumes.
+        // A machine with an earlier version sends no databases, volumes or mirrors.
         databases = List.copyOf(Objects.requireNonNullElse(databases, List.of()));
         volumes = List.copyOf(Objects.requireNonNullElse(volumes, List.of()));
+        mirrors = List.copyOf(Objects.requireNonNullElse(mirrors, List.of()));
     }
 
-    /** Creates the status of a cluster without databases and volumes. */
+    /** Creates the status of a cluster without databases, volumes and mirrors. */
     public ClusterOverview(
             boolean quorum,
             String trouble,
@@ -37,19 +39,25 @@ public record ClusterOverview(
             boolean fencing,
             List<NodeStatus> nodes,
             List<ResourceStatus> resources) {
-        this(quorum, trouble, leader, fencing, nodes, resources, List.of(), List.of());
+        this(quorum, trouble, leader, fencing, nodes, resources, List.of(), List.of(), List.of());
     }
 
     /** Returns a copy with other databases. */
     public ClusterOverview withDatabases(List<DatabaseStatus> changed) {
         return new ClusterOverview(
-                quorum, trouble, leader, fencing, nodes, resources, changed, volumes);
+                quorum, trouble, leader, fencing, nodes, resources, changed, volumes, mirrors);
     }
 
     /** Returns a copy with other volumes. */
     public ClusterOverview withVolumes(List<VolumeStatus> changed) {
         return new ClusterOverview(
-                quorum, trouble, leader, fencing, nodes, resources, databases, changed);
+                quorum, trouble, leader, fencing, nodes, resources, databases, changed, mirrors);
+    }
+
+    /** Returns a copy with other mirrors. */
+    public ClusterOverview withMirrors(List<MirrorStatus> changed) {
+        return new ClusterOverview(
+                quorum, trouble, leader, fencing, nodes, resources, databases, volumes, changed);
     }
 
     /**

@@ -45,9 +45,9 @@ final class Copier {
     private final List<Thread> threads;
 
     /** Whether the target may have changes that are not on disk, also from an aborted run. */
-private boolean dirty = true;
+    private boolean dirty = true;
 
-private volatile String problem = "";
+    private volatile String problem = "";
     private volatile long verifiedMs;
     private volatile long verifyAfterMs;
 
@@ -79,11 +79,11 @@ private volatile String problem = "";
         threads.forEach(Thread::start);
     }
 
-/** Returns whether the threads, and so rsync, have ended within a limit for each. */
-boolean stop(Duration limit) throws InterruptedException {
-threads.forEach(Thread::interrupt);
-return threads.getFirst().join(limit) && threads.getLast().join(limit);
-}
+    /** Returns whether the threads, and so rsync, have ended within a limit for each. */
+    boolean stop(Duration limit) throws InterruptedException {
+        threads.forEach(Thread::interrupt);
+        return threads.getFirst().join(limit) && threads.getLast().join(limit);
+    }
 
     /**
      * Returns whether the threads may go on. A connection to a dead node would hang for minutes.
@@ -156,16 +156,16 @@ return threads.getFirst().join(limit) && threads.getLast().join(limit);
         // The first pass deletes nothing, and counts what it would delete.
         options.add(run.setsAside() ? "--delete-before" : "--max-delete=0");
         boolean wasDirty = dirty;
-dirty = true;
-RsyncReport report = pass(view, options);
+        dirty = true;
+        RsyncReport report = pass(view, options);
         long deletions = report.skippedDeletions();
         if (deletions > 0 && !delete(view, report)) {
             return;
         }
         if (wasDirty || report.changes() + deletions > 0) {
-sync();
-}
-dirty = false;
+            sync();
+        }
+        dirty = false;
         if (repairing != 0) {
             verifiedMs = repairing;
             damageFoundMs = 0;
@@ -194,11 +194,11 @@ dirty = false;
     private RsyncReport pass(MirrorStore.View view, List<String> more)
             throws IOException, InterruptedException {
         // The member has checked the public path, which may since have led elsewhere.
-Optional<String> mismatch = mark().problem(view.mirror(), view.mirror().target());
-if (mismatch.isPresent()) {
-throw new IOException("the target " + mismatch.get());
-}
-long keepDays = view.mirror().settings().number(MirrorOption.KEEP_DAYS);
+        Optional<String> mismatch = mark().problem(view.mirror(), view.mirror().target());
+        if (mismatch.isPresent()) {
+            throw new IOException("the target " + mismatch.get());
+        }
+        long keepDays = view.mirror().settings().number(MirrorOption.KEEP_DAYS);
         kept.rotate(Instant.now(), keepDays);
         Path temporary = directory.metadata().resolve("temporary");
         Path partial = directory.metadata().resolve("partial");

@@ -1,14 +1,13 @@
 package io.aplomb.storage.rsync;
 
-import java.util.concurrent.TimeUnit;
 import io.aplomb.host.process.ProcessRunner;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.FileSystemException;
 import io.aplomb.storage.mirror.Run;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -17,6 +16,7 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -77,17 +77,21 @@ record KeptFiles(Path metadata) {
             if (Files.exists(incoming)) {
                 Path day = Files.createDirectories(kept.resolve(today.toString()));
                 try {
-FileTrees.merge(incoming, day.resolve(version), version.equals("last"));
-} catch (FileSystemException _) {
-// A path has become too long.
-Files.move(incoming, day.resolve(now.toString()), StandardCopyOption.ATOMIC_MOVE);
-}
+                    FileTrees.merge(incoming, day.resolve(version), version.equals("last"));
+                } catch (FileSystemException _) {
+                    // A path has become too long.
+                    Files.move(
+                            incoming, day.resolve(now.toString()), StandardCopyOption.ATOMIC_MOVE);
+                }
             }
         }
         for (Path day : FileTrees.children(kept)) {
             if (isBefore(day, today.minusDays(keepDays))) {
-                // Unlike Java, rm copes with paths beyond PATH_MAX. A failure must not stop the copying.
-var _ = new ProcessRunner(List.of("rm", "-rf", "--one-file-system", day.toString())).run(1, TimeUnit.HOURS);
+                // Unlike Java, rm copes with paths beyond PATH_MAX. A failure must not stop the
+                // copying.
+                var _ =
+                        new ProcessRunner(List.of("rm", "-rf", "--one-file-system", day.toString()))
+                                .run(1, TimeUnit.HOURS);
             }
         }
     }
@@ -116,7 +120,7 @@ var _ = new ProcessRunner(List.of("rm", "-rf", "--one-file-system", day.toString
         }
         List<Entry> files = new ArrayList<>();
         first.removeIf(file -> !Files.exists(file, LinkOption.NOFOLLOW_LINKS));
-for (Path file : first) {
+        for (Path file : first) {
             BasicFileAttributes found =
                     Files.readAttributes(
                             file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);

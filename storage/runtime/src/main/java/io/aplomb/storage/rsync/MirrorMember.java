@@ -1,7 +1,5 @@
 package io.aplomb.storage.rsync;
 
-import java.time.Duration;
-import java.util.List;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.storage.mirror.Mark;
 import io.aplomb.storage.mirror.Mirror;
@@ -11,6 +9,8 @@ import io.aplomb.storage.mirror.Run;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -27,10 +27,11 @@ import org.slf4j.LoggerFactory;
 final class MirrorMember {
 
     private static final Logger LOG = LoggerFactory.getLogger(MirrorMember.class);
-    /** A hung disk must not hold up the other mirrors, or the daemon's shutdown. */
-private static final Duration CLOSE_LIMIT = Duration.ofSeconds(10);
 
-private static final int POLL_MS = 1000;
+    /** A hung disk must not hold up the other mirrors, or the daemon's shutdown. */
+    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(10);
+
+    private static final int POLL_MS = 1000;
     private static final int REVERSING_POLL_MS = 100;
 
     private final MirrorStore store;
@@ -73,12 +74,12 @@ private static final int POLL_MS = 1000;
     void close() throws InterruptedException {
         timers.stop();
         thread.interrupt();
-boolean ended = thread.join(CLOSE_LIMIT);
-Copier running = copier;
-if ((running != null && !running.stop(CLOSE_LIMIT)) || !ended) {
-LOG.warn("{}: {} does not respond", store.name(), directory.path());
-}
-}
+        boolean ended = thread.join(CLOSE_LIMIT);
+        Copier running = copier;
+        if ((running != null && !running.stop(CLOSE_LIMIT)) || !ended) {
+            LOG.warn("{}: {} does not respond", store.name(), directory.path());
+        }
+    }
 
     private void run() {
         try {
@@ -185,8 +186,8 @@ LOG.warn("{}: {} does not respond", store.name(), directory.path());
             commit(new MirrorChange.Release(self));
         } else if (view.receiver().isEmpty() && view.sessions().containsKey(self)) {
             String _ = RsyncClient.program(files.paths());
-requireNoWriters(view.mirror());
-commit(new MirrorChange.Claim(new Mirror.Receiver(self, view.sessions().get(self))));
+            requireNoWriters(view.mirror());
+            commit(new MirrorChange.Claim(new Mirror.Receiver(self, view.sessions().get(self))));
         } else if (due.isPresent() && copier == null) {
             Copier fresh =
                     new Copier(
@@ -196,24 +197,27 @@ commit(new MirrorChange.Claim(new Mirror.Receiver(self, view.sessions().get(self
                             streams,
                             files.paths());
             fresh.start();
-copier = fresh;
+            copier = fresh;
         }
     }
 
     /** What a former source's processes write after the first run would not be set aside. */
-private void requireNoWriters(Mirror mirror) throws IOException {
-List<String> writers = mirror.phase() instanceof MirrorPhase.Rejoining ? Writers.of(directory.path()) : List.of();
-if (!writers.isEmpty()) {
-throw new IOException(String.join("; ", writers));
-}
-}
+    private void requireNoWriters(Mirror mirror) throws IOException {
+        List<String> writers =
+                mirror.phase() instanceof MirrorPhase.Rejoining
+                        ? Writers.of(directory.path())
+                        : List.of();
+        if (!writers.isEmpty()) {
+            throw new IOException(String.join("; ", writers));
+        }
+    }
 
-private void stopCopier() throws InterruptedException {
+    private void stopCopier() throws InterruptedException {
         Copier running = copier;
         while (running != null && !running.stop(CLOSE_LIMIT)) {
-problem = directory.path() + " does not respond";
-}
-copier = null;
+            problem = directory.path() + " does not respond";
+        }
+        copier = null;
     }
 
     private void commit(MirrorChange change) throws IOException, InterruptedException {
@@ -263,7 +267,7 @@ copier = null;
         String refusal = "";
         try {
             Mark _ = validMark(mirror, directory.mark());
-DirectoryInspection.requireOneFileSystem(directory.path());
+            DirectoryInspection.requireOneFileSystem(directory.path());
             String _ = RsyncClient.program(files.paths());
             if (!mirror.source().nodes().contains(self)) {
                 refusal = "it is not the source of epoch " + mirror.epoch();

@@ -37,7 +37,7 @@ public final class MirrorTool implements Tool {
         add("mark NAME END [--overwrite END]", SetupCommands::mark);
         add("set NAME OPTION=VALUE...", SetupCommands::set);
         add("remove NAME", SetupCommands::remove);
-        add("status [NAME]", ReportCommands::status);
+        add("status [NAME] [--metrics]", ReportCommands::status);
         add("history NAME", ReportCommands::history);
         add("kept NAME [TEXT]", ReportCommands::kept);
         add("verify NAME", CopyCommands::verify);

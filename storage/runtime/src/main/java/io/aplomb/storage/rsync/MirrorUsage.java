@@ -12,7 +12,7 @@ public final class MirrorUsage {
             Usage: aplomb mirror COMMAND ... [--json]
               create NAME SOURCE TARGET [--overwrite TARGET] [OPTION...]
                                             copy a directory continuously; each is NODE[,NODE...]:DIRECTORY
-              status [NAME]                 show the direction, the lag and any problem
+              status [NAME] [--metrics]     show the direction, the lag and any problem
               history NAME                  list the events
               kept NAME [TEXT]              list the files that were deleted, overwritten or set aside
               verify NAME                   compare all contents now, and repair the copy

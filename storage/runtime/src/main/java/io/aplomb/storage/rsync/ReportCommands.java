@@ -3,6 +3,7 @@ package io.aplomb.storage.rsync;
 import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.host.metrics.PrometheusWriter;
 import io.aplomb.storage.mirror.End;
 import io.aplomb.storage.mirror.MirrorEvent;
 import java.io.IOException;
@@ -21,14 +22,37 @@ final class ReportCommands {
     private ReportCommands() {}
 
     static int status(MirrorCall it) throws CommandFailure, InterruptedException {
-        if (!it.arguments().operands().isEmpty()) {
-            return it.finish(it.store());
-        }
+        boolean named = !it.arguments().operands().isEmpty();
         List<MirrorStatus> all =
-                it.stores().stream().map(each -> MirrorStatuses.collect(each, it.peers())).toList();
+                (named ? List.of(it.store()) : it.stores())
+                        .stream().map(each -> MirrorStatuses.collect(each, it.peers())).toList();
+        if (it.arguments().has("--metrics")) {
+            it.call().print(metrics(all));
+            return 0;
+        }
         String text = all.stream().map(MirrorStatuses::text).collect(Collectors.joining("\n"));
         return it.print(
-                all.toArray(MirrorStatus[]::new), all.isEmpty() ? "There is no mirror.\n" : text);
+                named ? all.getFirst() : all.toArray(MirrorStatus[]::new),
+                all.isEmpty() ? "There is no mirror.\n" : text);
+    }
+
+    private static String metrics(List<MirrorStatus> mirrors) {
+        PrometheusWriter page = new PrometheusWriter();
+        var lag = page.gauge("aplomb_mirror_lag_seconds", "The age of the last complete run.");
+        var epoch =
+                page.gauge(
+                        "aplomb_mirror_epoch",
+                        "The number that rises with each change of direction.");
+        var problems = page.gauge("aplomb_mirror_problems", "The number of problems.");
+        for (MirrorStatus each : mirrors) {
+            List<String> labels = List.of("mirror", each.name());
+            if (each.lagMs() >= 0) {
+                lag.add(each.lagMs() / 1000.0, labels);
+            }
+            epoch.add((double) each.epoch(), labels);
+            problems.add(each.problems().size(), labels);
+        }
+        return page.text();
     }
 
     static int history(MirrorCall it) throws CommandFailure, InterruptedException {

@@ -55,7 +55,6 @@ final class RsyncClient {
                     "--xattrs",
                     "--sparse",
                     "--numeric-ids",
-                    
                     "--compress",
                     "--blocking-io",
                     "--modify-window=-1",

@@ -44,7 +44,11 @@ final class Writers {
 
     private static Optional<String> written(Path links, Path directory) {
         try (Stream<Path> all = Files.list(links)) {
-            return all.flatMap(link -> target(link, directory).flatMap(path -> use(link, path)).stream())
+            return all.flatMap(
+                            link ->
+                                    target(link, directory)
+                                            .flatMap(path -> use(link, path))
+                                            .stream())
                     .findFirst();
         } catch (IOException | UncheckedIOException _) {
             return Optional.empty(); // the process has exited
@@ -52,13 +56,13 @@ final class Writers {
     }
 
     private static Optional<String> use(Path link, Path path) {
-if (isOpenForWriting(link)) {
-return Optional.of("is writing to " + path);
-}
-return Files.isDirectory(link) ? Optional.of("works in " + path) : Optional.empty();
-}
+        if (isOpenForWriting(link)) {
+            return Optional.of("is writing to " + path);
+        }
+        return Files.isDirectory(link) ? Optional.of("works in " + path) : Optional.empty();
+    }
 
-private static boolean isOpenForWriting(Path link) {
+    private static boolean isOpenForWriting(Path link) {
         try {
             return Files.getPosixFilePermissions(link, LinkOption.NOFOLLOW_LINKS)
                     .contains(PosixFilePermission.OWNER_WRITE);

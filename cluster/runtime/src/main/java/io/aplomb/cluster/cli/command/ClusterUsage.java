@@ -34,8 +34,9 @@ public final class ClusterUsage {
                     Map.entry("pcs", "The commands above, for scripts that call pcs."),
                     Map.entry("db", "Replicated databases: setup, status, switchover."),
                     Map.entry("volume", "Replicated file volumes: create, status, grow, heal."),
-                    Map.entry("mirror", "One-way copies of directories: create, status, switchover."),
-Map.entry("secret", "Passwords that the cluster keeps encrypted."),
+                    Map.entry(
+                            "mirror", "One-way copies of directories: create, status, switchover."),
+                    Map.entry("secret", "Passwords that the cluster keeps encrypted."),
                     Map.entry("top", "Live view of the cluster status; q quits."),
                     Map.entry("crm_mon", "Cluster status in the format of Pacemaker's crm_mon."),
                     Map.entry("crm_verify", "Checks a configuration for errors."),
