@@ -105,6 +105,7 @@ public final class ProxyServer {
     public static ProxyServer start(
             ProxyConfig config, ServerOptions options, Clock clock, Startup startup)
             throws ServerStartException {
+        HeapTrimmer.start();
         long nowMs = clock.monotonicNs() / NS_PER_MS;
         SavedStates saved = SavedStates.read(config, List.of(), nowMs);
         InitialAddresses names = InitialAddresses.resolve(config, null, saved);

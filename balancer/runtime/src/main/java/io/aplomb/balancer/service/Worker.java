@@ -81,9 +81,7 @@ final class Worker {
         // The directory for unpacking them is removed once the process serves.
         boolean _ = Epoll.isAvailable();
         boolean _ = OpenSsl.isAvailable();
-        if (WorkerCommand.ownOptions().contains(IdleHeapTrimmer.OPTION)) {
-            IdleHeapTrimmer.start();
-        }
+
         new Worker().run(listening);
         System.exit(0);
     }

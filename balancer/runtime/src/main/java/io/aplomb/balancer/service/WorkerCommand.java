@@ -3,6 +3,7 @@ package io.aplomb.balancer.service;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.aplomb.balancer.engine.HeapTrimmer;
 import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
 import io.aplomb.host.events.EventDirectory;
 import io.aplomb.host.process.ProgramVersion;
@@ -27,13 +28,17 @@ final class WorkerCommand {
     /** The identity of the program that this process runs. */
     static final String OWN_BUILD = buildOnDisk();
 
-    /** The launcher's options for {@code aplomb proxy} (build-tools/build-jar.sh). */
+    /** The launcher's options for {@code aplomb proxy} (build-tools/launch.sh). */
     private static final List<String> COLLECTOR =
             List.of(
                     "-XX:+UseG1GC",
                     "-XX:G1HeapRegionSize=1m",
                     "-XX:MaxGCPauseMillis=5",
-                    "-XX:GCTimeRatio=4");
+                    "-XX:GCTimeRatio=4",
+                    "-XX:+UnlockExperimentalVMOptions",
+                    "-XX:G1ExpandByPercentOfAvailable=0",
+                    "-XX:MaxHeapFreeRatio=50",
+                    HeapTrimmer.OPTION);
 
     private static final List<String> REQUIRED =
             List.of(
@@ -126,7 +131,6 @@ final class WorkerCommand {
         String extra = deployment.setup().environment().getOrDefault("APLOMB_JAVA_OPTS", "");
         if (!COLLECTOR_CHOICE.matcher(extra).find()) {
             options.addAll(COLLECTOR);
-            options.addAll(List.of(IdleHeapTrimmer.OPTION, "-XX:MaxHeapFreeRatio=50"));
         }
         Stream.of(extra.split("\\s+")).filter(each -> !each.isEmpty()).forEach(options::add);
         options.add("-Daplomb.name=" + deployment.kind().processName());
