@@ -15,13 +15,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A ban expression in the syntax of Varnish's management interface: conditions of the form {@code
- * field operator argument}, joined by {@code &&}. Immutable.
+ * field operator argument}, joined by {@code &&}. The error messages are Varnish's, which programs
+ * get from {@code std.ban_error}. Immutable.
  */
 public final class Ban {
+    private static final String NO_CONDITION = "No ban conditions found.";
     private static final Pattern TOKEN =
             Pattern.compile("\\G\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([^\\s\"]\\S*+))");
     private static final Pattern DURATION = Pattern.compile("(-?\\d+(?:\\.\\d+)?)(ms|s|m|h|d|w|y)");
@@ -60,13 +63,18 @@ public final class Ban {
         text = String.join(" ", tokens);
         this.tokens = List.copyOf(tokens);
         for (int i = 0; i < tokens.size(); i += 4) {
-            if (i + 3 > tokens.size() || i + 4 == tokens.size()) {
+            if (i + 3 > tokens.size()) {
                 throw new IllegalArgumentException(
-                        "expected 'field operator argument' at the end of: " + text);
+                        i + 1 == tokens.size()
+                                ? "Expected comparison operator."
+                                : "Expected second operand.");
             }
             if (i + 3 < tokens.size() && !tokens.get(i + 3).equals("&&")) {
                 throw new IllegalArgumentException(
-                        "expected && between conditions, found '" + tokens.get(i + 3) + "'");
+                        "Expected && between conditions, found \"" + tokens.get(i + 3) + "\"");
+            }
+            if (i + 4 == tokens.size()) {
+                throw new IllegalArgumentException(NO_CONDITION);
             }
             (tokens.get(i).startsWith("req.") ? onRequest : onObject)
                     .add(condition(tokens.get(i), tokens.get(i + 1), tokens.get(i + 2)));
@@ -100,7 +108,7 @@ public final class Ban {
      */
     public static Ban of(List<String> tokens) {
         if (tokens.isEmpty()) {
-            throw new IllegalArgumentException("the ban has no condition");
+            throw new IllegalArgumentException(NO_CONDITION);
         }
         return new Ban(tokens);
     }
@@ -163,10 +171,7 @@ public final class Ban {
         } else if (field.equals("obj.status")) {
             return subject -> Integer.toString(subject.head().status());
         } else if (!field.startsWith("req.http.") && !field.startsWith("obj.http.")) {
-            throw new IllegalArgumentException(
-                    "unknown field '"
-                            + field
-                            + "'; use req.url, req.http.*, obj.status, obj.http.*, obj.ttl, obj.age, obj.grace or obj.keep");
+            throw new IllegalArgumentException("Unknown or unsupported field \"" + field + "\"");
         }
         FieldName name = FieldName.of(field.substring("req.http.".length()));
         if (field.startsWith("obj.")) {
@@ -187,7 +192,7 @@ public final class Ban {
             case "!~" -> matching(field, argument, false);
             default ->
                     throw new IllegalArgumentException(
-                            "expected ==, !=, ~ or !~, found '" + operator + "'");
+                            "expected conditional (==, !=, ~ or !~) got \"" + operator + "\"");
         };
     }
 
@@ -196,7 +201,7 @@ public final class Ban {
         Matcher parts = DURATION.matcher(argument);
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    "expected a duration such as 10s, found '" + argument + "'");
+                    "expected duration <n.nn>[ms|s|m|h|d|w|y] got \"" + argument + "\"");
         }
         long limitMs =
                 Math.round(
@@ -211,18 +216,29 @@ public final class Ban {
             case ">=" -> subject -> field.applyAsLong(subject) >= limitMs;
             default ->
                     throw new IllegalArgumentException(
-                            "expected ==, !=, <, <=, > or >=, found '" + operator + "'");
+                            "expected conditional (==, !=, >, >=, < or <=) got \""
+                                    + operator
+                                    + "\"");
         };
+    }
+
+    private static CompiledRegex compile(String regex) {
+        try {
+            return Regexes.compile(regex, false);
+        } catch (PatternSyntaxException malformed) {
+            throw new IllegalArgumentException(
+                    "Regex compile error: " + malformed.getDescription(), malformed);
+        }
     }
 
     /** A search that reaches its match limit satisfies the test, so that no stale object stays. */
     private static Predicate<Subject> matching(
             Function<Subject, @Nullable String> field, String regex, boolean wanted) {
-        CompiledRegex pattern = Regexes.compile(regex, false);
+        CompiledRegex pattern = compile(regex);
         return subject -> {
             String value = field.apply(subject);
             try {
-                return (value != null && pattern.find(value) != null) == wanted;
+                return value != null && (pattern.find(value) != null) == wanted;
             } catch (LimitException _) {
                 return true;
             }

@@ -1,10 +1,11 @@
 package io.aplomb.cache.esi;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.Objects.requireNonNullElse;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,8 +16,10 @@ import java.util.regex.Pattern;
  */
 public final class EsiParser {
     private static final String BOM = "\u00EF\u00BB\u00BF";
-    private static final Pattern SOURCE = Pattern.compile("\\ssrc=(?:\"([^\"]*+)\"|'([^']*+)')");
-    private static final Pattern CONTINUES = Pattern.compile("\\sonerror=[\"']continue[\"']");
+    private static final String INCLUDE = "<esi:include";
+    private static final Pattern ATTRIBUTE =
+            Pattern.compile(
+                    "\\G\\s*+([A-Za-z_:][^\\s=]*+)(?:=(?:\"([^\"]*+)\"|'([^']*+)'|([^\\s\"']++)))?");
     private static final Pattern ABSOLUTE =
             Pattern.compile("(https?)://([^/]*+)(.*)", Pattern.DOTALL);
 
@@ -107,14 +110,36 @@ public final class EsiParser {
             removing |= !tag.endsWith("/>");
         } else if (tag.startsWith("</esi:remove")) {
             removing = false;
-        } else if (tag.startsWith("<esi:include") && tag.endsWith(">") && !removing) {
-            Matcher source = SOURCE.matcher(tag);
-            if (source.find()) {
-                include(
-                        unescape(requireNonNullElse(source.group(1), source.group(2))),
-                        CONTINUES.matcher(tag).find());
+        } else if (tag.startsWith(INCLUDE) && tag.endsWith(">") && !removing) {
+            Map<String, String> attributes =
+                    attributes(
+                            tag.substring(
+                                    INCLUDE.length(), tag.length() - (tag.endsWith("/>") ? 2 : 1)));
+            String source = attributes.get("src");
+            if (source != null) {
+                include(unescape(source), "continue".equals(attributes.get("onerror")));
             }
         }
+    }
+
+    /** Returns the attributes that have a value; none if one is malformed or repeated. */
+    private static Map<String, String> attributes(String list) {
+        Map<String, String> values = new HashMap<>();
+        Matcher attribute = ATTRIBUTE.matcher(list);
+        int end = 0;
+        while (attribute.find()) {
+            String value =
+                    attribute.group(2) != null
+                            ? attribute.group(2)
+                            : attribute.group(3) != null ? attribute.group(3) : attribute.group(4);
+            if (value != null && values.put(attribute.group(1), value) != null) {
+                return Map.of();
+            }
+            end = attribute.end();
+        }
+        return list.substring(end).isBlank() && list.stripLeading().length() < list.length()
+                ? values
+                : Map.of();
     }
 
     private void include(String url, boolean continues) {

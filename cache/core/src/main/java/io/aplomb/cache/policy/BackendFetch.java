@@ -72,6 +72,12 @@ public final class BackendFetch {
      */
     public @Nullable String uncacheable;
 
+    /**
+     * Set by the policy: whether a stored response stays if this one is not storable, because that
+     * may be due to the request. Otherwise a mark replaces it.
+     */
+    public boolean keepsStored;
+
     /** Set by the policy: whether clients get the body while it arrives, or once it is complete. */
     public boolean stream = true;
 

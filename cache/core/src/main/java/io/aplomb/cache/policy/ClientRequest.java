@@ -2,6 +2,7 @@ package io.aplomb.cache.policy;
 
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.cache.rules.CacheStatus;
+import io.aplomb.cache.rules.Lifetime;
 import io.aplomb.cache.rules.RequestLimits;
 import io.aplomb.http.HttpHead;
 import java.util.List;
@@ -34,6 +35,12 @@ public final class ClientRequest {
 
     /** Set by the policy: the balancer's backend to use, or null for the one its rules chose. */
     public @Nullable String backend;
+
+    /** Set by the policy: whether it chooses the backend only when the fetch starts. */
+    public boolean choosesBackendLater;
+
+    /** Set by the policy: the request as it arrived, from which subrequests start, or null. */
+    public @Nullable HttpHead original;
 
     /** Set by the policy in {@code hash}. */
     public String key = "";
@@ -83,6 +90,17 @@ public final class ClientRequest {
 
     /** Set by the policy: whether the Range field is ignored. */
     public boolean ignoreRange;
+
+    /** Set by the policy: whether a malformed Range gets a 416 instead of the whole response. */
+    public boolean strictRange;
+
+    /**
+     * In {@code deliver}: the lifetime of a fetched response, or of its mark if it is not stored.
+     */
+    public @Nullable Lifetime fetchedLifetime;
+
+    /** The client's connection. */
+    public ClientSession session = ClientSession.NONE;
 
     /** Whether the body contains ESI markup, from {@code hit} and {@code deliver} on. */
     public boolean esi;

@@ -13,8 +13,8 @@ public interface Invalidator {
     int purge(String key);
 
     /**
-     * Purges a key after an unsafe request (RFC 9111 section 4.4). Any client can send those, so
-     * the other balancers are notified only if something was stored.
+     * Purges a key whose resource has changed, as after an unsafe request (RFC 9111 section 4.4).
+     * Any client can cause this, so the other balancers are notified at a limited rate.
      */
     void purgeChanged(String key);
 

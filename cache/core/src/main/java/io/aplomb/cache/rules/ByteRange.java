@@ -18,6 +18,7 @@ public record ByteRange(long firstByte, long lengthBytes) {
     static final FieldName IF_RANGE = FieldName.of("If-Range");
 
     private static final FieldName CONTENT_RANGE = FieldName.of("Content-Range");
+    private static final Pattern ONE_OF_BYTES = Pattern.compile("(?i)bytes=[^,]*");
     private static final Pattern SINGLE = Pattern.compile("(?i)bytes=(\\d{0,18})-(\\d{0,18})");
 
     /**
@@ -50,12 +51,32 @@ public record ByteRange(long firstByte, long lengthBytes) {
     }
 
     /**
+     * Like {@link #of}, but a malformed range of bytes, and any range of an empty body, is not
+     * satisfiable. Section 14.2 allows either treatment.
+     */
+    public static Optional<ByteRange> strict(HttpHead request, HttpHead response, long totalBytes) {
+        Optional<ByteRange> range = of(request, response, totalBytes);
+        boolean refused =
+                range.isEmpty()
+                        && request.count(RANGE) == 1
+                        && response.status() == 200
+                        && totalBytes >= 0
+                        && ONE_OF_BYTES.matcher(request.firstValue(RANGE)).matches()
+                        && isCurrent(request, response);
+        return refused ? Optional.of(new ByteRange(0, 0)) : range;
+    }
+
+    /**
      * Turns the head of the complete response into a 206 or 416. Returns false if it does not fit.
      */
     public boolean applyTo(HttpHead response, long totalBytes) {
         int status = lengthBytes == 0 ? 416 : 206;
         String part = lengthBytes == 0 ? "*" : firstByte + "-" + (firstByte + lengthBytes - 1);
-        return response.setStatus(status, StatusText.of(status))
+        return response.setStatus(
+                        status,
+                        lengthBytes == 0
+                                ? "Requested Range Not Satisfiable"
+                                : StatusText.of(status))
                 && response.set(CONTENT_RANGE, "bytes " + part + "/" + totalBytes);
     }
 

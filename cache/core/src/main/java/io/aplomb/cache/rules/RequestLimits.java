@@ -45,7 +45,9 @@ public record RequestLimits(long maxAgeMs, long minFreshMs, long maxStaleMs, lon
         if (ageMs < maxAgeMs && lifetime.remainingMs(nowMs) > minFreshMs) {
             return Use.FRESH;
         }
-        if (staleMs < Math.min(lifetime.graceMs(), maxGraceMs) && minFreshMs == 0) {
+        if (staleMs < Math.min(lifetime.graceMs(), maxGraceMs)
+                && ageMs >= lifetime.ttlMs()
+                && minFreshMs == 0) {
             return Use.GRACE;
         }
         // The response's own bound applies too, which is zero if it must be revalidated.

@@ -37,8 +37,11 @@ public final class StoredHead {
                     FieldName.of("Content-MD5"),
                     FieldName.of("Content-Range"));
 
-    /** Heap used by a field besides its text: the record, a string and a list slot. */
-    private static final int FIELD_OVERHEAD_BYTES = 80;
+    /** Heap used by this object, its list and its two strings, besides their elements. */
+    private static final int OVERHEAD_BYTES = 144;
+
+    /** Ends each value. No field can contain it. */
+    private static final char END = '\n';
 
     /** Heap used by a name that is not in {@link #COMMON}, besides three copies of its text. */
     private static final int NAME_OVERHEAD_BYTES = 128;
@@ -47,6 +50,7 @@ public final class StoredHead {
     private static final Map<String, FieldName> COMMON =
             java.util.stream.Stream.of(
                             "Accept-Ranges",
+                            "Aplomb-Fetch-Id",
                             "Cache-Control",
                             "Content-Encoding",
                             "Content-Type",
@@ -64,13 +68,20 @@ public final class StoredHead {
 
     private final int status;
     private final String reason;
-    private final List<Field> fields;
+    private final List<FieldName> names;
+
+    /** The values in one string, which takes less than half the heap of a string for each. */
+    private final String values;
+
     private final int encodedBytes;
 
     private StoredHead(int status, String reason, List<Field> fields) {
         this.status = status;
         this.reason = reason;
-        this.fields = List.copyOf(fields);
+        this.names = fields.stream().map(Field::name).toList();
+        StringBuilder joined = new StringBuilder();
+        fields.forEach(field -> joined.append(field.value()).append(END));
+        this.values = joined.toString();
         this.encodedBytes =
                 reason.length()
                         + fields.stream()
@@ -112,10 +123,22 @@ public final class StoredHead {
         return new Field(common == null ? FieldName.of(name) : common, value);
     }
 
+    private List<Field> fields() {
+        List<Field> fields = new ArrayList<>(names.size());
+        int start = 0;
+        for (FieldName name : names) {
+            int end = values.indexOf(END, start);
+            fields.add(new Field(name, values.substring(start, end)));
+            start = end + 1;
+        }
+        return fields;
+    }
+
     /** Returns the status, the reason, and the name and the value of each field. */
     public List<String> toTexts() {
         List<String> texts = new ArrayList<>(List.of(Integer.toString(status), reason));
-        fields.forEach(field -> Collections.addAll(texts, field.name().toString(), field.value()));
+        fields().forEach(
+                        field -> Collections.addAll(texts, field.name().toString(), field.value()));
         return texts;
     }
 
@@ -125,10 +148,13 @@ public final class StoredHead {
 
     /** Returns the value of the first field with this name, or null. */
     public @Nullable String first(FieldName name) {
-        for (Field field : fields) {
-            if (field.name().equals(name)) {
-                return field.value();
+        int start = 0;
+        for (FieldName each : names) {
+            int end = values.indexOf(END, start);
+            if (each.equals(name)) {
+                return values.substring(start, end);
             }
+            start = end + 1;
         }
         return null;
     }
@@ -139,14 +165,14 @@ public final class StoredHead {
      */
     public StoredHead updatedBy(HttpHead notModified) {
         List<Field> updates =
-                of(notModified).fields.stream()
+                of(notModified).fields().stream()
                         .filter(update -> !BOUND_TO_BODY.contains(update.name()))
                         .filter(
                                 update ->
                                         !update.name().equals(FieldName.ETAG)
                                                 || first(FieldName.ETAG) == null)
                         .toList();
-        List<Field> merged = new ArrayList<>(fields);
+        List<Field> merged = fields();
         merged.removeIf(
                 old -> updates.stream().anyMatch(update -> update.name().equals(old.name())));
         merged.addAll(updates);
@@ -158,15 +184,18 @@ public final class StoredHead {
         return new StoredHead(
                 status,
                 reason,
-                fields.stream().filter(field -> !field.name().equals(name)).toList());
+                fields().stream().filter(field -> !field.name().equals(name)).toList());
     }
 
     /** Resets a head to this response. Returns false if it does not fit. */
     public boolean copyTo(HttpHead head) {
         head.startResponse(1, status, "");
         boolean fits = head.setStatus(status, reason);
-        for (Field field : fields) {
-            fits &= head.add(field.name(), field.value());
+        int start = 0;
+        for (int i = 0; i < names.size(); i++) {
+            int end = values.indexOf(END, start);
+            fits &= head.add(names.get(i), values.substring(start, end));
+            start = end + 1;
         }
         return fits;
     }
@@ -178,10 +207,10 @@ public final class StoredHead {
 
     /** Returns an estimate of the heap that this head uses. */
     public int heapBytes() {
-        int bytes = reason.length();
-        for (Field field : fields) {
-            String name = field.name().toString();
-            bytes += FIELD_OVERHEAD_BYTES + field.value().length();
+        int bytes =
+                OVERHEAD_BYTES + reason.length() + values.length() + Integer.BYTES * names.size();
+        for (FieldName each : names) {
+            String name = each.toString();
             bytes += COMMON.containsKey(name) ? 0 : NAME_OVERHEAD_BYTES + 3 * name.length();
         }
         return bytes;
@@ -192,11 +221,12 @@ public final class StoredHead {
         return other instanceof StoredHead that
                 && status == that.status
                 && reason.equals(that.reason)
-                && fields.equals(that.fields);
+                && names.equals(that.names)
+                && values.equals(that.values);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(status, reason, fields);
+        return Objects.hash(status, reason, names, values);
     }
 }

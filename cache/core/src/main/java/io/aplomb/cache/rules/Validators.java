@@ -92,6 +92,13 @@ public final class Validators {
         if (request.contains(IF_NONE_MATCH)) {
             // RFC 9110 section 8.8.3.2: the weak comparison.
             String own = opaque(response.firstValue(FieldName.ETAG));
+            // Some servers omit the quotes, and their clients return the tag as it was sent.
+            if (own.isEmpty()
+                    && response.contains(FieldName.ETAG)
+                    && response.firstValue(FieldName.ETAG)
+                            .equals(request.firstValue(IF_NONE_MATCH))) {
+                return true;
+            }
             return ListValue.of(request, IF_NONE_MATCH).stream()
                     .anyMatch(
                             tag -> tag.equals("*") || (!own.isEmpty() && own.equals(opaque(tag))));

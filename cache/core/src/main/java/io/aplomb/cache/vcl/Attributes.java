@@ -143,6 +143,9 @@ final class Attributes {
 
     private Ip.Parts address() {
         Ip.Parts parts = Ip.Parts.of(text("host", ""));
+        if (parts.service() != null && has("port")) {
+            throw at("port").error("'.host' already has a port");
+        }
         String service = requireNonNullElse(parts.service(), text("port", "http"));
         if (!isHost(parts.host())) {
             throw at("host").error("'" + parts.host() + "' is not a host name or an address");

@@ -34,7 +34,7 @@ final class ClientTask extends Task implements Policy.Client {
 
     final ClientRequest shared;
 
-    /** {@code req.ttl} and {@code req.grace}; negative for no limit. */
+    /** {@code req.ttl} and {@code req.grace}; negative for no limit, as is a TTL of 0. */
     long ttlMs = -1000;
 
     long graceMs = -1000;
@@ -65,9 +65,13 @@ final class ClientTask extends Task implements Policy.Client {
     public ClientAction recv() {
         id = TransactionIds.next();
         shared.ignoreRange = !host().parameters().ranges();
+        shared.strictRange = true;
+        Backend own = program.defaultBackend();
+        shared.choosesBackendLater = own == null || own.routeOrNull() != null;
         if (shared.restarts == 0) {
             prepareRequest();
             rememberRequest();
+            shared.original = original;
         }
         Action action = step(Hook.RECV);
         for (int switches = 0; action == Action.VCL; switches++) {
@@ -121,6 +125,7 @@ final class ClientTask extends Task implements Policy.Client {
             return Action.FAIL;
         }
         program = next;
+
         director = next.defaultBackend();
         return step(Hook.RECV);
     }
@@ -135,10 +140,10 @@ final class ClientTask extends Task implements Policy.Client {
                         ? HexFormat.of().formatHex(Strings.sha256(hashed))
                         : hashed;
         shared.limits =
-                ttlMs < 0 && graceMs < 0
+                ttlMs <= 0 && graceMs < 0
                         ? RequestLimits.NONE
                         : new RequestLimits(
-                                ttlMs < 0 ? Long.MAX_VALUE : ttlMs,
+                                ttlMs <= 0 ? Long.MAX_VALUE : ttlMs,
                                 0,
                                 0,
                                 graceMs < 0 ? Long.MAX_VALUE : graceMs);
@@ -207,8 +212,9 @@ final class ClientTask extends Task implements Policy.Client {
                 response.contains(FieldName.VIA)
                         ? Header.joined(response, FieldName.VIA, ", ") + ", " + VIA
                         : VIA);
-        if (!response.contains(FieldName.AGE)) {
-            response.add(FieldName.AGE, "0");
+        if (Numbers.integer(response.firstValue(FieldName.AGE)) == null
+                || response.firstValue(FieldName.AGE).startsWith("-")) {
+            response.set(FieldName.AGE, "0");
         }
         if (response.status() == 200
                 && shared.status != CacheStatus.BYPASS

@@ -162,7 +162,7 @@ final class Compiler {
             symbols.afterInit().run(task);
             return program;
         } catch (VclFailure failure) {
-            throw start.error("vcl_init failed: " + failure.getMessage());
+            throw start.error(VclProgram.INIT_FAILED + failure.getMessage());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.aplomb.cache.vcl;
 
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.http.HttpDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The type conversion functions of the module {@code std}. */
 final class Conversions {
     private static final int FALLBACK = 1;
+    private static final IpAddress LOOPBACK = IpAddress.v4(0x7F000001);
     private static final Pattern ISO_TIME =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d");
 
@@ -35,11 +37,7 @@ final class Conversions {
                         (_, a) -> convert(a, Numbers::real, Double::valueOf))
                 .function(
                         "TIME time([STRING s], [TIME fallback], [REAL real], [INT integer])",
-                        (task, a) ->
-                                convert(
-                                        a,
-                                        text -> time(text, task.nowMs),
-                                        time -> time < 0 ? null : time))
+                        (task, a) -> convert(a, text -> time(text, task.nowMs), Double::valueOf))
                 .function(
                         "IP ip(STRING s, [IP fallback], BOOL resolve=true, STRING p=\"http\")",
                         Conversions::ip)
@@ -48,8 +46,7 @@ final class Conversions {
                         (_, a) -> orFallback(integer(round(a.real(0))), a))
                 .function(
                         "TIME real2time(REAL r, TIME fallback)",
-                        (_, a) ->
-                                orFallback(Double.isFinite(a.real(0)) ? round(a.real(0)) : null, a))
+                        (_, a) -> orFallback(Double.isFinite(a.real(0)) ? a.real(0) : null, a))
                 .function(
                         "INT time2integer(TIME t, INT fallback)",
                         (_, a) -> orFallback(integer(a.real(0)), a))
@@ -120,7 +117,12 @@ final class Conversions {
                 Ip.parse(
                         arguments.text(0),
                         arguments.text(3),
-                        name -> resolves ? task.host().resolve(name) : List.of()),
+                        name ->
+                                resolves
+                                        ? task.host().resolve(name)
+                                        : arguments.bool(2) && name.equals("localhost")
+                                                ? List.of(LOOPBACK)
+                                                : List.of()),
                 arguments);
     }
 }

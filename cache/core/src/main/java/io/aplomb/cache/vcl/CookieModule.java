@@ -59,8 +59,9 @@ final class CookieModule {
                                                     cookie ->
                                                             cookie.getKey()
                                                                     + "="
-                                                                    + cookie.getValue())
-                                            .collect(Collectors.joining("; ")))
+                                                                    + cookie.getValue()
+                                                                    + ";")
+                                            .collect(Collectors.joining(" ")))
                     .function(
                             "BOOL isset(STRING cookiename)",
                             (task, a) -> task.cookies().containsKey(a.text(0)))

@@ -4,9 +4,11 @@ import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.cache.policy.BackendFetch;
 import io.aplomb.cache.policy.FetchAction;
 import io.aplomb.cache.policy.Policy;
+import io.aplomb.cache.rules.ByteRange;
 import io.aplomb.cache.rules.CacheControl;
 import io.aplomb.cache.rules.Freshness;
 import io.aplomb.cache.rules.Lifetime;
+import io.aplomb.cache.rules.Validators;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import java.util.List;
@@ -20,6 +22,16 @@ import org.jspecify.annotations.Nullable;
 final class FetchTask extends Task implements Policy.Fetch {
     private static final List<FieldName> TAG_FIELDS =
             List.of(FieldName.of("xkey"), FieldName.of("X-HashTwo"));
+    private static final FieldName CONTENT_RANGE = FieldName.of("Content-Range");
+
+    /** The fields that Varnish treats as hop-by-hop, besides those that the balancer removes. */
+    private static final List<FieldName> NEVER_SENT =
+            List.of(
+                    FieldName.PROXY_AUTHORIZATION,
+                    FieldName.of("Accept-Ranges"),
+                    FieldName.of("HTTP2-Settings"),
+                    FieldName.of("Trailer"));
+
     private static final FetchAction FAILED = new FetchAction.Failure(503, "Backend fetch failed");
 
     /** The statuses that get {@code default_ttl}, and those that need a stated lifetime. */
@@ -62,8 +74,10 @@ final class FetchTask extends Task implements Policy.Fetch {
         id = TransactionIds.next();
         shared.request.set(X_VARNISH, Long.toString(id));
         if (shared.retries == 0) {
+            NEVER_SENT.forEach(shared.request::remove);
             if (shared.kind != BackendFetch.Kind.PASS) {
                 shared.request.remove(FieldName.CACHE_CONTROL);
+                shared.request.remove(CONTENT_RANGE);
             }
             if (shared.kind != BackendFetch.Kind.PASS && host().parameters().gzip()) {
                 shared.request.set(FieldName.ACCEPT_ENCODING, "gzip");
@@ -96,6 +110,9 @@ final class FetchTask extends Task implements Policy.Fetch {
     @Override
     public FetchAction response() {
         HttpHead response = shared.response;
+        if (isUnsolicited(response.status()) || !host().parameters().admitsFields(response)) {
+            return FAILED;
+        }
         shared.addMissingDate();
         response.remove(FETCH_ID);
         response.remove(LONG_STATUS);
@@ -122,6 +139,14 @@ final class FetchTask extends Task implements Policy.Fetch {
         return result(action);
     }
 
+    /** Returns whether a response for the cache answers a range or condition that was not sent. */
+    private boolean isUnsolicited(int status) {
+        return shared.kind != BackendFetch.Kind.PASS
+                && (status == 206
+                        ? !shared.request.contains(ByteRange.RANGE)
+                        : status == 304 && !Validators.isConditional(shared.request));
+    }
+
     @Override
     public FetchAction error() {
         int status = longStatus;
@@ -131,7 +156,7 @@ final class FetchTask extends Task implements Policy.Fetch {
         Action action = run(Hook.BACKEND_ERROR);
         byte[] body = takeBody();
         shared.syntheticBody = action == Action.DELIVER ? body : null;
-        shared.response.set(FETCH_ID, Long.toString(id));
+        markResponse();
         return result(action);
     }
 
@@ -141,6 +166,11 @@ final class FetchTask extends Task implements Policy.Fetch {
         shared.gzip = false;
         shared.gunzip = false;
         shared.filters = null;
+        storage =
+                "storage."
+                        + (shared.kind == BackendFetch.Kind.PASS
+                                ? "Transient"
+                                : host().storageNames().getFirst());
         respondedMs = shared.nowMs();
         longStatus = 0;
     }
@@ -170,12 +200,17 @@ final class FetchTask extends Task implements Policy.Fetch {
                 now - ageMs, ttlMs, graceMs, errorMs, parameters.durationMs("default_keep"));
     }
 
+    /** Adds the fields that tell the client side about this fetch. */
+    private void markResponse() {
+        shared.response.set(FETCH_ID, Long.toString(id));
+        if (longStatus > 999) {
+            shared.response.set(LONG_STATUS, Integer.toString(longStatus));
+        }
+    }
+
     private void prepareObject() {
         HttpHead response = shared.response;
-        response.set(FETCH_ID, Long.toString(id));
-        if (longStatus > 999) {
-            response.set(LONG_STATUS, Integer.toString(longStatus));
-        }
+        markResponse();
         if (program.imports("xkey")) {
             shared.tags =
                     Modules.tags(
@@ -210,7 +245,9 @@ final class FetchTask extends Task implements Policy.Fetch {
             case DELIVER -> FetchAction.Step.DELIVER;
             case RETRY -> FetchAction.Step.RETRY;
             case ABANDON, FAIL -> FetchAction.Step.ABANDON;
-            case PASS -> new FetchAction.Pass(actionMs);
+            case PASS ->
+                    new FetchAction.Pass(
+                            actionMs < 0 ? shared.lifetime.remainingMs(nowMs) : actionMs);
             case ERROR -> {
                 longStatus = actionStatus;
                 yield actionStatus == 0

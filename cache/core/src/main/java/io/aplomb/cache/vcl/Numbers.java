@@ -14,6 +14,9 @@ public final class Numbers {
     /** The largest integer of RFC 8941, section 3.3.1, which is also VCL's. */
     static final long MAX_INTEGER = 999_999_999_999_999L;
 
+    /** The same section allows 12 digits before the point of a real. */
+    private static final double REAL_LIMIT = 1e12;
+
     private static final Pattern INTEGER = Pattern.compile("\\s*+(-?\\d{1,15})\\s*+");
     private static final Pattern QUANTITY =
             Pattern.compile(
@@ -40,10 +43,17 @@ public final class Numbers {
 
     /** Formats a real with three decimals. */
     static String format(double value) {
-        if (!Double.isFinite(value)) {
+        if (!Double.isFinite(value) || Math.abs(value) >= REAL_LIMIT) {
             throw new VclFailure("REAL overflow converting to string");
         }
         return new BigDecimal(value).setScale(3, RoundingMode.HALF_EVEN).toPlainString();
+    }
+
+    static String formatInteger(long value) {
+        if (value > MAX_INTEGER || value < -MAX_INTEGER) {
+            throw new VclFailure("INT overflow converting to string");
+        }
+        return Long.toString(value);
     }
 
     static @Nullable Long integer(String text) {

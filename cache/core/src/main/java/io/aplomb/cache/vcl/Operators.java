@@ -72,7 +72,7 @@ final class Operators {
         };
     }
 
-    /** Joins strings, of which the unset ones count as empty. */
+    /** Joins strings, of which the unset ones count as empty unless all are unset. */
     static Typed concatenation(List<Typed> parts) {
         if (parts.stream().allMatch(part -> part.literal() != null)) {
             return Typed.literal(parts.stream().map(Typed::literal).collect(Collectors.joining()));
@@ -81,10 +81,13 @@ final class Operators {
         return Typed.text(
                 task -> {
                     StringBuilder out = new StringBuilder();
+                    boolean set = false;
                     for (Node.Text node : nodes) {
-                        out.append(node.orEmpty(task));
+                        String part = node.text(task);
+                        set |= part != null;
+                        out.append(part == null ? "" : part);
                     }
-                    return Strings.bounded(out);
+                    return set ? Strings.bounded(out) : null;
                 });
     }
 

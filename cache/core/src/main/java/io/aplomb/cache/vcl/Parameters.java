@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.aplomb.base.Suggestions;
 import io.aplomb.http.HeadLimits;
+import io.aplomb.http.HttpHead;
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.Deflater;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,8 @@ public final class Parameters {
         SECONDS,
         INTEGER,
         BYTES,
+        /** The limit on one field; 0 for none besides that on the head. */
+        FIELD_BYTES,
         SWITCH,
         TEXT,
         FEATURES
@@ -57,7 +62,7 @@ public final class Parameters {
             Pattern.compile(
                     "(thread|workspace|vsl|vsm|pool|ban|gzip|h2|pcre2?|cli|tcp|lru|fetch|ping|listen|backend|accept(or)?|cc)_\\w+"
                             + "|debug|experimental|vary_notice|auto_restart|sigsegv_handler|syslog_cli_traffic|shortlived|nuke_limit|rush_exponent|critbit_cooloff|timeout_linger|send_timeout|clock_s(kew|tep)|vmod_path|vcl_cooldown|max_vcl(_handling)?"
-                            + "|http1_iovs|http_re(q|sp)_hdr_len|prefer_ipv6|vcc_allow_inline_c|vcc_unsafe_path");
+                            + "|http1_iovs|prefer_ipv6|vcc_allow_inline_c|vcc_unsafe_path");
 
     static {
         define(
@@ -67,6 +72,7 @@ public final class Parameters {
                 Kind.INTEGER,
                 "max_restarts=4 max_retries=4 max_esi_depth=5 http_max_hdr=64 gzip_level=6");
         define(Kind.BYTES, "http_req_size=32k http_resp_size=32k");
+        define(Kind.FIELD_BYTES, "http_req_hdr_len=0 http_resp_hdr_len=0");
         define(Kind.SWITCH, "http_gzip_support=on http_range_support=on vcc_err_unref=on");
         define(Kind.TEXT, "vcl_path=/etc/varnish:/usr/share/varnish/vcl");
         define(Kind.FEATURES, "feature=none");
@@ -87,11 +93,15 @@ public final class Parameters {
     private final Map<String, Object> values;
     private final boolean gzip;
     private final boolean ranges;
+    private final int requestFieldBytes;
+    private final int responseFieldBytes;
 
     private Parameters(Map<String, Object> values) {
         this.values = Map.copyOf(values);
         gzip = isOn("http_gzip_support");
         ranges = isOn("http_range_support");
+        requestFieldBytes = integer("http_req_hdr_len");
+        responseFieldBytes = integer("http_resp_hdr_len");
     }
 
     private static void define(Kind kind, String list) {
@@ -153,6 +163,7 @@ public final class Parameters {
                     case INTEGER -> within(Numbers.integer(text), 0, Short.MAX_VALUE);
                     case BYTES ->
                             within(Numbers.bytes(text), 256, HeadLimits.LARGEST_HEAD_BYTES / 2);
+                    case FIELD_BYTES -> within(Numbers.bytes(text), 0, Integer.MAX_VALUE);
                     case SWITCH ->
                             text.matches("(?i)on|true|yes|enable")
                                     ? Boolean.TRUE
@@ -226,6 +237,17 @@ public final class Parameters {
         return ranges;
     }
 
+    /** Returns whether no field exceeds {@code http_req_hdr_len} or {@code http_resp_hdr_len}. */
+    public boolean admitsFields(HttpHead head) {
+        int limitBytes = head.isRequest() ? requestFieldBytes : responseFieldBytes;
+        return limitBytes == 0
+                || IntStream.range(0, head.fieldCount())
+                        .allMatch(
+                                i ->
+                                        head.nameLength(i) + ": ".length() + head.valueLength(i)
+                                                <= limitBytes);
+    }
+
     public boolean hasFeature(String name) {
         return ((Set<?>) value("feature")).contains(name);
     }
@@ -234,7 +256,7 @@ public final class Parameters {
     public static String unit(String name) {
         return switch (requireNonNull(DEFINITIONS.get(name)).kind()) {
             case SECONDS -> "seconds";
-            case BYTES -> "bytes";
+            case BYTES, FIELD_BYTES -> "bytes";
             case SWITCH -> "bool";
             case INTEGER, TEXT, FEATURES -> "";
         };
@@ -243,14 +265,14 @@ public final class Parameters {
     /** Returns a value as {@code param.show} prints it. */
     public String text(String name) {
         return switch (requireNonNull(DEFINITIONS.get(name)).kind()) {
-            case SECONDS -> Numbers.format(durationMs(name) / 1000.0);
+            case SECONDS -> BigDecimal.valueOf(durationMs(name), 3).toPlainString();
             case SWITCH -> isOn(name) ? "on" : "off";
             case FEATURES ->
                     ((Set<?>) value(name))
                             .stream()
                                     .map(feature -> ",+" + feature)
                                     .collect(Collectors.joining("", "none", ""));
-            case INTEGER, BYTES, TEXT -> value(name).toString();
+            case INTEGER, BYTES, FIELD_BYTES, TEXT -> value(name).toString();
         };
     }
 }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A director that selects one of its healthy members. Thread-safe. */
-final class Pool implements Director {
+final class Pool extends NamedDirector {
     /** The rule of selection, named as in vmod_directors(3). */
     enum Rule {
         ROUND_ROBIN,
@@ -19,15 +19,14 @@ final class Pool implements Director {
     private record Member(Director director, double weight) {}
 
     /** Bounds the recursion through directors that contain each other. */
-    private static final int MAX_DEPTH = 16;
+    static final int MAX_DEPTH = 16;
 
-    private final String name;
     private final Rule rule;
     private final AtomicInteger position = new AtomicInteger();
     private volatile List<Member> members = List.of();
 
     Pool(String name, Rule rule) {
-        this.name = name;
+        super(name);
         this.rule = rule;
     }
 
@@ -58,7 +57,7 @@ final class Pool implements Director {
     }
 
     @Override
-    public boolean isHealthy(Task task) {
+    boolean hasHealthyMember(Task task) {
         return members.stream().anyMatch(member -> member.director().isHealthy(task));
     }
 
@@ -100,7 +99,7 @@ final class Pool implements Director {
     }
 
     @Override
-    public String toString() {
-        return name;
+    List<Director> members() {
+        return members.stream().map(Member::director).toList();
     }
 }

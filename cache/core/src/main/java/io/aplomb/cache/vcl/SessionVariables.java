@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.aplomb.balancer.expr.facts.VariableName;
 import io.aplomb.balancer.expr.value.Value;
-import java.util.List;
+import io.aplomb.cache.policy.ClientSession;
 import java.util.function.BiConsumer;
 
 /**
@@ -30,12 +30,25 @@ final class SessionVariables {
                                         requireNonNull(task.contextOrNull())
                                                 .variables()
                                                 .set(LINGER, Value.of(ms))));
-        for (String parameter : List.of("timeout_idle", "idle_send_timeout")) {
-            table.accept(
-                    "sess." + parameter,
-                    Variable.duration(
-                            Hook.CLIENT, task -> task.host().parameters().durationMs(parameter)));
-        }
+        table.accept(
+                "sess.timeout_idle", timeout("timeout_idle", ClientSession.Setting.IDLE_TIMEOUT));
+        table.accept(
+                "sess.idle_send_timeout",
+                timeout("idle_send_timeout", ClientSession.Setting.SEND_TIMEOUT));
+    }
+
+    private static Variable timeout(String parameter, ClientSession.Setting setting) {
+        VariableName name = name(parameter);
+        return Variable.duration(
+                        Hook.CLIENT,
+                        task -> get(task, name, task.host().parameters().durationMs(parameter)))
+                .setMilliseconds(
+                        (task, ms) -> {
+                            requireNonNull(task.contextOrNull())
+                                    .variables()
+                                    .set(name, Value.of(ms));
+                            task.client().top().session.set(setting, ms);
+                        });
     }
 
     private static VariableName name(String name) {

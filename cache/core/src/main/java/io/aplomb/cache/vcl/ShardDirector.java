@@ -2,10 +2,11 @@ package io.aplomb.cache.vcl;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An object of {@code directors.shard()}; see vmod_directors(3). Thread-safe. */
-final class ShardDirector implements Director {
+final class ShardDirector extends NamedDirector {
     private static final int PARAM = 7;
     private static final int RESOLVE = 8;
 
@@ -56,14 +57,13 @@ final class ShardDirector implements Director {
         static final Call EMPTY = new Call(ShardChoice.EMPTY, null);
     }
 
-    private final String name;
     private final ShardRing ring = new ShardRing();
     private volatile double warmup;
     private volatile long rampupMs;
     private volatile @Nullable ShardParameters associated;
 
     ShardDirector(String name) {
-        this.name = name;
+        super(name);
     }
 
     @Override
@@ -73,13 +73,13 @@ final class ShardDirector implements Director {
     }
 
     @Override
-    public boolean isHealthy(Task task) {
+    boolean hasHealthyMember(Task task) {
         return ring.select(task, 0, 0, "CHOSEN") != null;
     }
 
     @Override
-    public String toString() {
-        return name;
+    List<Director> members() {
+        return ring.directors();
     }
 
     private static ShardDirector of(Arguments arguments) {

@@ -33,6 +33,10 @@ final class ShardRing {
                 ByteBuffer.wrap(Strings.sha256(text)).order(ByteOrder.LITTLE_ENDIAN).getInt(28));
     }
 
+    synchronized List<Director> directors() {
+        return members.stream().map(Member::director).toList();
+    }
+
     synchronized boolean add(Member added) {
         if (members.stream().noneMatch(member -> member.ident().equals(added.ident()))) {
             members.add(added);

@@ -23,12 +23,16 @@ final class StatementCompiler {
                     .procedure("synth(INT, [STRING])", StatementCompiler::setStatus)
                     .procedure("error([INT], [STRING])", StatementCompiler::setStatus)
                     .procedure(
-                            "pass(DURATION d=0)",
-                            (task, a) -> task.actionMs = Task.milliseconds(a.real(0)))
+                            "pass([DURATION d])",
+                            (task, a) ->
+                                    task.actionMs =
+                                            a.given(0)
+                                                    ? Math.max(0, Task.milliseconds(a.real(0)))
+                                                    : -1)
                     .procedure(
                             "fail([STRING])",
                             (_, a) -> {
-                                throw new VclFailure(a.given(0) ? a.text(0) : "return (fail)");
+                                throw new VclFailure(a.given(0) ? a.text(0) : "Failed from VCL");
                             });
 
     private final Symbols symbols;
@@ -250,6 +254,12 @@ final class StatementCompiler {
         symbols.declareNamespace(name, type.methods(), _ -> instance.get());
         Node constructor =
                 expressions.calls().bind(type.constructor(), _ -> name.text(), call).node();
-        return Instruction.of(task -> instance.set(constructor.value(task)));
+        return Instruction.of(
+                task -> {
+                    instance.set(constructor.value(task));
+                    if (instance.get() instanceof NamedDirector director) {
+                        task.program.directors.add(director);
+                    }
+                });
     }
 }

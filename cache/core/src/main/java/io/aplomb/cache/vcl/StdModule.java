@@ -3,6 +3,7 @@ package io.aplomb.cache.vcl;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.aplomb.base.time.Strftime;
+import io.aplomb.cache.policy.ClientSession;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.stream.Collectors;
@@ -100,7 +101,16 @@ final class StdModule {
                                 }
                                 return null;
                             })
-                    .unsupported("set_ip_tos");
+                    .procedure(
+                            "set_ip_tos(INT tos)",
+                            Hook.CLIENT,
+                            (task, a) ->
+                                    task.client()
+                                            .top()
+                                            .session
+                                            .set(
+                                                    ClientSession.Setting.TRAFFIC_CLASS,
+                                                    a.integer(0)));
 
     private StdModule() {}
 

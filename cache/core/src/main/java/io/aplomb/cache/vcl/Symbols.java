@@ -25,6 +25,11 @@ final class Symbols {
     /** A module or an object. */
     private record Namespace(Library library, Node receiver) {}
 
+    private static final Set<String> KEYWORDS =
+            Set.of(
+                    "true", "false", "if", "set", "unset", "call", "new", "return", "acl",
+                    "backend", "probe", "sub", "import", "vcl");
+
     private final VclHost host;
     private final Map<String, Token> declared = new LinkedHashMap<>();
     private final Map<String, Typed> constants = new HashMap<>();
@@ -59,8 +64,7 @@ final class Symbols {
         String text = name.text();
         if (Variables.names().contains(text)
                 || Modules.GLOBAL.routines().containsKey(text)
-                || text.equals("true")
-                || text.equals("false")) {
+                || KEYWORDS.contains(text)) {
             throw name.error("'" + text + "' is a reserved name");
         }
         if (text.startsWith("vcl_")) {
@@ -90,6 +94,9 @@ final class Symbols {
     }
 
     void declareSubroutine(Token name, boolean builtIn) {
+        if (name.is("default")) {
+            throw name.error("'default' is a reserved name");
+        }
         if (!builtIn && !(name.text().startsWith("vcl_") && subroutines.containsKey(name.text()))) {
             declare(name);
         }
@@ -145,6 +152,8 @@ final class Symbols {
 
     Variable variable(Token name) {
         Variable variable = Variables.find(name, host);
+        // ESI includes start from the request as it arrived.
+        rollsBack |= name.is("beresp.do_esi") || name.is("beresp.filters");
         if (variable == null) {
             throw unknown(
                     "name",

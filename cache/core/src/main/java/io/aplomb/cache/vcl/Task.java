@@ -11,7 +11,6 @@ import io.aplomb.cache.ban.Ban;
 import io.aplomb.cache.policy.Invalidator;
 import io.aplomb.cache.rules.Lifetime;
 import io.aplomb.http.FieldName;
-import io.aplomb.http.HeadLimits;
 import io.aplomb.http.HttpDate;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.StatusText;
@@ -78,10 +77,12 @@ sealed class Task permits ClientTask, FetchTask {
     /** The status as VCL set it, which may have five digits. */
     int longStatus;
 
+    /** The request before the program changed it, if the program needs that. */
+    @Nullable HttpHead original;
+
     private @Nullable Map<String, String> cookies;
     private @Nullable StringBuilder body;
     private @Nullable Map<Object, Object> moduleState;
-    private @Nullable HttpHead original;
 
     Task(VclProgram program, long nowMs) {
         this.program = program;
@@ -109,12 +110,14 @@ sealed class Task permits ClientTask, FetchTask {
             case 302 -> "Found";
             case 408 -> "Request Timeout";
             case 416 -> "Range Not Satisfiable";
+            case 422 -> "Unprocessable Entity";
             case 417 -> "Expectation Failed";
             case 502 -> "Bad Gateway";
             case 504 -> "Gateway Timeout";
             case 505 -> "HTTP Version Not Supported";
+            case 511 -> "Network Authentication Required";
             default ->
-                    StatusText.of(status).equals("Other")
+                    status == 418 || status > 511 || StatusText.of(status).equals("Other")
                             ? "Unknown HTTP Status"
                             : StatusText.of(status);
         };
@@ -168,7 +171,8 @@ sealed class Task permits ClientTask, FetchTask {
     final Lifetime lifetime() {
         if (this instanceof ClientTask client) {
             return client.shared.object == null
-                    ? new Lifetime(nowMs, 0, 0, 0, 0)
+                    ? requireNonNullElse(
+                            client.shared.fetchedLifetime, new Lifetime(nowMs, 0, 0, 0, 0))
                     : client.shared.object.lifetime();
         }
         return fetch().shared.lifetime;
@@ -282,10 +286,7 @@ sealed class Task permits ClientTask, FetchTask {
     /** Keeps a copy of the request for {@link #rollback}, if the program needs one. */
     final void rememberRequest() {
         if (program.rollsBack()) {
-            original =
-                    new HttpHead(
-                            new HeadLimits(requestHead().maxEncodedBytes(), 0, Short.MAX_VALUE));
-            copy(requestHead(), original);
+            original = requestHead().copy();
         }
     }
 
@@ -304,11 +305,6 @@ sealed class Task permits ClientTask, FetchTask {
         }
         cookies = null;
         moduleState = null;
-    }
-
-    private static void copy(HttpHead from, HttpHead to) {
-        to.startRequest(from.method(), from.target(), from.minorVersion());
-        copyFields(from, to);
     }
 
     private static boolean copyFields(HttpHead from, HttpHead to) {

@@ -68,7 +68,11 @@ record Typed(Type type, Node node, @Nullable String literal) {
     @Nullable Typed toText() {
         return switch (type) {
             case STRING -> this;
-            case BOOL, INT, BYTES, IP, BACKEND, STEVEDORE, ENUM ->
+            case INT -> {
+                Node.Int integer = asInt();
+                yield text(task -> Numbers.formatInteger(integer.integer(task)));
+            }
+            case BOOL, BYTES, IP, BACKEND, STEVEDORE, ENUM ->
                     text(task -> Objects.toString(node.value(task), null));
             case REAL, DURATION -> {
                 Node.Real real = asReal();

@@ -238,10 +238,12 @@ final class Variables {
                             .setText(
                                     (task, value) ->
                                             require(
-                                                    task.responseHead()
-                                                            .setStatus(
-                                                                    task.responseHead().status(),
-                                                                    value),
+                                                    !value.isEmpty()
+                                                            && task.responseHead()
+                                                                    .setStatus(
+                                                                            task.responseHead()
+                                                                                    .status(),
+                                                                            value),
                                                     "reason")));
         }
     }
@@ -393,7 +395,12 @@ final class Variables {
         add(
                 "beresp.storage_hint",
                 text(BERESP, task -> task.storage)
-                        .setText((task, name) -> task.storage = "storage." + name));
+                        .setText(
+                                (task, name) ->
+                                        task.storage =
+                                                task.host().storageNames().contains(name)
+                                                        ? "storage." + name
+                                                        : task.storage));
     }
 
     private static Ip serverAddress(Task task) {

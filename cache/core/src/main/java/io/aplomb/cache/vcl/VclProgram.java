@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A compiled VCL program whose {@code vcl_init} has run. Thread-safe. */
 public final class VclProgram implements Policy {
+    /** The start of the error for a program that compiles, but whose {@code vcl_init} fails. */
+    public static final String INIT_FAILED = "vcl_init failed: ";
+
     /** Bounds the memory of one buffered request body. */
     private static final int MAX_BUFFERED_BODY_BYTES = 64 << 20;
 
@@ -24,6 +27,7 @@ public final class VclProgram implements Policy {
     private static final int MAX_FILES = 4096;
 
     final Throttle throttle = new Throttle();
+    final List<NamedDirector> directors = new CopyOnWriteArrayList<>();
     private final VclHost host;
     private final Parser.Result source;
     private final Subroutine[] hooks;
@@ -69,6 +73,11 @@ public final class VclProgram implements Policy {
     /** Returns the backends, in the order of their declaration. */
     public List<Backend> backends() {
         return List.copyOf(backends);
+    }
+
+    /** Returns the directors, in the order of their creation. */
+    public List<NamedDirector> directors() {
+        return List.copyOf(directors);
     }
 
     /** Returns the labels to which the program may switch. */

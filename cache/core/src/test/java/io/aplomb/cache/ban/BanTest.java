@@ -19,7 +19,7 @@ class BanTest {
                 "req.url ~ a && obj.status != 200; false", "obj.http.x-tags == \"one two\"; true",
                         "obj.http.X-Tags ~ \\btwo\\b; true",
                 "obj.http.absent == \"\"; false", "obj.http.absent != a; true",
-                        "obj.http.absent !~ .; true",
+                        "obj.http.absent !~ .; false",
                 "obj.age > 1m; false", "obj.age >= 1m; true",
                         "obj.ttl < 0.5h && obj.grace == 10s && obj.keep <= 0s; true"
             })
@@ -44,15 +44,15 @@ class BanTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "' '; no condition",
-                "req.url ~; expected 'field operator argument'",
-                "req.url ~ a &&; at the end",
-                "req.url ~ a || req.url ~ b; expected &&",
-                "bereq.url ~ a; unknown field",
-                "req.url > a; expected ==",
+                "' '; No ban conditions",
+                "req.url ~; Expected second operand",
+                "req.url ~ a &&; No ban conditions",
+                "req.url ~ a || req.url ~ b; Expected &&",
+                "bereq.url ~ a; Unknown or unsupported field",
+                "req.url > a; expected conditional",
                 "req.url ~ (; missing closing parenthesis",
                 "req.url ~ \"a; missing closing quote",
-                "obj.ttl > 5; expected a duration",
+                "obj.ttl > 5; expected duration",
                 "obj.http. == a; not a field name"
             })
     void malformedExpression_isRefusedWithAReason(String expression, String reason) {

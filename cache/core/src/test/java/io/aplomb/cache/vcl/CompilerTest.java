@@ -96,7 +96,7 @@ class CompilerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"set resp.http.a = sess.send_timeout;", "std.set_ip_tos(0);"})
+    @ValueSource(strings = {"set resp.http.a = sess.send_timeout;", "set sess.send_timeout = 1s;"})
     void load_featureThatIsNotImplemented_isRefusedByName(String statement) {
         assertThat(host.load(PRELUDE + "sub vcl_deliver {" + statement + "}").render())
                 .contains("is not supported");

@@ -25,7 +25,9 @@ import io.aplomb.http.StatusText;
 import io.netty.buffer.ByteBuf;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +44,9 @@ final class FetchMachine implements Fetch.Listener {
 
     /** Bounds the memory of a body that is read before anything is decided on it. */
     private static final int PREFETCH_BYTES = 1 << 20;
+
+    /** The period in which a client must make progress while others wait for it. */
+    private static final long STALL_MS = 10_000;
 
     private static final int NOT_MODIFIED = 304;
     private static final FetchAction.Failure UNREACHABLE =
@@ -234,7 +239,8 @@ final class FetchMachine implements Fetch.Listener {
         }
         FetchAction action = steps().response();
         if (action instanceof FetchAction.Pass(long durationMs)) {
-            mark(CachedObject.Kind.HIT_FOR_PASS, "pass", new Lifetime(nowMs, durationMs, 0, 0, 0));
+            fetch.lifetime = new Lifetime(nowMs, durationMs, 0, 0, 0);
+            mark(CachedObject.Kind.HIT_FOR_PASS, "pass", fetch.lifetime);
             prefetch(content(body), this::handOver);
         } else if (action == Step.DELIVER) {
             changeStore();
@@ -414,6 +420,10 @@ final class FetchMachine implements Fetch.Listener {
     }
 
     private void markUncacheable(String reason) {
+        if (fill != null && fetch.keepsStored && fill.wouldReplaceResponse(fetch.request)) {
+            fill.cancel();
+            return;
+        }
         boolean hasLifetime =
                 reason.equals(fetch.uncacheable) && fetch.lifetime.remainingMs(fetch.nowMs()) > 0;
         long durationMs = hasLifetime ? fetch.lifetime.remainingMs(fetch.nowMs()) : MARK_MS;
@@ -554,6 +564,14 @@ final class FetchMachine implements Fetch.Listener {
             }
         }
 
+        private void checkReaders() {
+            if (!ended) {
+                target.dropStalledReaders();
+                CompletableFuture.delayedExecutor(STALL_MS, TimeUnit.MILLISECONDS, loop)
+                        .execute(this::checkReaders);
+            }
+        }
+
         private BodySource.State copyAvailable() {
             while (target.hasRoom(pumpLater)) {
                 if (target.isUnwanted()) {
@@ -568,6 +586,7 @@ final class FetchMachine implements Fetch.Listener {
                 if (!fits && !tooLarge) {
                     tooLarge = true;
                     markUncacheable("too large");
+                    checkReaders();
                 }
             }
             return BodySource.State.OPEN;

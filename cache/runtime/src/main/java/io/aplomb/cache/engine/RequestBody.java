@@ -34,6 +34,11 @@ final class RequestBody {
                 });
     }
 
+    /** Returns whether there is a body that the client no longer holds. */
+    boolean isTaken() {
+        return rest != null;
+    }
+
     /** Returns the body if {@link #buffer} has read all of it, or null. */
     byte @Nullable [] whole() {
         return whole;

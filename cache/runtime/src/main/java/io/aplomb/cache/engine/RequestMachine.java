@@ -10,6 +10,7 @@ import io.aplomb.cache.policy.BackendFetch;
 import io.aplomb.cache.policy.ClientAction;
 import io.aplomb.cache.policy.ClientAction.Step;
 import io.aplomb.cache.policy.ClientRequest;
+import io.aplomb.cache.policy.ClientSession;
 import io.aplomb.cache.policy.Policy;
 import io.aplomb.cache.rules.ByteRange;
 import io.aplomb.cache.rules.CacheStatus;
@@ -84,7 +85,16 @@ public final class RequestMachine implements Subrequests {
                 new ClientRequest(
                         client.request(), client.response(), context, cache.store(), parent);
         request.log = cache.store().log()::message;
+        request.session = this::changeSession;
         this.steps = cache.policy().client(request);
+    }
+
+    private void changeSession(ClientSession.Setting setting, long value) {
+        switch (setting) {
+            case IDLE_TIMEOUT -> client.setKeepAliveTimeout(value);
+            case SEND_TIMEOUT -> client.setSendTimeout(value);
+            case TRAFFIC_CLASS -> client.setTrafficClass((int) (value & 0xFF));
+        }
     }
 
     void restrictTo(@Nullable Slice part) {
@@ -293,6 +303,9 @@ public final class RequestMachine implements Subrequests {
     }
 
     private boolean isBackendDown() {
+        if (request.choosesBackendLater) {
+            return false;
+        }
         ProxyFacts backend =
                 request.backend == null
                         ? request.context.backend()
@@ -326,7 +339,10 @@ public final class RequestMachine implements Subrequests {
         }
         request.status = CacheStatus.BYPASS;
         ClientAction action = steps.pipe();
-        if (action == Step.PIPE) {
+        if (action == Step.PIPE && requestBody != null && requestBody.isTaken()) {
+            // Only a fetch can send a body that has been read.
+            await(newFetch(BackendFetch.Kind.PASS, null, null));
+        } else if (action == Step.PIPE) {
             cache.store().count(Statistic.PIPES);
             cache.store().log().request(request, 0);
             client.forward(request.backend);
@@ -422,10 +438,14 @@ public final class RequestMachine implements Subrequests {
             return body;
         }
         long totalBytes = body.lengthBytes();
+        if (request.ignoreRange || method == HttpMethod.HEAD) {
+            return body;
+        }
         ByteRange range =
-                method == HttpMethod.GET && !request.ignoreRange
-                        ? ByteRange.of(request.head, response, totalBytes).orElse(null)
-                        : null;
+                (request.strictRange
+                                ? ByteRange.strict(request.head, response, totalBytes)
+                                : ByteRange.of(request.head, response, totalBytes))
+                        .orElse(null);
         return range != null && range.applyTo(response, totalBytes)
                 ? new PartialBody(body, range)
                 : body;
@@ -453,7 +473,7 @@ public final class RequestMachine implements Subrequests {
     @Override
     public HttpHead copyOfRequest() {
         HttpHead copy = client.newHead();
-        copy.copyFrom(request.head);
+        copy.copyFrom(Objects.requireNonNullElse(request.original, request.head));
         copy.setMethod("GET");
         Validators.removeConditions(copy);
         Framing.declareNone(copy);
@@ -518,6 +538,7 @@ public final class RequestMachine implements Subrequests {
                 @Nullable CachedObject object) {
             client.servedBy(transfer);
             request.object = object;
+            request.fetchedLifetime = result.lifetime;
             request.status = result.revalidated ? CacheStatus.REVALIDATED : request.status;
             request.response.copyFrom(Objects.requireNonNullElse(result.unedited, result.response));
             request.streaming =

@@ -144,7 +144,7 @@ final class SlicedResponse implements BodySource {
         if (!verified) {
             state = State.FAILED;
             if (!Storability.isServerError(source.status())) {
-                request.cache.purge(request.key);
+                request.cache.purgeChanged(request.key);
             }
         }
         return verified;

@@ -70,7 +70,7 @@ final class EsiBody implements BodySource {
         }
     }
 
-    /** A truncated include truncates the whole response, so that the client can notice. */
+    /** A failed source truncates the whole response, so that the client can notice. */
     private void ended(BodySource source) {
         if (source.state() == State.FAILED) {
             state = State.FAILED;

@@ -30,8 +30,23 @@ final class GunzipBody extends ZlibBody {
 
     private boolean inHeader = true;
 
+    private final long lengthBytes;
+
     GunzipBody(BodySource source) {
+        this(source, -1);
+    }
+
+    /**
+     * @param lengthBytes the length that the trailer states, or -1 if it is not known yet
+     */
+    GunzipBody(BodySource source, long lengthBytes) {
         super(source);
+        this.lengthBytes = lengthBytes;
+    }
+
+    @Override
+    public long lengthBytes() {
+        return lengthBytes;
     }
 
     @Override

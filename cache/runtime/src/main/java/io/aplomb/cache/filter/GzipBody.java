@@ -25,6 +25,11 @@ final class GzipBody extends ZlibBody {
     }
 
     @Override
+    public long lengthBytes() {
+        return -1;
+    }
+
+    @Override
     void consume(byte[] input) {
         crc.update(input);
         deflater.setInput(input);

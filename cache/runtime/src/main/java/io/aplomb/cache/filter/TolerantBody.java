@@ -4,7 +4,7 @@ import io.aplomb.balancer.routing.cache.BodySource;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** A body that ends where another ends or fails; an include with {@code onerror="continue"}. */
+/** A body that ends where another ends or fails; an include whose failure is ignored. */
 record TolerantBody(BodySource source) implements BodySource {
     @Override
     public long lengthBytes() {

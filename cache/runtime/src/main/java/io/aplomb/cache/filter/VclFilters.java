@@ -51,14 +51,14 @@ public final class VclFilters implements BodyFilters {
                 filters.equals(List.of("gunzip", "esi_gzip")) ? List.of("testgunzip") : filters) {
             result =
                     switch (filter) {
-                        case "gunzip" -> gunzip(response, result);
+                        case "gunzip" -> gunzip(response, result, -1);
                         case "testgunzip" -> new VerifiedGzipBody(result);
                         case "gzip", "esi_gzip" ->
                                 gzip(response, result, current.integer("gzip_level"));
                         default -> result;
                     };
         }
-        if (current.gzip() && Gzip.isCodingOf(response)) {
+        if (Gzip.isCodingOf(response)) {
             varyOnCoding(response);
         }
         return result;
@@ -106,33 +106,39 @@ public final class VclFilters implements BodyFilters {
                 || !filters.contains("esi")
                 || body.lengthBytes() == 0
                 || (!compressed && response.contains(FieldName.CONTENT_ENCODING))) {
-            return compressed && !staysCompressed ? gunzip(response, body) : body;
+            return compressed && !staysCompressed
+                    ? gunzip(response, body, gunzippedBytes(request, body))
+                    : body;
         }
         changed(response);
         BodySource page =
                 new EsiBody(
-                        compressed ? gunzip(response, body) : body,
+                        compressed ? gunzip(response, body, -1) : body,
                         document -> EsiParser.parse(document, current::hasFeature),
                         include ->
                                 request.depth() < current.integer("max_esi_depth")
-                                        ? start(include, subrequests, current)
+                                        ? start(
+                                                include,
+                                                request.head.target(),
+                                                subrequests,
+                                                current)
                                         : null);
         return staysCompressed ? gzip(response, page, Deflater.BEST_SPEED) : page;
     }
 
     private static @Nullable BodySource start(
-            EsiPart.Include include, Subrequests subrequests, Parameters parameters) {
+            EsiPart.Include include, String base, Subrequests subrequests, Parameters parameters) {
         HttpHead head = subrequests.copyOfRequest();
         String host = include.host();
         head.remove(FieldName.ACCEPT_ENCODING);
         boolean valid =
-                head.setTarget(include.resolve(head.target()))
+                head.setTarget(include.resolve(base))
                         && (host == null || head.set(FieldName.HOST, host));
         if (!valid) {
             return null;
         }
         Subrequest response = subrequests.start(head);
-        return parameters.hasFeature("esi_include_onerror") && include.continuesOnError()
+        return !parameters.hasFeature("esi_include_onerror") || include.continuesOnError()
                 ? new TolerantBody(response)
                 : response;
     }
@@ -143,10 +149,16 @@ public final class VclFilters implements BodyFilters {
         return new GzipBody(body, level);
     }
 
-    private static BodySource gunzip(HttpHead response, BodySource body) {
+    private static long gunzippedBytes(ClientRequest request, BodySource body) {
+        return body.lengthBytes() == 0
+                ? 0
+                : request.object == null ? -1 : request.object.gunzippedBytes();
+    }
+
+    private static BodySource gunzip(HttpHead response, BodySource body, long lengthBytes) {
         changed(response);
         response.remove(FieldName.CONTENT_ENCODING);
-        return new GunzipBody(body);
+        return new GunzipBody(body, lengthBytes);
     }
 
     /** A strong validator stands for exact bytes (RFC 9110 section 8.8.1). */

@@ -61,11 +61,6 @@ abstract sealed class ZlibBody implements BodySource permits GzipBody, GunzipBod
     }
 
     @Override
-    public final long lengthBytes() {
-        return -1;
-    }
-
-    @Override
     public final State state() {
         return state;
     }

@@ -44,7 +44,9 @@ record NginxFetch(NginxCache.Location settings, long inactiveMs, BackendFetch fe
         fetch.ignoresVary = !obeys(FieldName.VARY);
         fetch.isError = status -> settings.useStale().contains("http_" + status);
         long ttlMs = ttlMs(response, control);
-        fetch.uncacheable = refusal(response, ttlMs);
+        boolean excluded = fetch.storeRules.get() == null;
+        fetch.keepsStored |= excluded;
+        fetch.uncacheable = excluded ? "proxy_no_cache" : refusal(response, ttlMs);
         if (fetch.uncacheable == null) {
             boolean onError =
                     settings.useStale().stream().anyMatch(each -> !each.equals("updating"));
@@ -83,7 +85,7 @@ record NginxFetch(NginxCache.Location settings, long inactiveMs, BackendFetch fe
         if (obeys(FieldName.SET_COOKIE) && response.contains(FieldName.SET_COOKIE)) {
             return "Set-Cookie";
         }
-        return fetch.storeRules.get() == null ? "proxy_no_cache" : null;
+        return null;
     }
 
     /** X-Accel-Expires comes first, then Cache-Control, Expires and {@code proxy_cache_valid}. */

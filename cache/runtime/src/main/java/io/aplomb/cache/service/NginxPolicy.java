@@ -134,6 +134,7 @@ final class NginxPolicy implements Policy.Client {
     @Override
     public Policy.Fetch fetch(BackendFetch fetch) {
         fetch.url = "http://" + text(URL);
+        fetch.keepsStored = request.alwaysMiss;
         return new NginxFetch(settings, zone.inactiveMs(), fetch);
     }
 }

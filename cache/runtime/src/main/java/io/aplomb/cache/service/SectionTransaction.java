@@ -1,6 +1,5 @@
 package io.aplomb.cache.service;
 
-import io.aplomb.api.cache.SoftPurge;
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.balancer.expr.facts.ConnectionFacts;
 import io.aplomb.balancer.routing.cache.CacheClient;
@@ -192,7 +191,7 @@ final class SectionTransaction implements CacheTransaction {
                 && response.status() == 200
                 && answeringCache() == null
                 && isContradicted(store, keyIn(name), response)) {
-            store.softPurge(keyIn(name), SoftPurge.EXPIRE);
+            store.expire(keyIn(name));
         }
     }
 

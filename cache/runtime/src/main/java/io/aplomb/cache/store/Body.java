@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  *
  * <p>A body that turns out to be too large to store becomes a <i>window</i>: it admits no new
- * reader, frees what all readers have passed, and makes the writer wait for the slowest one.
+ * reader, frees what all readers have passed, and makes the writer wait for the slowest one, unless
+ * {@link #dropStalledReaders} ends that.
  */
 final class Body {
     /** Large enough for efficient writes, and small enough to allocate from any chunk. */
@@ -108,6 +109,25 @@ final class Body {
 
     synchronized long lengthBytes() {
         return lengthBytes;
+    }
+
+    /** Returns the last four bytes of a complete body as a little-endian number, or else -1. */
+    synchronized long lastUnsignedInt() {
+        if (state != BodySource.State.ENDED
+                || window
+                || references == 0
+                || lengthBytes < Integer.BYTES) {
+            return -1;
+        }
+        long value = 0;
+        int missing = Integer.BYTES;
+        for (int i = segments.size() - 1; missing > 0; i--) {
+            ByteBuf segment = segments.get(i);
+            for (int at = segment.writerIndex() - 1; at >= 0 && missing > 0; at--, missing--) {
+                value = value << Byte.SIZE | segment.getUnsignedByte(at);
+            }
+        }
+        return value;
     }
 
     /** Returns the memory outside the heap that the body uses. */
@@ -236,6 +256,23 @@ final class Body {
         return waitingWriter == null;
     }
 
+    /**
+     * Truncates the body for the readers of a window that another one waits for, and that have read
+     * less than {@link #WINDOW_BYTES} since the previous call.
+     */
+    synchronized void dropStalledReaders() {
+        boolean awaited = followers.stream().anyMatch(reader -> reader.waiting != null);
+        for (Reader reader : List.copyOf(followers)) {
+            boolean slow = reader.positionBytes < reader.dueBytes;
+            reader.dueBytes = Math.min(lengthBytes, reader.positionBytes + WINDOW_BYTES);
+            if (window && awaited && slow && lengthBytes - reader.positionBytes >= WINDOW_BYTES) {
+                reader.dropped = true;
+                followers.remove(reader);
+                wakeWriter();
+            }
+        }
+    }
+
     private void wakeWriter() {
         Runnable writer = waitingWriter;
         waitingWriter = null;
@@ -254,6 +291,11 @@ final class Body {
         private State seen = State.OPEN;
         private boolean closed;
 
+        /** The position that it must reach before the next check for stalled readers. */
+        private long dueBytes;
+
+        private boolean dropped;
+
         Reader(Executor loop) {
             this.loop = loop;
         }
@@ -271,8 +313,8 @@ final class Body {
         @Override
         public @Nullable ByteBuf read(Runnable onReadable) {
             synchronized (Body.this) {
-                if (closed || positionBytes == lengthBytes) {
-                    seen = closed ? State.FAILED : state;
+                if (closed || dropped || positionBytes == lengthBytes) {
+                    seen = closed || dropped ? State.FAILED : state;
                     waiting = seen == State.OPEN ? onReadable : null;
                     return null;
                 }

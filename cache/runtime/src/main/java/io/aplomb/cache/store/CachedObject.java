@@ -21,6 +21,9 @@ public final class CachedObject implements ObjectView {
     /** Heap used by a tag here and in the store's tag index, besides its text. */
     private static final int TAG_OVERHEAD_BYTES = 320;
 
+    /** Deflate expands by at most 1,032 times, so such a body yields less than 2^32 bytes. */
+    private static final int MAX_EXACT_GZIP_BYTES = 4_000_000;
+
     /** The meaning of an object for a lookup. */
     public enum Kind {
         RESPONSE,
@@ -132,6 +135,13 @@ public final class CachedObject implements ObjectView {
         return body == null ? 0 : body.lengthBytes();
     }
 
+    @Override
+    public long gunzippedBytes() {
+        return body == null || body.lengthBytes() > MAX_EXACT_GZIP_BYTES
+                ? -1
+                : body.lastUnsignedInt();
+    }
+
     /** Returns whether the body is still being fetched. */
     public boolean isArriving() {
         return body != null && body.isArriving();
@@ -154,6 +164,11 @@ public final class CachedObject implements ObjectView {
     }
 
     long heapBytes() {
+        return descriptionBytes() + (body == null ? 0 : body.heapBytes());
+    }
+
+    /** Returns an estimate of the heap that the object uses without its key and its body. */
+    long descriptionBytes() {
         long bytes =
                 (long) OVERHEAD_BYTES
                         + url.length()
@@ -165,6 +180,6 @@ public final class CachedObject implements ObjectView {
         for (String tag : description.tags()) {
             bytes += TAG_OVERHEAD_BYTES + tag.length();
         }
-        return bytes + (body == null ? 0 : body.heapBytes());
+        return bytes;
     }
 }

@@ -6,9 +6,6 @@ import io.aplomb.cache.rules.Lifetime;
 import io.aplomb.cache.rules.StoredHead;
 import io.aplomb.http.HttpHead;
 import io.netty.buffer.ByteBuf;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -23,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * are guarded by the store's lock.
  */
 public final class Fill {
-    /** Bounds the memory of a fill during a flood of tag purges. Beyond it, it is not stored. */
-    private static final int MAX_PURGED_TAGS = 10_000;
-
     /** One waiting request. Not a record, because two requests are never equal. */
     static final class Waiting {
         private final Executor loop;
@@ -56,7 +50,7 @@ public final class Fill {
 
     private final Store store;
     private volatile String url = "";
-    private final Set<String> purgedTags = new HashSet<>();
+    private final long clearedTagPurge;
     private boolean registered = true;
     private @Nullable Body body;
 
@@ -65,6 +59,7 @@ public final class Fill {
         this.key = key;
         this.exclusive = exclusive;
         this.clearedBan = clearedBan;
+        this.clearedTagPurge = store.purgedTags.newest();
     }
 
     /** Sets the URL by which operators find the object, if it is not the first line of the key. */
@@ -125,7 +120,7 @@ public final class Fill {
         CachedObject created = new CachedObject(name(), description, lifetime, content, clearedBan);
         synchronized (store) {
             object = created;
-            if (!Collections.disjoint(description.tags(), purgedTags)) {
+            if (isPurged()) {
                 cancel();
             }
         }
@@ -136,7 +131,7 @@ public final class Fill {
     public void stream() {
         synchronized (store) {
             streaming = true;
-            wakeAll(object, false);
+            wakeAll(isPurged() ? null : object, false);
         }
     }
 
@@ -168,6 +163,14 @@ public final class Fill {
         return Check.present(body, "body").hasRoom(onRoom);
     }
 
+    /**
+     * Ends the transfers that hold up others, of a body that is too large to store. Progress is
+     * measured from one call to the next.
+     */
+    public void dropStalledReaders() {
+        Check.present(body, "body").dropStalledReaders();
+    }
+
     /** Returns whether the body is too large to store and has no reader left. */
     public boolean isUnwanted() {
         return Check.present(body, "body").isUnwanted();
@@ -182,13 +185,19 @@ public final class Fill {
         Body content = Check.present(body, "body");
         content.end(BodySource.State.ENDED, trailers);
         synchronized (store) {
-            if (registered && !content.isWindow()) {
+            if (registered && !content.isWindow() && !isPurged()) {
                 store.add(Check.present(object, "object"), request);
                 wakeAll(object, false);
             }
             cancel();
         }
         releaseBody();
+    }
+
+    /** Returns whether the store has a response that this fill's result would replace. */
+    public boolean wouldReplaceResponse(HttpHead request) {
+        return store.objects(key).stream()
+                .anyMatch(old -> old.body != null && old.description().variant().matches(request));
     }
 
     /** Stores a mark instead of a response. A body that was begun must still be ended. */
@@ -225,16 +234,10 @@ public final class Fill {
         }
     }
 
-    /** Applies a tag purge. The caller holds the store's lock. */
-    void tagsPurged(Collection<String> tags) {
-        if (object == null) {
-            purgedTags.addAll(tags);
-        }
-        if (object == null
-                ? purgedTags.size() > MAX_PURGED_TAGS
-                : !Collections.disjoint(object.description().tags(), tags)) {
-            cancel();
-        }
+    /** Returns whether a tag of the object has been purged. The caller holds the store's lock. */
+    boolean isPurged() {
+        return object != null
+                && store.purgedTags.includesAny(object.description().tags(), clearedTagPurge);
     }
 
     private void releaseBody() {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 
 /**
@@ -24,9 +23,15 @@ public final class InvalidationOutbox {
     /** A batch ends with the invalidation that exceeds this size. */
     private static final long BATCH_BYTES = 256 << 10;
 
+    /** The least time between two purges of {@link ChangedKeys}, which limits their rate. */
+    private static final long CHANGES_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final ChangedKeys changed = new ChangedKeys();
+    private long changesDueNs = System.nanoTime();
     private final Deque<CacheInvalidation> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private int inProgress;
+    private boolean takenFrom;
 
     /** Starts at a random number, so that no number of an earlier process is valid. */
     private long version = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2);
@@ -36,16 +41,16 @@ public final class InvalidationOutbox {
     /**
      * Runs an invalidation, and returns the number of objects that it has affected.
      *
-     * @param isShared whether it is sent to the other balancers, given that number
+     * @param isShared whether it is sent to the other balancers
      */
-    int run(CacheInvalidation invalidation, IntSupplier action, IntPredicate isShared) {
+    int run(CacheInvalidation invalidation, IntSupplier action, boolean isShared) {
         synchronized (this) {
             inProgress++;
             version++;
         }
         try {
             int count = action.getAsInt();
-            if (isShared.test(count)) {
+            if (isShared) {
                 add(invalidation);
             }
             return count;
@@ -54,6 +59,24 @@ public final class InvalidationOutbox {
                 inProgress--;
             }
         }
+    }
+
+    /** See {@link ChangedKeys#add}. The version changes only when the key is sent. */
+    synchronized boolean addChanged(String cache, String key, boolean stored) {
+        if (changed.isEmpty()) {
+            notifyAll();
+        }
+        return changed.add(cache, key, stored);
+    }
+
+    /** Returns whether a daemon has ever asked for invalidations. */
+    synchronized boolean isTaken() {
+        return takenFrom;
+    }
+
+    /** Returns whether a copy that was made at a version cannot undo an invalidation. */
+    synchronized boolean admitsCopy(String cache, String key, long copyVersion) {
+        return version().equals(Optional.of(copyVersion)) && !changed.contains(cache, key);
     }
 
     private synchronized void add(CacheInvalidation invalidation) {
@@ -70,15 +93,23 @@ public final class InvalidationOutbox {
     /** See {@link CacheReplica#take}. */
     public synchronized CacheReplica.Batch take(long acknowledged, Duration timeout)
             throws InterruptedException {
+        takenFrom = true;
         if (taken.id() == acknowledged) {
             taken = new CacheReplica.Batch(taken.id(), List.of());
         }
         long deadlineNs = System.nanoTime() + timeout.toNanos();
-        while (isEmpty() && deadlineNs - System.nanoTime() > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, deadlineNs - System.nanoTime());
+        while (isEmpty() && !areChangesDue() && deadlineNs - System.nanoTime() > 0) {
+            long untilNs =
+                    changed.isEmpty() || deadlineNs - changesDueNs < 0 ? deadlineNs : changesDueNs;
+            TimeUnit.NANOSECONDS.timedWait(this, untilNs - System.nanoTime());
         }
         if (taken.invalidations().isEmpty()) {
             List<CacheInvalidation> batch = new ArrayList<>();
+            if (areChangesDue()) {
+                batch.addAll(changed.drain());
+                changesDueNs = System.nanoTime() + CHANGES_INTERVAL_NS;
+                version++;
+            }
             long remainingBytes = waitingBytes - BATCH_BYTES;
             while (!waiting.isEmpty() && waitingBytes > remainingBytes) {
                 batch.add(waiting.remove());
@@ -92,6 +123,10 @@ public final class InvalidationOutbox {
     /** See {@link CacheReplica#version}. */
     public synchronized Optional<Long> version() {
         return inProgress == 0 && isEmpty() ? Optional.of(version) : Optional.empty();
+    }
+
+    private boolean areChangesDue() {
+        return !changed.isEmpty() && System.nanoTime() - changesDueNs >= 0;
     }
 
     private boolean isEmpty() {

@@ -32,6 +32,9 @@ public record ObjectCopies(String cache, Store store) {
      */
     private static final int MAX_EXAMINED_KEYS = 20_000;
 
+    /** Bounds the same list in bytes. An object with a longer key is not offered. */
+    private static final int MAX_KEY_CHARS = 1024;
+
     /** The first byte of a copy. It must change with the format of {@link SavedObject}. */
     private static final int FORMAT = 1;
 
@@ -51,6 +54,7 @@ public record ObjectCopies(String cache, Store store) {
 
     private boolean isOffered(CachedObject object) {
         return object.body != null
+                && object.key.length() <= MAX_KEY_CHARS
                 && sizeBytes(object) <= HotObject.MAX_BYTES
                 && store.isCleared(object);
     }
@@ -64,8 +68,9 @@ public record ObjectCopies(String cache, Store store) {
                 sizeBytes(object));
     }
 
+    /** Includes the key, the tags and the variant, and is the same wherever the body is stored. */
     private static long sizeBytes(CachedObject object) {
-        return object.head().encodedBytes() + object.lengthBytes();
+        return object.key.length() + object.descriptionBytes() + object.lengthBytes();
     }
 
     /** Returns the offered objects to copy, from the first ones that fit into half of the store. */

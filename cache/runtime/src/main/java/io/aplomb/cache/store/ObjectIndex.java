@@ -34,6 +34,9 @@ final class ObjectIndex {
      */
     static final int LIMIT_STEPS = 16;
 
+    /** A byte on the heap takes this many, because the garbage collector needs free space. */
+    private static final int HEAP_FACTOR = 2;
+
     private final long sizeBytes;
     private final BodyMemory memory;
     private final @Nullable Persistence persistence;
@@ -242,6 +245,7 @@ final class ObjectIndex {
             bytes += object.sizeBytes() + key.length();
             heapBytes += object.heapBytes() + key.length();
         }
+        bytes += persistence == null ? heapBytes * (HEAP_FACTOR - 1) : 0;
         bytes = Math.max(bytes, heapBytes * heapWeight);
         return (int) Math.min(Integer.MAX_VALUE, Math.ceilDiv(bytes, WEIGHT_UNIT_BYTES));
     }

@@ -20,14 +20,18 @@ public enum Statistic {
     FETCH_FAILURES("Fetches that ended without a complete response."),
     REVALIDATIONS("Stale objects that the server confirmed."),
     STORED("Responses stored."),
+    MARKS("Marks of uncacheable responses stored."),
     STORED_PRIVATE("Responses stored although they were private or set a cookie."),
     EVICTED("Objects removed for lack of space."),
     EXPIRED("Objects removed at the end of their lifetime."),
     PURGED("Objects purged."),
+    PURGES("Purges of a key that a policy requested."),
     BANS("Bans added."),
     BANS_REFUSED("Bans that were refused because they were malformed."),
     BANNED("Objects removed by bans."),
     INVALIDATIONS_RECEIVED("Purges and bans received from other balancers."),
+    INVALIDATIONS_DROPPED(
+            "Invalidations by unsafe requests that were too many to send to other balancers."),
     COPIED("Objects copied from other balancers.");
 
     private final String description;

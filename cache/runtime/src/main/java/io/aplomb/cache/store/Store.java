@@ -30,7 +30,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +70,7 @@ public final class Store implements Invalidator, AutoCloseable {
 
     private final Limits limits;
     private final Clock clock;
+    final PurgedTags purgedTags = new PurgedTags();
     private final BanList bans;
     private final Map<String, Set<Fill>> fills = new HashMap<>();
     private final List<LongAdder> statistics =
@@ -314,7 +314,7 @@ public final class Store implements Invalidator, AutoCloseable {
     /** Adds a fill's result. The caller holds the lock. */
     void add(CachedObject object, HttpHead request) {
         if (!closed) {
-            counter(Statistic.STORED).add(object.body == null ? 0 : 1);
+            count(object.body == null ? Statistic.MARKS : Statistic.STORED);
             index.add(
                     object,
                     old -> old.description().variant().matches(request),
@@ -325,8 +325,8 @@ public final class Store implements Invalidator, AutoCloseable {
         }
     }
 
-    private Set<Fill> fillsOf(String key) {
-        return fills.getOrDefault(key, Set.of());
+    private List<Fill> fillsOf(String key) {
+        return fills.getOrDefault(key, Set.of()).stream().filter(fill -> !fill.isPurged()).toList();
     }
 
     private List<Fill> allFills() {
@@ -366,27 +366,38 @@ public final class Store implements Invalidator, AutoCloseable {
 
     @Override
     public int purge(String key) {
-        return request(Target.KEYS, List.of(key), Optional.empty(), _ -> true);
+        count(Statistic.PURGES);
+        return request(Target.KEYS, List.of(key), Optional.empty());
     }
 
     @Override
-    public void purgeChanged(String key) {
-        int _ = request(Target.KEYS, List.of(key), Optional.empty(), count -> count > 0);
+    public synchronized void purgeChanged(String key) {
+        Sharing to = sharing;
+        boolean stored = removeKey(key, null) > 0;
+        if (!to.outbox().addChanged(to.name(), key, stored) && to.outbox().isTaken()) {
+            count(Statistic.INVALIDATIONS_DROPPED);
+        }
+    }
+
+    /** Makes the variants of a key stale on this balancer only. */
+    public void expire(String key) {
+        int _ = removeKey(key, SoftPurge.EXPIRE);
     }
 
     @Override
     public int softPurge(String key, SoftPurge change) {
-        return request(Target.KEYS, List.of(key), Optional.of(change), _ -> true);
+        count(Statistic.PURGES);
+        return request(Target.KEYS, List.of(key), Optional.of(change));
     }
 
     @Override
     public int purgeTags(Collection<String> tags, boolean soft) {
-        return request(Target.TAGS, tags, expiry(soft), _ -> true);
+        return request(Target.TAGS, tags, expiry(soft));
     }
 
     /** Purges the keys that were fetched for any of the URLs. This reads the whole index. */
     public int purgeUrls(Collection<String> urls, boolean soft) {
-        return request(Target.URLS, urls, expiry(soft), _ -> true);
+        return request(Target.URLS, urls, expiry(soft));
     }
 
     private static Optional<SoftPurge> expiry(boolean soft) {
@@ -402,17 +413,13 @@ public final class Store implements Invalidator, AutoCloseable {
                                 new CacheInvalidation(
                                         to.name(), Target.BAN, ban.tokens(), Optional.empty()),
                                 () -> addBan(ban),
-                                _ -> true);
+                                true);
     }
 
-    private int request(
-            Target target,
-            Collection<String> values,
-            Optional<SoftPurge> soft,
-            IntPredicate isShared) {
+    private int request(Target target, Collection<String> values, Optional<SoftPurge> soft) {
         Sharing to = sharing;
         var invalidation = new CacheInvalidation(to.name(), target, List.copyOf(values), soft);
-        return to.outbox().run(invalidation, () -> invalidate(invalidation), isShared);
+        return to.outbox().run(invalidation, () -> invalidate(invalidation), true);
     }
 
     /**
@@ -421,7 +428,7 @@ public final class Store implements Invalidator, AutoCloseable {
      * @throws IllegalArgumentException if it is a malformed ban
      */
     public void apply(CacheInvalidation invalidation) {
-        int _ = sharing.outbox().run(invalidation, () -> invalidate(invalidation), _ -> false);
+        int _ = sharing.outbox().run(invalidation, () -> invalidate(invalidation), false);
         count(Statistic.INVALIDATIONS_RECEIVED);
     }
 
@@ -452,7 +459,7 @@ public final class Store implements Invalidator, AutoCloseable {
     }
 
     private synchronized int removeKey(String key, @Nullable SoftPurge soft) {
-        List.copyOf(fillsOf(key)).forEach(Fill::cancel);
+        List.copyOf(fills.getOrDefault(key, Set.of())).forEach(Fill::cancel);
         int slices =
                 hasSlices
                         ? removeTagged(
@@ -466,7 +473,9 @@ public final class Store implements Invalidator, AutoCloseable {
     }
 
     private synchronized int removeTagged(Collection<String> tags, @Nullable SoftPurge soft) {
-        allFills().forEach(fill -> fill.tagsPurged(tags));
+        if (!fills.isEmpty()) {
+            purgedTags.add(tags);
+        }
         List<CachedObject> tagged =
                 tags.stream().flatMap(tag -> index.tagged(tag).stream()).distinct().toList();
         if (soft != null) {
@@ -576,7 +585,7 @@ public final class Store implements Invalidator, AutoCloseable {
         String key = saved.name().key();
         Variant variant = saved.description().variant();
         if (!closed
-                && sharing.outbox().version().equals(Optional.of(version))
+                && sharing.outbox().admitsCopy(sharing.name(), key, version)
                 && lacks(key, variant.hashCode(), saved.lifetime().originMs())) {
             hasSlices |= key.contains(SLICE);
             index.add(

@@ -2,7 +2,9 @@ package io.aplomb.cache.varnishd;
 
 import io.aplomb.cache.vcl.Backend;
 import io.aplomb.cache.vcl.BackendSpec;
+import io.aplomb.cache.vcl.NamedDirector;
 import io.aplomb.cache.vcl.ShellPattern;
+import io.aplomb.cache.vcl.VclProgram;
 import io.aplomb.http.HttpDate;
 import java.math.BigInteger;
 import java.util.Collection;
@@ -10,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The management commands {@code backend.*}. Not thread-safe. */
@@ -31,29 +34,25 @@ final class BackendCommands {
     }
 
     /**
-     * Returns the backends of warm programs that match {@code [vcl.]backend}, by their full names.
+     * Returns the backends or directors of warm programs that match {@code [vcl.]name}, by their
+     * full names.
      */
-    private Map<String, Backend> backends(String pattern) {
+    private <T> Map<String, T> matching(String pattern, Function<VclProgram, List<T>> kind) {
         ShellPattern matcher =
                 new ShellPattern(
                         pattern.contains(".") ? pattern : programs.activeName() + "." + pattern,
                         false,
                         true,
                         false);
-        Map<String, Backend> found = new LinkedHashMap<>();
+        Map<String, T> found = new LinkedHashMap<>();
         programs.entries()
                 .forEach(
                         (name, entry) -> {
                             if (entry.state() != Programs.State.COLD
                                     && (entry.target() == null
                                             || name.equals(programs.activeName()))) {
-                                entry.program()
-                                        .backends()
-                                        .forEach(
-                                                backend ->
-                                                        found.put(
-                                                                name + "." + backend.spec().name(),
-                                                                backend));
+                                kind.apply(entry.program())
+                                        .forEach(each -> found.put(name + "." + each, each));
                             }
                         });
         found.keySet().removeIf(name -> !matcher.matches(name));
@@ -66,30 +65,81 @@ final class BackendCommands {
         StringBuilder text =
                 new StringBuilder(
                         ROW.formatted("Backend name", "Admin", "Probe", "Health", "Last change"));
-        backends(call.argumentOr(0, "*"))
+        matching(call.argumentOr(0, "*"), VclProgram::backends)
                 .forEach(
                         (name, backend) -> {
                             Row row = new Row(backend.spec().probe(), service.health(backend));
                             members.put(name, row.json(details));
                             text.append(row.text(name, details));
                         });
+        matching(call.argumentOr(0, "*"), VclProgram::directors)
+                .forEach(
+                        (name, director) -> {
+                            DirectorRow row =
+                                    new DirectorRow(
+                                            director.admin(),
+                                            director.backends().stream()
+                                                    .map(service::health)
+                                                    .toList());
+                            members.put(name, row.json());
+                            text.append(row.text(name));
+                        });
         return call.wantsJson() ? call.json(3, List.of(members)) : text.toString();
     }
 
     private String setHealth(Call call) throws CommandException {
         String state = call.argument(1).toLowerCase(Locale.ROOT).replace("auto", "probe");
-        Collection<Backend> matching = backends(call.argument(0)).values();
+        Collection<Backend> matching = matching(call.argument(0), VclProgram::backends).values();
+        Collection<NamedDirector> directors =
+                matching(call.argument(0), VclProgram::directors).values();
         if (!state.matches("probe|healthy|sick")) {
             throw new CommandException("Invalid state " + call.argument(1));
         }
-        if (matching.isEmpty()) {
+        if (matching.isEmpty() && directors.isEmpty()) {
             throw new CommandException("No Backends matches");
         }
         if (!programs.isServing()) {
             throw new CommandException(CommandException.UNKNOWN, "The cache is stopped.");
         }
         matching.forEach(backend -> service.setHealth(backend, state));
+        directors.forEach(director -> director.setAdmin(state));
         return "";
+    }
+
+    /** One director in {@code backend.list}, with the health of its backends. */
+    private record DirectorRow(String admin, List<CacheService.Health> backends) {
+        long good() {
+            return backends.stream().filter(CacheService.Health::healthy).count();
+        }
+
+        String state() {
+            return good() > 0 ? "healthy" : "sick";
+        }
+
+        long changedMs() {
+            return backends.stream().mapToLong(CacheService.Health::changedMs).max().orElse(0);
+        }
+
+        Map<String, Object> json() {
+            return Call.object(
+                    "type",
+                    "director",
+                    "admin_health",
+                    admin,
+                    "probe_message",
+                    List.of(good(), backends.size(), state()),
+                    "last_change",
+                    Call.seconds(changedMs()));
+        }
+
+        String text(String name) {
+            return ROW.formatted(
+                    name,
+                    admin,
+                    good() + "/" + backends.size(),
+                    state(),
+                    HttpDate.imfFixdate(changedMs() / 1000));
+        }
     }
 
     /** One backend in {@code backend.list}. */

@@ -99,7 +99,10 @@ final class BalancerText {
         timeout("tunnel", parameters.durationMs("pipe_timeout"));
         // CacheService sets the size, which may exceed the range of total-max-size.
         line("cache " + CACHE + "\n total-max-size 1\n max-secondary-entries " + MAX_VARIANTS);
-        line("frontend varnish\n http-request cache-use " + CACHE + "\n default_backend none");
+        line(
+                "frontend varnish\n option accept-invalid-http-request\n http-request cache-use "
+                        + CACHE
+                        + "\n default_backend none");
     }
 
     private void bind(Listen listen) {

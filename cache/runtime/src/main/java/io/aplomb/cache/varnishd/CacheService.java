@@ -305,6 +305,12 @@ final class CacheService {
         return frontend().counters().total(counter);
     }
 
+    long backendTotal(Counter counter) {
+        return server.engine().proxies().backends().stream()
+                .mapToLong(backend -> backend.counters().total(counter))
+                .sum();
+    }
+
     Store store() {
         return ((ConfiguredCaches) server.engine().proxies().caches())
                 .sections()

@@ -31,7 +31,7 @@ final class CommandTable {
     private final Map<String, Command> commands = new TreeMap<>();
 
     CommandTable() {
-        add("help [-j] [<command>]", 0, 1, this::help);
+        add("help [-j|-a|-d] [<command>]", 0, 1, this::help);
     }
 
     /**

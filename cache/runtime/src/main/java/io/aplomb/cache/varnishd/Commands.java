@@ -46,6 +46,8 @@ final class Commands {
                 this::ban);
         table.add("ban.list [-j]", 0, 0, this::listBans);
         table.add("storage.list [-j]", 0, 0, this::listStorage);
+        // It varies the sizes of Varnish's reads and allocations, which no client can observe.
+        table.add("debug.fragfetch <bytes>", 1, 1, _ -> "");
         table.add("debug.listen_address", 0, 0, _ -> listAddresses());
         table.add("debug.xid [<xid>] [<cachesize>]", 0, 2, Commands::setTransactionId);
     }

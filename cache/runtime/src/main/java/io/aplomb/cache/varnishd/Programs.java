@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,7 @@ final class Programs extends ProcessHost implements Policy {
     private volatile Map<String, Entry> entries = Map.of();
     private volatile String activeName = "";
     private volatile @Nullable VclProgram active;
-    private volatile @Nullable VclProgram whileStopped;
+    private final Map<Integer, VclProgram> refusals = new ConcurrentHashMap<>();
     private volatile Parameters parameters;
     private volatile boolean serving = true;
 
@@ -84,6 +85,13 @@ final class Programs extends ProcessHost implements Policy {
         }
         Diagnostics diagnostics = new Diagnostics();
         VclProgram program = VclProgram.load(file, this, diagnostics);
+        if (program == null
+                && diagnostics.all().stream()
+                        .anyMatch(each -> each.message().startsWith(VclProgram.INIT_FAILED))) {
+            throw new CommandException(
+                    CommandException.CANNOT,
+                    "VCL \"" + name + "\" Failed initialization\n" + diagnostics.render());
+        }
         if (program == null) {
             throw new CommandException(diagnostics.render() + "VCL compilation failed");
         }
@@ -171,7 +179,8 @@ final class Programs extends ProcessHost implements Policy {
         checkName(label);
         Entry program = warmEntry(target);
         if (program.target() != null) {
-            throw new CommandException("VCL labels cannot point to labels");
+            throw new CommandException(
+                    CommandException.CANNOT, "VCL labels cannot point to labels");
         }
         Entry before = entries.get(label);
         if (before != null && before.target() == null) {
@@ -248,20 +257,24 @@ final class Programs extends ProcessHost implements Policy {
         entries = more;
     }
 
-    private VclProgram stopped() {
-        VclProgram program = whileStopped;
-        if (program == null) {
-            program =
-                    requireNonNull(
-                            VclProgram.load(
-                                    new SourceFile(
-                                            "<stopped>",
-                                            "vcl 4.1; backend default none; sub vcl_recv { return (synth(503)); }"),
-                                    this,
-                                    new Diagnostics()));
-            whileStopped = program;
-        }
-        return program;
+    /** Returns a program that answers with a status and closes the connection. */
+    private VclProgram refusing(int status) {
+        return refusals.computeIfAbsent(
+                status,
+                _ ->
+                        requireNonNull(
+                                VclProgram.load(
+                                        new SourceFile(
+                                                "<refusal>",
+                                                """
+        vcl 4.1;
+        backend default none;
+        sub vcl_recv { return (synth(%d)); }
+        sub vcl_synth { set resp.http.Connection = "close"; return (deliver); }
+        """
+                                                        .formatted(status)),
+                                        this,
+                                        new Diagnostics())));
     }
 
     private static void checkName(String name) throws CommandException {
@@ -273,7 +286,13 @@ final class Programs extends ProcessHost implements Policy {
 
     @Override
     public Policy.Client client(ClientRequest request) {
-        return (serving ? requireNonNull(active) : stopped()).client(request);
+        int status =
+                !serving
+                        ? 503
+                        : request.parent == null
+                                ? RequestChecks.refusal(request.head, parameters)
+                                : 0;
+        return (status == 0 ? requireNonNull(active) : refusing(status)).client(request);
     }
 
     @Override

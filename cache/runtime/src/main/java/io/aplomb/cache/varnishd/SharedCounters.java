@@ -43,47 +43,8 @@ final class SharedCounters implements AutoCloseable {
             throws IOException {
         this.service = service;
         addEvents();
-        long startMs = programs.nowMs();
-        counters.add(
-                new Metric(
-                        "uptime",
-                        "counter",
-                        "Seconds since the start.",
-                        () -> (programs.nowMs() - startMs) / 1000));
-        counters.add(
-                new Metric(
-                        "sess_conn",
-                        "counter",
-                        "Connections accepted.",
-                        () -> service.total(Counter.CONNECTIONS)));
-        counters.add(
-                new Metric(
-                        "client_req",
-                        "counter",
-                        "Requests received.",
-                        () -> service.total(Counter.REQUESTS)));
-        counters.add(
-                new Metric(
-                        "n_object",
-                        "gauge",
-                        "Stored responses and marks.",
-                        () -> service.store().objectCount()));
-        counters.add(
-                new Metric(
-                        "n_vcl",
-                        "gauge",
-                        "Loaded programs and labels.",
-                        () -> programs.entries().size()));
-        counters.add(
-                new Metric(
-                        "n_backend",
-                        "gauge",
-                        "Backends of the loaded programs.",
-                        () ->
-                                programs.entries().values().stream()
-                                        .filter(entry -> entry.target() == null)
-                                        .mapToInt(entry -> entry.program().backends().size())
-                                        .sum()));
+        addTraffic();
+        addState(programs);
         directory.publish(
                 WorkingDirectory.WORKER,
                 "StatDoc",
@@ -108,6 +69,58 @@ final class SharedCounters implements AutoCloseable {
         thread = Thread.ofVirtual().name("counters").start(this::update);
     }
 
+    private void addTraffic() {
+        counter("sess_conn", "Connections accepted.", () -> service.total(Counter.CONNECTIONS));
+        counter("s_sess", "Sessions seen.", () -> service.total(Counter.CONNECTIONS));
+        counter("client_req", "Requests received.", () -> service.total(Counter.REQUESTS));
+        counter(
+                "backend_conn",
+                "Connections opened to the present backends.",
+                () -> service.backendTotal(Counter.CONNECTS));
+        counter(
+                "backend_reuse",
+                "Connections to the present backends that were used again.",
+                () -> service.backendTotal(Counter.REUSES));
+        counter(
+                "backend_req",
+                "Requests sent to the present backends.",
+                () ->
+                        service.backendTotal(Counter.CONNECTS)
+                                + service.backendTotal(Counter.REUSES));
+        counter(
+                "backend_fail",
+                "Failed connections to the present backends.",
+                () -> service.backendTotal(Counter.CONNECT_ERRORS));
+    }
+
+    private void addState(Programs programs) {
+        long startMs = programs.nowMs();
+        counter("uptime", "Seconds since the start.", () -> (programs.nowMs() - startMs) / 1000);
+        gauge("n_object", "Stored responses and marks.", () -> service.store().objectCount());
+        gauge("n_objectcore", "The same as n_object.", () -> service.store().objectCount());
+        gauge("n_vcl", "Loaded programs and labels.", () -> programs.entries().size());
+        gauge("n_vcl_avail", "The same as n_vcl.", () -> programs.entries().size());
+        gauge(
+                "n_backend",
+                "Backends and directors of the loaded programs.",
+                () ->
+                        programs.entries().values().stream()
+                                .filter(entry -> entry.target() == null)
+                                .mapToInt(
+                                        entry ->
+                                                entry.program().backends().size()
+                                                        + entry.program().directors().size())
+                                .sum());
+    }
+
+    private void counter(String name, String description, LongSupplier value) {
+        counters.add(new Metric(name, "counter", description, value));
+    }
+
+    private void gauge(String name, String description, LongSupplier value) {
+        counters.add(new Metric(name, "gauge", description, value));
+    }
+
     private void addEvents() {
         add("cache_hit", Statistic.HITS, Statistic.GRACE_HITS);
         add("cache_hit_grace", Statistic.GRACE_HITS);
@@ -121,6 +134,8 @@ final class SharedCounters implements AutoCloseable {
         add("n_expired", Statistic.EXPIRED);
         add("n_lru_nuked", Statistic.EVICTED);
         add("n_obj_purged", Statistic.PURGED);
+        add("n_purges", Statistic.PURGES);
+        add("beresp_uncacheable", Statistic.MARKS);
         add("s_pass", Statistic.PASSES);
         add("s_pipe", Statistic.PIPES);
         add("s_fetch", Statistic.FETCHES);
@@ -134,12 +149,7 @@ final class SharedCounters implements AutoCloseable {
     private void add(String name, Statistic... parts) {
         String description =
                 Stream.of(parts).map(Statistic::description).collect(Collectors.joining(" "));
-        counters.add(
-                new Metric(
-                        name,
-                        "counter",
-                        description,
-                        () -> Stream.of(parts).mapToLong(service.store()::total).sum()));
+        counter(name, description, () -> Stream.of(parts).mapToLong(service.store()::total).sum());
     }
 
     private String description() {

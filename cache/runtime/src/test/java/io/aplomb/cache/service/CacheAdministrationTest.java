@@ -91,7 +91,7 @@ class CacheAdministrationTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ban req.url = a, expected ==",
+        "ban req.url = a, expected conditional",
         "purge /a, expected a URL with a host",
         "purge --tag, Usage",
         "list x, Usage"

@@ -120,15 +120,69 @@ class LocalReplicaTest {
     }
 
     @Test
-    void unsafeRequest_isSent_onlyIfItsUrlWasStored() throws Exception {
-        store(active, "/a", "old");
+    void unsafeRequest_urlStoredOnlyElsewhere_isAppliedThere_andNotCopiedBack() throws Exception {
+        store(standby, "/a", "old");
+        cached(standby, "/a");
+        long version = version(active);
+        List<ObjectCopy> copies = replica(standby).copy(replica(standby).hottest());
 
-        exchange(active, "DELETE /other", "");
+        exchange(active, "DELETE /a", "");
+        replica(active).add(copies, version);
+        replica(standby).apply(replica(active).take(0).invalidations());
+
+        assertThat(copies).hasSize(1);
+        assertThat(List.of(cached(active, "/a"), cached(standby, "/a")))
+                .allMatch(response -> response.startsWith("HTTP/1.1 504"));
+    }
+
+    @Test
+    void unsafeRequests_flood_emptiesNoCache_andLeavesRoomForStoredUrls() throws Exception {
+        for (String target : List.of("/a", "/b")) {
+            store(active, target, "old");
+            store(standby, target, "old");
+        }
+        for (int i = 0; i < 30_000; i++) {
+            active.store("c").purgeChanged("x".repeat(i < 300 ? 7000 : 0) + i);
+        }
         exchange(active, "DELETE /a", "");
 
-        assertThat(replica(active).take(0).invalidations())
-                .flatMap(CacheInvalidation::values)
-                .containsExactly("http://h/a");
+        List<CacheInvalidation> sent = replica(active).take(0).invalidations();
+        replica(standby).apply(sent);
+
+        assertThat(sent).singleElement().matches(purge -> purge.sizeBytes() < 17_000);
+        assertThat(cached(standby, "/a")).startsWith("HTTP/1.1 504");
+        assertThat(cached(standby, "/b")).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void head_thatContradictsTheObject_expiresItOnlyHere() throws Exception {
+        store(active, "/a", "old");
+
+        try (Wire client =
+                        active.connect()
+                                .send(
+                                        "HEAD /a HTTP/1.1\r\nHost: h\r\nA: 1\r\nAuthorization: a\r\n\r\n");
+                Wire origin = server.accept()) {
+            origin.readHead();
+            origin.send("HTTP/1.1 200 OK\r\nContent-Length: 7\r\n\r\n");
+            client.readHead();
+        }
+
+        assertThat(run(active, "list")).contains("is stale");
+        assertThat(replica(active).version()).isPresent();
+    }
+
+    @Test
+    void hotObjects_longKeys_areCountedOrNotOffered() throws Exception {
+        for (String target : List.of("/a", "/" + "a".repeat(901), "/" + "a".repeat(5000))) {
+            store(active, target, "body");
+            cached(active, target);
+        }
+
+        List<Long> sizes =
+                replica(active).hottest().stream().map(HotObject::sizeBytes).sorted().toList();
+
+        assertThat(sizes).containsExactly(sizes.getFirst(), sizes.getFirst() + 900);
     }
 
     @Test

@@ -264,6 +264,63 @@ class StoreTest {
         assertThat(store.total(Statistic.WAITS_REFUSED)).isEqualTo(1);
     }
 
+    @Test
+    void floodOfTagPurges_isBounded_andKeepsOnlyOlderFetchesOut() {
+        Fill older = store.register("/older", true);
+        for (int i = 0; i <= PurgedTags.MAX_BYTES / 10_000; i++) {
+            store.purgeTags(List.of("x".repeat(10_000) + i), false);
+        }
+        Fill newer = store.register("/newer", true);
+        for (int i = 0; i < 20_000; i++) {
+            store.purgeTags(List.of("other" + i % 100), false);
+        }
+
+        complete(older, new Version("/older", 0, "t", "x", nowMs + 1000), true);
+        complete(newer, new Version("/newer", 0, "t", "x", nowMs + 1000), true);
+
+        assertThat(store.objects()).extracting(CachedObject::key).containsExactly("/newer");
+    }
+
+    @Test
+    void tagPurge_whileTheBodyArrives_laterRequestsFetchAgain() {
+        Fill fill = store.register("/", true);
+        OpenObject own = begin(fill, new Version("/", 0, "t", "", nowMs + 1000), false);
+        fill.stream();
+
+        store.purgeTags(List.of("t"), false);
+
+        assertThat(store.lookUp(query("/", 0), (_, _) -> {})).isInstanceOf(Lookup.Miss.class);
+        fill.complete("", request("/", 0));
+        assertThat(read(own)).isEmpty();
+        assertThat(store.objects()).isEmpty();
+    }
+
+    @Test
+    void bodyTooLargeToStore_stalledReader_isDroppedOnlyWhileAnotherWaits() {
+        Fill fill = store.register("/", true);
+        OpenObject fast = begin(fill, new Version("/", 0, "t", "", nowMs + 1000), false);
+        try (OpenObject stalled = Objects.requireNonNull(fast.object().open(LOOP))) {
+            AtomicInteger wakeUps = new AtomicInteger();
+            assertThat(fill.append(Unpooled.wrappedBuffer(new byte[2 * MEGABYTE]))).isFalse();
+            fill.dropStalledReaders();
+            fill.dropStalledReaders();
+            for (ByteBuf piece; (piece = fast.body().read(() -> {})) != null; ) {
+                piece.release();
+            }
+            assertThat(fill.hasRoom(wakeUps::incrementAndGet)).isFalse();
+
+            fill.dropStalledReaders();
+
+            assertThat(wakeUps).hasValue(1);
+            assertThat(fill.hasRoom(() -> {})).isTrue();
+            assertThat(stalled.body().read(() -> {})).isNull();
+            assertThat(stalled.body().state()).isEqualTo(BodySource.State.FAILED);
+        }
+        fill.append(Unpooled.wrappedBuffer(new byte[] {'x'}));
+        fill.complete("", request("/", 0));
+        assertThat(read(fast)).isEqualTo("x");
+    }
+
     private void put(String key, int variant, String text) {
         complete(
                 store.register(key, true),
@@ -271,7 +328,7 @@ class StoreTest {
                 true);
     }
 
-    private void complete(Fill fill, Version version, boolean declaresLength) {
+    private OpenObject begin(Fill fill, Version version, boolean declaresLength) {
         HttpHead request = request(version.key(), version.variant());
         HttpHead response = response(version.tag());
         StoredHead head = StoredHead.of(response);
@@ -285,14 +342,17 @@ class StoreTest {
                         false,
                         "");
         Lifetime lifetime = new Lifetime(nowMs, version.freshUntilMs() - nowMs, 0, 0, 5000);
-        OpenObject own =
-                fill.begin(
-                        description, lifetime, declaresLength ? version.text().length() : -1, LOOP);
+        return fill.begin(
+                description, lifetime, declaresLength ? version.text().length() : -1, LOOP);
+    }
+
+    private void complete(Fill fill, Version version, boolean declaresLength) {
+        OpenObject own = begin(fill, version, declaresLength);
         ByteBuf bytes = Unpooled.wrappedBuffer(version.text().getBytes(StandardCharsets.US_ASCII));
         while (bytes.isReadable()) {
             fill.append(bytes.readSlice(Math.min(bytes.readableBytes(), 7001)));
         }
-        fill.complete("", request);
+        fill.complete("", request(version.key(), version.variant()));
         assertThat(read(own).equals(version.text())).isTrue();
     }
 

@@ -63,6 +63,8 @@ class NginxCacheTest {
             GET /vary | T-A: 1 => HIT 16
             GET /short/tagged => MISS 18
             GET /short/plain => MISS 19
+            GET /a | Again: 1 | Personal: 1 => BYPASS 20
+            GET /a => HIT 3
             """;
 
     @TempDir Path directory;
@@ -91,7 +93,7 @@ class NginxCacheTest {
                     proxy_cache c;
                     proxy_cache_valid 10m;
                     proxy_cache_bypass $http_again;
-                    proxy_no_cache $upstream_http_secret;
+                    proxy_no_cache $upstream_http_secret $http_personal;
                     add_header Result $upstream_cache_status always;
                     location / { proxy_pass ORIGIN; }
                     location /ignored {

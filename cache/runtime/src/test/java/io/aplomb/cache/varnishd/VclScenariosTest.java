@@ -224,7 +224,7 @@ class VclScenariosTest {
         try (RunningCache cache =
                 new RunningCache(
                         "-S", "none", "--metrics", "127.0.0.1:" + metricsPort, "-f", program)) {
-            assertThat(cache.request("h", "BAN /")).startsWith("400 expected ==");
+            assertThat(cache.request("h", "BAN /")).startsWith("400 expected conditional");
             cache.request("h", "GET /account/x.css");
             assertThat(cache.request("h", "GET /account/x.css")).contains("#2");
             cache.request("h", "GET /forced.css");

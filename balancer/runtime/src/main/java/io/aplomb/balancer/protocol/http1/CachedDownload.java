@@ -14,6 +14,7 @@ import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.rules.CacheActions;
 import io.aplomb.balancer.routing.rules.ResponsePhases;
 import io.aplomb.balancer.routing.rules.Verdict;
+import io.aplomb.balancer.routing.stream.AcceptedSocket;
 import io.aplomb.balancer.routing.stream.FetchStreams;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.Termination;
@@ -154,6 +155,24 @@ final class CachedDownload implements CacheClient {
     public void servedBy(Fetch fetch) {
         fetched = true;
         FetchStreams.report(((ServerFetch) fetch).context(), stream);
+    }
+
+    @Override
+    public void setKeepAliveTimeout(long timeoutMs) {
+        exchange.client().keepAliveOverrideMs = Math.max(1, timeoutMs);
+    }
+
+    @Override
+    public void setSendTimeout(long timeoutMs) {
+        exchange.client().sendOverrideMs = Math.max(1, timeoutMs);
+    }
+
+    @Override
+    public void setTrafficClass(int value) {
+        AcceptedSocket socket = stream.client().socket();
+        if (socket != null) {
+            socket.trafficClass(value);
+        }
     }
 
     @Override

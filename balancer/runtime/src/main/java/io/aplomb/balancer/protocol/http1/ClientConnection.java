@@ -85,6 +85,11 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
     /** Unsent bytes of the last response at the previous timeout. */
     private long unsentAtTimeoutBytes;
 
+    /** The timeouts that VCL has set for this connection, or 0. */
+    long keepAliveOverrideMs;
+
+    long sendOverrideMs;
+
     /** Whether the handshakes that precede HTTP are complete. */
     private boolean handshakeDone;
 
@@ -454,7 +459,7 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
         unsentAtTimeoutBytes = 0;
         boolean lastOne = !keep || (inputEnded() && bufferedBytes() == 0) || output().isRemoved();
         NginxRequest nginx = stream().nginx();
-        long idleMs = nginx == null ? 0 : nginx.scope().client().keepAliveMs();
+        long idleMs = nginx == null ? keepAliveOverrideMs : nginx.scope().client().keepAliveMs();
         if (lastOne) {
             prepareClose();
         }

@@ -52,7 +52,8 @@ final class ExchangeDeadlines {
         if (upload.isFinished() && client.isWritable()) {
             client.disarm();
         } else if (server == null || server.isWritable() || !client.isWritable()) {
-            client.arm(timeouts.clientMs(client.isWritable()));
+            boolean overridden = !client.isWritable() && client.sendOverrideMs > 0;
+            client.arm(overridden ? client.sendOverrideMs : timeouts.clientMs(client.isWritable()));
         } else {
             client.disarm();
         }

@@ -42,6 +42,17 @@ public interface CacheClient {
     /** Records a fetch's server, retries and timers for the client's log line and rules. */
     void servedBy(Fetch fetch);
 
+    /** Replaces {@code timeout http-keep-alive} for this connection. Ignored in a subrequest. */
+    default void setKeepAliveTimeout(long timeoutMs) {}
+
+    /** Replaces {@code timeout client} for sending on this connection. Ignored in a subrequest. */
+    default void setSendTimeout(long timeoutMs) {}
+
+    /**
+     * Marks the further packets to the client, as {@code set-tos} does. Ignored in a subrequest.
+     */
+    default void setTrafficClass(int value) {}
+
     /** Sends a 1xx response. */
     void interim(HttpHead head);
 

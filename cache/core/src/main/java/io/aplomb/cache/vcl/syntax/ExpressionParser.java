@@ -124,7 +124,7 @@ final class ExpressionParser {
                     tokens.expect("=");
                 }
                 arguments.add(new Expression.Argument(parameter, expression()));
-            } while (tokens.accept(","));
+            } while (tokens.accept(",") && !tokens.peek().is(")"));
         }
         tokens.expect(")");
         return new Expression.Call(name, arguments);

@@ -212,10 +212,14 @@ public final class Parser {
     private Expression.Call action() {
         tokens.expect("(");
         Token name = tokens.expect(Kind.NAME, "an action");
+        boolean hasArguments = tokens.peek().is("(");
         Expression.Call action =
-                tokens.peek().is("(")
-                        ? expressions.call(name)
-                        : new Expression.Call(name, List.of());
+                hasArguments ? expressions.call(name) : new Expression.Call(name, List.of());
+        if (hasArguments && action.arguments().isEmpty()) {
+            throw name.error(
+                    "'" + name.text() + "' has an empty list of arguments",
+                    "remove the parentheses");
+        }
         tokens.expect(")");
         return action;
     }
