@@ -11,8 +11,9 @@ jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=
 # The serial collector uses the least memory, but collects old objects only when the heap is full, in one long pause. The
 # proxy's connections do become old, so the proxy uses G1, which collects them concurrently (docs/reference/performance.md).
 # To save pauses, G1 may grow the heap only by one region at a time rather than double it, and HeapTrimmer takes that back.
+# NewSize keeps young collections rare while the heap is still small.
 usual_collector='-XX:+UseSerialGC'
-proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX:GCTimeRatio=4
+proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX:GCTimeRatio=4 -XX:NewSize=8m
   -XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=0 -XX:MaxHeapFreeRatio=50 -XX:+ExplicitGCInvokesConcurrent'
 
 # The daemon is small rather than fast (tests/bench/footprint/README.md). It does without the optimizing compiler and the

@@ -35,6 +35,7 @@ final class WorkerCommand {
                     "-XX:G1HeapRegionSize=1m",
                     "-XX:MaxGCPauseMillis=5",
                     "-XX:GCTimeRatio=4",
+                    "-XX:NewSize=8m",
                     "-XX:+UnlockExperimentalVMOptions",
                     "-XX:G1ExpandByPercentOfAvailable=0",
                     "-XX:MaxHeapFreeRatio=50",
